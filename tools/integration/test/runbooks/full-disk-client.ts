@@ -20,7 +20,8 @@ async function fill(write: (n: number) => Promise<unknown>): Promise<void> {
         await write(next++);
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
-        if (error.message.includes('is full')) return;
+        // The disks of the followers may fill before that of the leader.
+        if (/is full|has free disk space/.test(error.message)) return;
       }
     }
   };

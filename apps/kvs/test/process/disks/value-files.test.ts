@@ -92,6 +92,8 @@ describe('kvs serve and its files of values', function () {
       const folder = path.join(fleet.node('n1').dataDir, 'state', 'main');
       await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
       expect(await output(['get', 'large', ...on(fleet)])).to.include(VALUE);
+      // The status shows a version before it is applied. Only after that does the log begin at a checkpoint.
+      await output(['put', 'later', 'x', ...on(fleet)]);
       await fleet.client('n1').takeSnapshot(fleet.node('n1').address);
       await fleet.kill('n1');
       for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
