@@ -16,7 +16,8 @@ const READS_SUBTYPE = /^jsonb?_(array|array_insert|insert|object|quote|replace|s
  * @throws {AppError}
  */
 export function checkCopyable(module: string, connection: Connection): void {
-  for (const [type, name, sql] of allObjectsOf(connection)) {
+  const objects = allObjectsOf(connection);
+  for (const [type, name, sql] of objects) {
     const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
     if (called !== undefined)
       throw refused(
@@ -26,7 +27,7 @@ export function checkCopyable(module: string, connection: Connection): void {
   }
   const copy = new Connection(module, ':memory:', 'load');
   try {
-    for (const object of allObjectsOf(connection))
+    for (const object of objects)
       check(`${object[0]} ${object[1]}`, 'drop it, and create it again', () => createObject(copy, object));
   } finally {
     copy.close();
