@@ -7,6 +7,7 @@ import { Writer } from '../src/sql/writer.js';
 import type { Database } from '../src/index.js';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
+import { failure } from './support/cluster.js';
 import { stored, TestReplica, textOf } from './support/test-replica.js';
 
 const SEQUENCES = ['a', 'b'].map((name) => `CREATE TABLE ${name} (id INTEGER PRIMARY KEY AUTOINCREMENT)`).join(';');
@@ -49,13 +50,13 @@ describe('a snapshot of a database', () => {
       'the order of sequences',
       SEQUENCES,
       ['exec', 'INSERT INTO b VALUES (1); INSERT INTO a VALUES (2)'],
-      'SELECT * FROM sqlite_sequence',
+      'INSERT INTO a DEFAULT VALUES RETURNING id',
     ],
     [
       'rows without a sequence',
       SEQUENCES,
       ['ignoreFailure', 'INSERT OR FAIL INTO a VALUES (5), (5)'],
-      'SELECT * FROM sqlite_sequence',
+      'INSERT INTO a DEFAULT VALUES RETURNING id',
     ],
   ] as const)
     it(`keeps ${what}`, async () => {
@@ -112,7 +113,7 @@ describe('a snapshot of a database', () => {
     const hadDatabase: boolean[] = [];
     async function* read() {
       yield bytes;
-      hadDatabase.push(existsSync(path.join(one.folder, 'app.db')));
+      if (existsSync(path.join(one.folder, 'draft.db'))) hadDatabase.push(existsSync(path.join(one.folder, 'app.db')));
     }
     for (const index of [1, 7, 7, 8]) {
       await one.replica.machine.engine?.close();
@@ -120,6 +121,50 @@ describe('a snapshot of a database', () => {
     }
     expect(hadDatabase).to.deep.equal([false, true, false, true]);
     expect(await one.sql('SELECT a FROM t')).to.have.length(1);
+  });
+
+  it('keeps the database if the snapshot of a repeated install is damaged', async () => {
+    await using one = new TestReplica(sqlApp('CREATE TABLE t (a)'));
+    await one.sql('INSERT INTO t VALUES (1)');
+    const bytes = await textOf(one.replica.machine.snapshot());
+    async function* read() {
+      yield bytes.subarray(0, -10);
+      throw new Error('damaged');
+    }
+    await one.replica.machine.engine?.close();
+    expect(await failure(one.replica.machine.install({ index: 1, term: 1, time: 0, read }))).to.include('damaged');
+    expect(existsSync(path.join(one.folder, 'app.db'))).to.equal(true);
+  });
+
+  for (const table of ['sqlite_master', 'main."SQLITE_SCHEMA"', "'sqlite_sequence'"])
+    it(`rebuilds ${table}, so only a query may read that`, () => {
+      const app = sqlApp(SEQUENCES);
+      const run = (db: unknown) => (db as Database).exec(`SELECT * FROM ${table}`);
+      const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+      expect(() => writer.migrate([{ app, run }], { now: 0 }, true)).to.throw('outside a query');
+      writer.commit();
+      for (const mode of ['read', 'write'] as const) {
+        const call = writer.begin(app, mode, { now: 0 });
+        if (mode === 'read') run(call.state);
+        else expect(() => run(call.state)).to.throw('outside a query');
+        call.end();
+      }
+      writer.connection.close();
+    });
+
+  it('would lack a rolled back option of FTS5, however a command or a trigger spells it', async () => {
+    const schema = 'CREATE VIRTUAL TABLE f USING fts5(a); CREATE TABLE score (score, rank)';
+    await using replica = new TestReplica(sqlApp(schema));
+    for (const sql of [
+      "INSERT INTO f (rank, f) VALUES ('bm25(9)', 'rank')",
+      "REPLACE INTO main.'F' AS x ('f', [rank]) SELECT 'ra' || 'nk', 'bm25(9)'",
+      "INSERT INTO f (f, rank) VALUES ('merge', 1), ('rank', 'bm25(9)')",
+      ['INSERT INTO f (f, rank) VALUES (?, ?)', 'rank', 'bm25(9)'] as const,
+    ])
+      expect(await replica.sql(sql), String(sql)).to.equal('SQL_REFUSED');
+    expect(await replica.sql("INSERT INTO score (score, rank) VALUES ('rank', 1)")).to.deep.equal([]);
+    const trigger = "CREATE TRIGGER t AFTER INSERT ON score BEGIN INSERT INTO f (f, rank) VALUES ('rank', 'x()'); END";
+    expect(() => new TestReplica(sqlApp(`${schema}; ${trigger}`))).to.throw('in the trigger t');
   });
 
   it('gives the same ranks, because no rolled back option of FTS5 stays in the connection', () => {

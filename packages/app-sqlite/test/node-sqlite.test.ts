@@ -16,7 +16,7 @@ describe('node:sqlite', function () {
 
   for (const major of [22, 24])
     it(`passes the same tests on Node ${major}`, async function () {
-      const files = ['determinism', 'declared', 'dump', 'migration', 'wal'].map((name) =>
+      const files = ['determinism', 'declared', 'dump', 'migration', 'wal', 'worker-queries'].map((name) =>
         fileURLToPath(new URL(`${name}.test.js`, import.meta.url)),
       );
       const args = [`${ROOT}node_modules/mocha/bin/mocha.js`, '--no-config', '--timeout=60000', ...files];

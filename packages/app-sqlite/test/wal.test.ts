@@ -53,12 +53,14 @@ describe("SQLite's WAL", () => {
     // The next copy has nothing to sync, so a slow disk does not delay it.
     file.connection.exec('INSERT INTO t VALUES (-1, randomblob(3000000)); PRAGMA wal_checkpoint(PASSIVE)');
     let ended = 0;
-    const reads = Array.from({ length: 1000 }, () => file.read('SELECT sum(id) FROM t', [], 0).then(() => ended++));
-    expect(await file.read('SELECT 1', [], 0).catch(String)).to.include('1000 statements wait');
+    const reads = Array.from({ length: 1000 }, () =>
+      file.reads.add('SELECT sum(id) FROM t', [], { now: 0 }).then(() => ended++),
+    );
+    expect(await file.reads.add('SELECT 1', [], { now: 0 }).catch(String)).to.include('1000 statements wait');
     expect(await write()).to.be.below(3e6);
     expect(ended).to.be.below(reads.length);
     await Promise.all(reads);
-    expect(await file.read("SELECT 'a'", [], 0)).to.deep.equal([['a']]);
+    expect(await file.reads.add("SELECT 'a'", [], { now: 0 })).to.deep.equal([['a']]);
   }).timeout(120_000);
 
   it('counts towards the size of the state, and free pages do not', () => {

@@ -1,13 +1,15 @@
 import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
 import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
-import { defineApp } from 'lolraft';
-import { ROWS, sqlApp } from './support/app.js';
+import { connect, defineApp } from 'lolraft';
+import { numbers, ROWS, sqlApp } from './support/app.js';
+import { Cluster, failure } from './support/cluster.js';
 import { TestReplica } from './support/test-replica.js';
 
 const app = defineApp({
   ...sqlApp(ROWS),
   queries: {
+    each: (db, statements: string[]) => Promise.all(statements.map((sql) => db.prepare(sql).raw().allInWorker())),
     twice(db, sql: string) {
       const statement = db.prepare(sql).raw();
       const [first, second] = [statement.allInWorker(), statement.allInWorker()];
@@ -17,12 +19,15 @@ const app = defineApp({
 });
 
 /** Returns the rows, or the code of the error. */
-function twice({ replica }: TestReplica, sql: string): Promise<unknown> {
+function twice({ replica }: TestReplica, sql: string, timeLeft = () => Infinity): Promise<unknown> {
   const request = encodeMessage(
     { type: 'query', app: 'sql', cluster: 'sql', name: 'twice', version: 1 },
     encode(sql, () => 'the input'),
   );
-  return Promise.resolve(replica.app.query(request)).then(decodeResult, (error: unknown) => (error as RaftError).code);
+  return Promise.resolve(replica.app.queryWithDeadline!(request, timeLeft)).then(
+    decodeResult,
+    (error: unknown) => (error as RaftError).code,
+  );
 }
 
 describe('statements in the worker thread', function () {
@@ -43,5 +48,52 @@ describe('statements in the worker thread', function () {
     // Mocha fails a test on an unhandled rejection.
     expect(await twice(replica, "SELECT json('{')")).to.equal('APP_ERROR');
     expect(await twice(replica, 'SELECT 1')).to.deep.equal([[1]]);
+  });
+
+  it('do not run after the timeout of their client', async () => {
+    await using cluster = await Cluster.of(1);
+    await (await cluster.start('n1', {}, app)).commands.sql('SELECT 1');
+    const options = { timeout: 100_000, attemptTimeout: 100_000 };
+    await using client = connect(app, Object.values(cluster.members), options);
+    await client.queries.each(['SELECT 1']);
+    // The first statement outlasts the timeout on any machine, and the second would never end.
+    const statements = [1e7, 1e18].map((count) => `${numbers(count)} SELECT count(*) FROM n`);
+    expect(await failure(client.queries.each(statements, { timeout: 100 }))).to.match(/deadline|time/i);
+    expect(await client.queries.each(['SELECT 1'])).to.deep.equal([[[1]]]);
+  });
+
+  it('fail with a retryable error if the queue is full, and abandoned ones do not count', async () => {
+    await using replica = new TestReplica(app);
+    await replica.sql('SELECT 1');
+    let left = 1;
+    const [first] = Array.from({ length: 500 }, () => twice(replica, 'SELECT 1', () => left));
+    const refused = twice(replica, 'SELECT 2');
+    left = 0;
+    const results = await Promise.all([first, refused, twice(replica, 'SELECT 3')]);
+    expect(results).to.deep.equal(['DEADLINE_EXCEEDED', 'OVERLOADED', [[3]]]);
+  });
+
+  it('run in their order, but after the others if half of their time has passed', async () => {
+    await using replica = new TestReplica(app);
+    await replica.sql('SELECT 1');
+    let left = [100, 100, 100, 100];
+    const order: number[] = [];
+    const results = left.map((_, i) => twice(replica, 'SELECT 1', () => left[i]!).then(() => order.push(i)));
+    left = [10, 40, 60, 90];
+    await Promise.all(results);
+    expect(order).to.deep.equal([2, 3, 1, 0]);
+  });
+
+  it('fail with a retryable error after a migration, and not after its trial', async () => {
+    await using old = new TestReplica(app);
+    await using test = new TestReplica(defineApp({ ...app, version: 2, previous: app, migrate: () => undefined }));
+    const { machine } = test.replica;
+    machine.initialize(old.replica.machine.latest.manifest);
+    const beforeTrial = twice(test, 'SELECT 1');
+    machine.tryMigration(machine.latest);
+    expect(await beforeTrial).to.deep.equal([[1]]);
+    const beforeMigration = twice(test, 'SELECT 1');
+    machine.upgradeTo(machine.latest.manifest);
+    expect(await beforeMigration).to.equal('UNAVAILABLE');
   });
 });

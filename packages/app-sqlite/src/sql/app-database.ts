@@ -3,6 +3,7 @@ import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, refused } from './errors.js';
+import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
 import { indexedFunctions } from './schema.js';
 import { checkStatement, type StatementInfo } from './statement-rules.js';
@@ -18,7 +19,7 @@ export interface Call {
   hasWritten?: boolean;
 }
 
-export type WorkerRead = (sql: string, values: SqlValue[], now: number) => Promise<SqlValue[][]>;
+export type WorkerRead = (sql: string, values: SqlValue[], environment: Environment) => Promise<SqlValue[][]>;
 
 interface Prepared extends StatementInfo {
   readonly native: NativeStatement;
@@ -117,7 +118,7 @@ export class AppDatabase implements Database {
           if (mode !== 'read' || prepared.kind !== 'read')
             throw refused('allInWorker', 'it is only for a SELECT of a query');
           const reading =
-            this.#current.#readInWorker?.(prepared.sql, values, environment.now) ??
+            this.#current.#readInWorker?.(prepared.sql, values, environment) ??
             Promise.resolve(allRows(prepared, values));
           const result = reading.then((rows) => rows.map((row) => shape(row, prepared)));
           // A query may await this late, or fail before it does. An unhandled rejection would end the process.
@@ -139,7 +140,8 @@ export class AppDatabase implements Database {
   readonly #compile = (text: string): Prepared => {
     const info = checkStatement(text);
     const native = this.#connection.prepare(info.sql);
-    return { ...info, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
+    const kind = info.kind === 'write' && setsFullTextOption(this.#connection, text) ? 'schema' : info.kind;
+    return { ...info, kind, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
   };
 
   #execute<T>(
@@ -148,12 +150,14 @@ export class AppDatabase implements Database {
     run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
   ): T {
     const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
-    const { kind } = prepared;
+    const { kind, systemTable } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
     const values = bind(prepared.parameters, parameters);
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
+      if (systemTable !== undefined && call.mode !== 'read')
+        throw refused(`${systemTable} outside a query`, 'it can differ between nodes after a snapshot');
       if (kind === 'schema') {
         if (call.mode !== 'schema')
           throw refused('a change of the schema', 'declare a new version, and change it in migrate');

@@ -1,6 +1,7 @@
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from './binding.js';
 import { asAppError, refused } from './errors.js';
+import { setsFullTextOption } from './full-text-options.js';
 import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
 import { quoteName } from './tokens.js';
 
@@ -18,6 +19,8 @@ const READS_SUBTYPE = /^jsonb?_(array|array_insert|insert|object|quote|replace|s
 export function checkCopyable(module: string, connection: Connection): void {
   const objects = allObjectsOf(connection);
   for (const [type, name, sql] of objects) {
+    if (type === 'trigger' && setsFullTextOption(connection, sql))
+      throw refused(`an option of FTS5 in the trigger ${name}`, 'set it in migrate');
     const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
     if (called !== undefined)
       throw refused(

@@ -1,5 +1,5 @@
 import { refused } from './errors.js';
-import { nameOf, splitStatements, tokenize } from './tokens.js';
+import { nameOf, splitStatements, tokenize, unquote } from './tokens.js';
 
 export interface StatementInfo {
   readonly kind: 'read' | 'write' | 'schema' | 'savepoint';
@@ -7,6 +7,8 @@ export interface StatementInfo {
   readonly sql: string;
   /** The name of each parameter; empty for `?`. */
   readonly parameters: readonly string[];
+  /** A table of SQLite itself that the statement names. */
+  readonly systemTable: string | undefined;
 }
 
 const ATOMIC = 'each command is a transaction already. Throw to undo it, or use transaction() for a part of it';
@@ -26,8 +28,10 @@ const REFUSED = new Map([
 const LOCAL_NAME =
   /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
 
-/** FTS5 keeps these options in the connection, also after a rollback. So only a migration may set them. */
-const SETS_OPTION = / (\S+) \( \1 , rank \) values (.* , )?\( '(rank|secure-delete|insttoken)' /i;
+/** A snapshot rebuilds these tables, with other rowids and texts. */
+const SYSTEM_TABLE = /^sqlite_(master|schema|sequence)$/;
+/** After these tokens, SQLite takes a string for the name of a table. */
+const BEFORE_TABLE = new Set(['from', 'join', 'into', 'update', 'table', '.']);
 
 /**
  * Classifies one statement. better-sqlite3 has no authorizer, so this reads the tokens. It finds mistakes, and is no
@@ -40,9 +44,11 @@ export function checkStatement(text: string): StatementInfo {
   if (statement === undefined || second !== undefined)
     throw refused('this text', 'prepare takes one statement. Use exec for several');
   const tokens = tokenize(statement);
-  const names = tokens.map(nameOf);
-  const kindOfWords = kindOf(tokens.map((token) => token.text));
-  const kind = kindOfWords === 'write' && SETS_OPTION.test(names.join(' ')) ? 'schema' : kindOfWords;
+  const words = tokens.map((token) => token.text);
+  const names = tokens.map((token, position) =>
+    BEFORE_TABLE.has(words[position - 1] ?? '') ? unquote(token) : nameOf(token),
+  );
+  const kind = kindOf(words);
   const local = names.find((name) => LOCAL_NAME.test(name));
   if (local !== undefined) throw refused(local, 'it differs between nodes');
   if (kind !== 'read' && names.includes('sqlite_sequence'))
@@ -60,7 +66,8 @@ export function checkStatement(text: string): StatementInfo {
     copied = token.end;
   }
   if (new Set(parameters.map((name) => name === '')).size > 1) throw refused('a mix of ? and names', 'use one of them');
-  return { kind, sql: sql + statement.slice(copied), parameters };
+  const systemTable = names.find((name) => SYSTEM_TABLE.test(name));
+  return { kind, sql: sql + statement.slice(copied), parameters, systemTable };
 }
 
 function kindOf(words: readonly string[]): StatementInfo['kind'] {

@@ -23,6 +23,11 @@ export function nameOf({ text }: Token): string {
   return /^["`[]/.test(text) ? text.slice(1, -1).toLowerCase() : text;
 }
 
+/** Like `nameOf`, and also for a string. */
+export function unquote(token: Token): string {
+  return token.text.startsWith("'") ? token.text.slice(1, -1).toLowerCase() : nameOf(token);
+}
+
 export function quoteName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }

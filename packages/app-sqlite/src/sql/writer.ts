@@ -32,7 +32,7 @@ export class TransactionLost extends Error {
 
 /** What a file needs that other connections use too. */
 interface SharedFile {
-  readonly read: WorkerRead;
+  readonly reads: { readonly add: WorkerRead };
   /** Begins a transaction with the write lock. */
   begin(): void;
 }
@@ -56,7 +56,7 @@ export class Writer {
     this.#module = module;
     this.connection = connection;
     this.#functions = new Functions(module, connection);
-    this.#database = new AppDatabase(connection, this.#functions, file?.read);
+    this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
     connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
     this.#adoptSchema();
   }

@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { AppError, StorageFailedError, UnavailableError } from '@lolraft/raft-core';
+import { StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
-import type { WorkerRead } from '../sql/app-database.js';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage } from '../sql/errors.js';
-import { Thread, type ThreadRequest } from './thread.js';
+import { Thread } from './thread.js';
 import { View } from './view.js';
+import { WorkerReads } from './worker-reads.js';
 
 /** Sizes of SQLite's WAL, in bytes. */
 export interface WalLimits {
@@ -23,11 +23,11 @@ const MIB = 1024 * 1024;
 const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
 /** Milliseconds for which views are spilled in one turn of the event loop. */
 const SPILL_SLICE = 8;
-const MAX_PENDING_READS = 1_000;
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
   readonly connection: Connection;
+  readonly reads: WorkerReads;
   /** See `ThreadData.applying`. */
   readonly applying = new Float64Array(new SharedArrayBuffer(8));
   readonly #module: string;
@@ -37,10 +37,6 @@ export class OpenFile {
   readonly #limits: WalLimits;
   readonly #views = new Set<View>();
   readonly #copier: Thread;
-  #reader: Thread | undefined;
-  /** Resolves when the reads so far have ended. They queue here, so that a copy waits only for the running one. */
-  #reads: Promise<unknown> = Promise.resolve();
-  #pendingReads = 0;
   #copying: Promise<void> | undefined;
   /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
   #lastPass: Promise<unknown[][]> | undefined;
@@ -77,6 +73,13 @@ export class OpenFile {
       throw error;
     }
     this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+    this.reads = new WorkerReads(module, file, {
+      // Slow statements must not follow each other without a gap in which the WAL is emptied.
+      pause: () => (this.#lastPass === undefined ? undefined : this.#copying),
+      failed: (error) => {
+        if (isDamage(error)) failed(error);
+      },
+    });
   }
 
   /** The bytes of the pages in use. A copy needs no space for the free ones. 0 if the file is closed or unreadable. */
@@ -150,33 +153,6 @@ export class OpenFile {
     return view;
   }
 
-  readonly read: WorkerRead = async (sql, values, now) => {
-    if (this.#pendingReads >= MAX_PENDING_READS)
-      throw new AppError('QUERY_FAILED', `${MAX_PENDING_READS} statements wait for the worker thread: try later`);
-    // The caller may change a blob while the statement waits.
-    const request = structuredClone({ sql, values, now });
-    this.#pendingReads++;
-    const rows = this.#reads.then(() => this.#read(request));
-    this.#reads = Promise.allSettled([rows]).then(() => this.#pendingReads--);
-    return await rows;
-  };
-
-  async #read(request: ThreadRequest): ReturnType<WorkerRead> {
-    // Slow statements must not follow each other without a gap in which the WAL is emptied.
-    while (this.#lastPass !== undefined) await this.#copying;
-    // An install or a shutdown waits only for the running statement.
-    if (this.#isClosed)
-      throw new UnavailableError('this node stops or installs a snapshot: repeat the query', 'not_applied');
-    if (this.#reader?.hasFailed !== false)
-      this.#reader = new Thread({ module: this.#module, file: this.#file, access: 'read' });
-    try {
-      return await this.#reader.run(request);
-    } catch (error) {
-      if (isDamage(error)) this.#failed(error);
-      throw error;
-    }
-  }
-
   /** Call it before each transaction, and await the promise, if any. It never rejects. */
   backpressure(): Promise<void> | undefined {
     const { copy, spill, max } = this.#limits;
@@ -203,7 +179,7 @@ export class OpenFile {
       this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
     try {
       await pass();
-      this.#lastPass = Promise.resolve(waitsForReader ? this.#reader?.idle : undefined).then(pass);
+      this.#lastPass = Promise.resolve(waitsForReader ? this.reads.idle : undefined).then(pass);
       const [[, frames, copied] = []] = await this.#lastPass;
       this.#copiedSize = statSync(`${this.#file}-wal`).size;
       // This node's own readers have ended, or began during this copy and hold back only the newest frames.
@@ -228,8 +204,8 @@ export class OpenFile {
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const view of this.#views) view.release();
-    await Promise.all([this.#copying, this.#syncing, this.#reads]);
-    await Promise.all([this.#copier.close(), this.#reader?.close()]);
+    await Promise.all([this.#copying, this.#syncing, this.reads.close()]);
+    await this.#copier.close();
     this.connection.close();
   }
 }

@@ -20,6 +20,7 @@ import {
   type MaybePromise,
   type SnapshotSource,
   StorageFailedError,
+  type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
@@ -338,6 +339,8 @@ export class SqliteEngine implements Engine {
       return;
     }
     const { writer } = store;
+    // These statements were written for the old schema.
+    if (!isTrial) store.file?.reads.rejectAll('the version of the app has just changed');
     try {
       writer.migrate(steps, environment, false);
     } catch (error) {
@@ -351,7 +354,7 @@ export class SqliteEngine implements Engine {
     return this.#store.view(purpose);
   }
 
-  load(snapshot: { readonly index: number; readonly term: number }): DatabaseLoader {
+  load(snapshot: StoredSnapshot): Promise<DatabaseLoader> {
     return this.#store.load(snapshot);
   }
 

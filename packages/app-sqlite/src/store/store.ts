@@ -1,4 +1,5 @@
-import { rmSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
 import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
@@ -128,11 +129,15 @@ export class Store {
     }
   }
 
-  load(snapshot: Pick<StoredSnapshot, 'index' | 'term'>): DatabaseLoader {
+  async load(snapshot: StoredSnapshot): Promise<DatabaseLoader> {
+    const { index, term } = snapshot;
     const folder = this.#folder;
     // A crash before the next checkpoint repeats an install, and the disk may have no space for both results.
-    if (folder !== undefined && this.file === undefined && this.#hasReached(folder, snapshot.index))
-      rmSync(folder.database);
+    if (folder !== undefined && this.file === undefined && this.#hasReached(folder, index)) {
+      // Reading verifies the snapshot. If that is damaged, the database may be the only copy.
+      await finished(Readable.from(snapshot.read()).resume());
+      await folder.deleteDatabase();
+    }
     const draft = folder?.newDraft() ?? ':memory:';
     const connection = new Connection(this.#module, draft, 'load');
     // A crash repeats the load, so a draft needs no journal.
@@ -142,7 +147,7 @@ export class Store {
     let isFinished = false;
     return {
       add: (items) => reader.add(items),
-      finish: async (meta, tasks, { index, term }) => {
+      finish: async (meta, tasks) => {
         const position = newPosition();
         createRecords(connection, tasks);
         saveState(connection, { position, installed: { index, term }, meta, tasks });

@@ -88,6 +88,7 @@ export class Replica {
         const responses = engine.apply(commands);
         return Array.isArray(responses) ? notify(responses) : responses.then(notify);
       },
+      queryWithDeadline: (request, timeLeft) => this.requests.query(request, timeLeft),
       durableState: engine.durableState,
       wantsSnapshot: () => (machine.usesEngine ? engine.wantsCheckpoint : machine.wantsSnapshot),
     };

@@ -81,7 +81,7 @@ export class Requests {
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */
-  query(payload: Uint8Array): Uint8Array | Promise<Uint8Array> {
+  query(payload: Uint8Array, timeLeft?: () => number): Uint8Array | Promise<Uint8Array> {
     if (!isMessage(payload)) return this.#classApp().query(payload);
     const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
     const { type, name, key } = request;
@@ -95,7 +95,8 @@ export class Requests {
     const { rules, state, meta } = this.#machine;
     const engine = this.#machine.engineOf(app);
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
-    const result = this.#runner.query(app, stored, { name, input, key, now: Math.max(this.#date(), meta.now), engine });
+    const now = Math.max(this.#date(), meta.now);
+    const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine });
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }
 

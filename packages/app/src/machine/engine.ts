@@ -1,4 +1,11 @@
-import type { AppHost, AppliedCommand, DurableState, MaybePromise, SnapshotSource } from '@lolraft/raft-core';
+import type {
+  AppHost,
+  AppliedCommand,
+  DurableState,
+  MaybePromise,
+  SnapshotSource,
+  StoredSnapshot,
+} from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import type { StoredState } from '../state/transaction.js';
 import type { Meta } from './snapshot.js';
@@ -21,6 +28,8 @@ export interface Environment {
   /** Undefined in a query, whose random numbers need not repeat. */
   readonly seed?: string;
   readonly index?: number;
+  /** In a query: the milliseconds for which its caller still waits. */
+  readonly timeLeft?: (() => number) | undefined;
 }
 
 export interface MigrationStep {
@@ -45,7 +54,7 @@ export interface DatabaseLoader {
   /** @param items a line of `Engine.view`, without its first item. */
   add(items: readonly unknown[]): void;
   /** Replaces the present database. */
-  finish(meta: Meta, tasks: Tasks, snapshot: { readonly index: number; readonly term: number }): Promise<void>;
+  finish(meta: Meta, tasks: Tasks): Promise<void>;
   /** Deletes what `finish` has not used. */
   close(): void;
 }
@@ -69,7 +78,7 @@ export interface Engine {
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;
-  load(snapshot: { readonly index: number; readonly term: number }): DatabaseLoader;
+  load(snapshot: StoredSnapshot): Promise<DatabaseLoader>;
   /** Continues without a database. An existing file is kept under another name. */
   clear(): Promise<void>;
   close(): Promise<void>;

@@ -130,10 +130,11 @@ export class Machine implements Contents, EngineMachine {
     try {
       const contents = await readSnapshot(
         snapshot.read(),
-        ({ manifest }) => (loader = this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load(snapshot)),
+        async ({ manifest }) =>
+          (loader = await this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load(snapshot)),
         (items) => loader?.add(items),
       );
-      await loader?.finish(contents.meta, contents.tasks, snapshot);
+      await loader?.finish(contents.meta, contents.tasks);
       return contents;
     } finally {
       loader?.close();

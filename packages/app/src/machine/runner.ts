@@ -1,11 +1,11 @@
-import { AppError, type MaybePromise, UnavailableError } from '@lolraft/raft-core';
+import { AppError, type ErrorCode, type MaybePromise, RaftError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
-import type { Engine, StateTransaction } from './engine.js';
+import type { Engine, Environment, StateTransaction } from './engine.js';
 import type { Contents } from './snapshot.js';
 import { migrate } from './versions.js';
 
@@ -13,6 +13,7 @@ import { migrate } from './versions.js';
 const LARGE_FIELDS = 64 * 1024;
 /** Milliseconds between two log lines about bugs in one function. */
 const BUG_LOG_INTERVAL = 10_000;
+const RETRIED: ReadonlySet<ErrorCode> = new Set(['UNAVAILABLE', 'OVERLOADED', 'DEADLINE_EXCEEDED']);
 
 /** Wraps each call of code that must be deterministic. */
 export type Guard = <T>(run: () => T) => T;
@@ -73,20 +74,20 @@ export class Runner {
     return done;
   }
 
-  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {AppError | UnavailableError} */
+  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {RaftError} */
   query(
     app: DeclaredApp,
     stored: StoredState,
-    call: { name: string; input: string; key?: string | undefined; now: number; engine?: Engine | undefined },
+    call: Environment & { name: string; input: string; key?: string | undefined; engine?: Engine | undefined },
   ): MaybePromise<string> {
-    const { name, key, now, engine } = call;
+    const { name, key, now, timeLeft, engine } = call;
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
     const transaction: StateTransaction =
-      engine?.begin(app, 'read', name, { now }) ?? new Transaction(stored, 'read', key);
+      engine?.begin(app, 'read', name, { now, timeLeft }) ?? new Transaction(stored, 'read', key);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (error: unknown): never => {
-      // The database has closed, so the client must repeat the query.
-      if (engine !== undefined && error instanceof UnavailableError) throw error;
+      // The worker thread of the database has not run the statement, so the client must repeat the query.
+      if (engine !== undefined && error instanceof RaftError && RETRIED.has(error.code)) throw error;
       this.#logBug(name, `the query ${name}`, error);
       throw callerError(error, 'QUERY_FAILED');
     };

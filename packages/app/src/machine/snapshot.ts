@@ -145,7 +145,7 @@ export async function readSnapshot(
   for await (const bytes of splitLines(pieces)) {
     if (header === undefined) {
       header = decodeMessage<Header>(bytes).header;
-      check(header);
+      await check(header);
       trees = header.tables.map(newRowTree);
       continue;
     }

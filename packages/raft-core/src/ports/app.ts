@@ -73,6 +73,12 @@ export interface RaftApp {
   query(request: Uint8Array): MaybePromise<Uint8Array>;
 
   /**
+   * @internal Replaces `query` in an app that queues its queries.
+   * @param timeLeft the milliseconds for which the caller still waits. At most 0 after its timeout or abort.
+   */
+  queryWithDeadline?(request: Uint8Array, timeLeft: () => number): MaybePromise<Uint8Array>;
+
+  /**
    * Like `query`, but in steps. Replaces `query` if defined. Commands may be applied between steps, but the response
    * must reflect the state before the first step, so work on an immutable view.
    */

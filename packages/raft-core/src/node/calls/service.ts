@@ -201,6 +201,10 @@ class Reader implements ReadCaller {
     this.#end = end;
   }
 
+  get signal(): AbortSignal {
+    return this.#context.signal;
+  }
+
   room(): Promise<void> | undefined {
     return this.#context.room?.();
   }

@@ -43,6 +43,11 @@ function abandon(steps: Steps<Uint8Array>): void {
   }
 }
 
+/** See `RaftApp.queryWithDeadline`. */
+function timeLeft({ signal, caller, deadline }: PendingRead, now: number): number {
+  return (signal ?? caller.signal)?.aborted === true ? 0 : deadline - now;
+}
+
 function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
   if (typeof level !== 'string') return level;
   return level === 'local' ? { type: 'local', minIndex: 0 } : { type: level };
@@ -83,6 +88,7 @@ export class GroupReads {
       // No timer here: the queue tracks the deadlines of all reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
+      signal: options.signal,
       position: 0,
     };
     if (level.type !== 'local') {
@@ -248,7 +254,7 @@ export class GroupReads {
   }
 
   #query(read: PendingRead): void {
-    const { app, applier } = this.#deps;
+    const { app, applier, host } = this.#deps;
     const index = applier.applied;
     try {
       if (app.queryInSteps !== undefined) {
@@ -262,7 +268,7 @@ export class GroupReads {
         }
         return;
       }
-      const value = app.query(read.payload);
+      const value = app.queryWithDeadline?.(read.payload, () => timeLeft(read, host.now())) ?? app.query(read.payload);
       if (value instanceof Promise) {
         this.#queue.addRunning(read);
         // Makes the scheduler track the read's deadline.

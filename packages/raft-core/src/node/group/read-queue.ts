@@ -9,6 +9,8 @@ export interface ReadResult<T = Uint8Array> {
 
 /** Receives the result of a read. */
 export interface ReadCaller extends Settle<ReadResult> {
+  /** Fires if a remote caller cancels or disconnects. Its first use allocates it, so only slow queries use it. */
+  readonly signal?: AbortSignal;
   /** See `ReadOptions`. */
   readonly room?: (() => Promise<void> | undefined) | undefined;
 }
@@ -21,6 +23,7 @@ export interface PendingRead {
   readonly settle: Settle<ReadResult>;
   /** When the caller stops waiting, by the clock of the host. */
   readonly deadline: number;
+  readonly signal?: AbortSignal | undefined;
   /** The position in the queue's list of running reads. */
   position: number;
 }
