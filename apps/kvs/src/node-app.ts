@@ -32,8 +32,7 @@ import { neededBytes, type QuotaUse, useOf } from './machine/quota-use.js';
 import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './machine/state/stats-query.js';
 import { StateFolders } from './service/state-folders.js';
-import { MemoryReclaimer } from './service/memory/memory-reclaimer.js';
-import { ValueScrubber } from './service/value-scrubber.js';
+import { NodeMaintenance } from './service/maintenance/node-maintenance.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -268,18 +267,16 @@ export const KVS: NodeApp<KvsSettings> = {
     const quota = Math.ceil(quotaBytes / groups.length);
     const warnings = new EarlyWarnings();
     const folders = new StateFolders(settings, warnings.warn);
-    const scrubber = new ValueScrubber(warnings.warn);
+    const maintenance = new NodeMaintenance(warnings.warn);
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
       const options = { maxValueBytes, quotaBytes: quota, onWarning, whenReady: () => whenReady(id) };
       const app: KvsApp = new App({ ...options, folder: folders.of(id), ...watches.add(id, () => app.store) });
-      scrubber.add(id, app.durableState);
+      maintenance.add(id, app);
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
     const memory = NodeMemory.forValues(maxValueBytes, (id) => apps.get(id)?.store);
-    const stateBytes = (): number => [...apps.values()].reduce((sum, { store }) => sum + store.memoryBytes, 0);
-    const reclaimer = new MemoryReclaimer(stateBytes, warnings.warn);
     let service: InstanceType<typeof KvsService> | undefined;
     // Each group has an equal part of the quota, so the fullest one refuses puts first.
     const fullest = (): QuotaUse =>
@@ -289,7 +286,7 @@ export const KVS: NodeApp<KvsSettings> = {
     const report = quotaReport(fullest);
     return {
       ...report,
-      notes: [...(report.notes ?? []), scrubber.note],
+      notes: [...(report.notes ?? []), maintenance.note],
       group(id) {
         const app = apps.get(id);
         invariant(app !== undefined, 'a group that the settings do not name');
@@ -311,7 +308,7 @@ export const KVS: NodeApp<KvsSettings> = {
           readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
           readiness.follow(host.events, warnings.warn);
         }
-        return [service.mounted, watches.mount(host)];
+        return [service.mounted, watches.mount(host), maintenance.mount(host)];
       },
       async attach(host, http, security) {
         warnings.logTo((text) => security.warn(text));
@@ -338,9 +335,7 @@ export const KVS: NodeApp<KvsSettings> = {
             host,
             state: () => app.store,
             defragment: async (): Promise<void> => {
-              if (app.durableState === undefined) return;
-              await app.durableState.defragment();
-              await host.group(DEFAULT_GROUP).checkpoint();
+              await maintenance.defragment(DEFAULT_GROUP);
             },
             memory,
             security,
@@ -351,11 +346,9 @@ export const KVS: NodeApp<KvsSettings> = {
           };
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });
         }
-        scrubber.start();
-        reclaimer.start();
+        maintenance.start();
         return async () => {
-          scrubber.close();
-          reclaimer.close();
+          maintenance.close();
           await etcd?.[Symbol.asyncDispose]();
           // Requests in flight end with the HTTP server.
           service?.close();

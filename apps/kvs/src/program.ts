@@ -4,6 +4,7 @@ import { healthCommand } from '@lolraft/node-kit';
 import type { Command } from 'commander';
 import { bulkCommands } from './cli/bulk-commands.js';
 import { dataCommands } from './cli/data-commands.js';
+import { defragCommand } from './cli/defrag-command.js';
 import { historyCommand } from './cli/history-command.js';
 import { leaseCommand } from './cli/lease-commands.js';
 import { statusCommand } from './cli/status-command.js';
@@ -44,6 +45,7 @@ export function clientCommands(): Command[] {
     watchCommand(),
     leaseCommand(),
     historyCommand(),
+    defragCommand(),
     ...bulkCommands(),
     statusCommand(),
     healthCommand({ name: 'kvs', variables: 'KVS' }),

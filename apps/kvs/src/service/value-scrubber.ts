@@ -3,7 +3,7 @@ import type { StateFiles } from '../machine/values/state-files.js';
 
 const STEP_PAUSE_MS = 100;
 const PASS_PAUSE_MS = 3_600_000;
-/** Before the first pass, and while there is damage, so that a repair shows soon. */
+/** Before the first pass, after an incomplete one, and while there is damage, so that a repair shows soon. */
 const SHORT_PASS_PAUSE_MS = 10_000;
 /** Limits the memory and the log lines that a broken disk causes. */
 const MAX_NAMED_VALUES = 1_000;
@@ -23,6 +23,8 @@ export class ValueScrubber {
   readonly #groups = new Map<string, StateFiles>();
   readonly #warn: (text: string) => void;
   #reported = new Set<string>();
+  /** Whether the last pass has missed values, such as those of a state that was still loading. */
+  #isIncomplete = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(warn: (text: string) => void) {
@@ -44,8 +46,9 @@ export class ValueScrubber {
   /** Checks each group once. It logs only damage that the last pass has not found. */
   *pass(): Generator<void, void> {
     const found = new Set<string>();
+    this.#isIncomplete = false;
     for (const files of this.#groups.values()) {
-      yield* files.check(({ keyBytes, modRevision }, { message }) => {
+      const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }) => {
         if (found.size >= MAX_NAMED_VALUES) return;
         const key = Buffer.from(keyBytes);
         const name = `${JSON.stringify(key.toString())} (hex ${key.toString('hex')})`;
@@ -54,15 +57,20 @@ export class ValueScrubber {
         found.add(name);
         this.#reported.add(name);
       });
+      this.#isIncomplete ||= !isComplete;
       yield;
     }
     this.#reported = found;
   }
 
+  get #passPauseMs(): number {
+    return this.#isIncomplete || this.#reported.size > 0 ? SHORT_PASS_PAUSE_MS : PASS_PAUSE_MS;
+  }
+
   #schedule(pass: Iterator<void>, delay: number): void {
     this.#timer = setTimeout(() => {
       if (this.#step(pass)) this.#schedule(pass, STEP_PAUSE_MS);
-      else this.#schedule(this.pass(), this.#reported.size > 0 ? SHORT_PASS_PAUSE_MS : PASS_PAUSE_MS);
+      else this.#schedule(this.pass(), this.#passPauseMs);
     }, delay).unref();
   }
 

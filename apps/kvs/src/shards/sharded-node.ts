@@ -26,8 +26,7 @@ import { WatchService } from '../service/watch/watch-service.js';
 import { FailureReporter } from './failure-reporter.js';
 import { tlsOnly } from './tls-only.js';
 import { StateFolders } from '../service/state-folders.js';
-import { MemoryReclaimer } from '../service/memory/memory-reclaimer.js';
-import { ValueScrubber } from '../service/value-scrubber.js';
+import { NodeMaintenance } from '../service/maintenance/node-maintenance.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
@@ -120,8 +119,7 @@ export function composeSharded(
   const warnings = new EarlyWarnings();
   const { warn } = warnings;
   const folders = new StateFolders(settings, warn);
-  const scrubber = new ValueScrubber(warn);
-  const reclaimer = new MemoryReclaimer(() => memory.sum, warn);
+  const maintenance = new NodeMaintenance(warn);
   const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
@@ -164,7 +162,7 @@ export function composeSharded(
         watchHooks.onChange();
       },
     });
-    scrubber.add(group, app.durableState);
+    maintenance.add(groupId(group), app);
     apps.set(group, app);
     return app;
   };
@@ -203,7 +201,7 @@ export function composeSharded(
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? 'bytes' : 'hidden' }),
     notes: [
       ...(quota.notes ?? []),
-      scrubber.note,
+      maintenance.note,
       { name: 'shards', problem: () => runtime.problem },
       { name: 'conversion', problem: () => runtime.conversionProblem },
     ],
@@ -235,10 +233,10 @@ export function composeSharded(
         if (change !== 'removed') return;
         apps.delete(group);
         watches.remove(group);
-        scrubber.remove(group);
+        maintenance.remove(group);
         folders.remove(group);
       });
-      return [...runtime.services, watched, ...service.mounted];
+      return [...runtime.services, watched, ...service.mounted, maintenance.mount(host)];
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));
@@ -263,11 +261,9 @@ export function composeSharded(
         const authorize = http.authorize.bind(http);
         http.mount(kvsRoutes({ authorize, open: shardStores(own, writes), maxValueBytes, memory: clientMemory, warn }));
       }
-      scrubber.start();
-      reclaimer.start();
+      maintenance.start();
       return async () => {
-        scrubber.close();
-        reclaimer.close();
+        maintenance.close();
         service.close();
         await Promise.all([own.close(), runtime.close()]);
       };

@@ -1,8 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ValueScrubber } from '../../src/service/value-scrubber.js';
 import { compact, del, put } from '../support/requests.js';
+import { storedAs } from '../support/states.js';
 import { bytesOf, Replica } from './support.js';
 
 describe('the background check of values', () => {
@@ -29,6 +31,33 @@ describe('the background check of values', () => {
     await replica.restart(await replica.checkpoint());
     await bytesOf(replica.app.snapshot());
     expect(replica.damage).to.deep.equal([]);
+  });
+
+  it('checks a state soon that was still loading during the first pass, and then pauses for long', async () => {
+    using replica = await Replica.start();
+    replica.apply(put('a', 'x'.repeat(5_000)));
+    const checkpoint = await replica.checkpoint();
+    replica.kill();
+    const scrubber = new ValueScrubber(replica.options.onWarning);
+    scrubber.add('main', replica.durable);
+    const problemAfterMinuteWith = (letter: string): string | undefined => {
+      for (const file of replica.files) writeFileSync(file, letter, { flag: 'r+' });
+      for (let second = 0; second < 60; second++) mock.timers.tick(1_000);
+      return scrubber.note.problem();
+    };
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      scrubber.start();
+      const loading = replica.durable.open(storedAs(checkpoint));
+      expect(problemAfterMinuteWith('y')).to.equal(undefined);
+      await loading;
+      expect(problemAfterMinuteWith('y')).to.include('damaged');
+      expect(problemAfterMinuteWith('x')).to.equal(undefined);
+      expect(problemAfterMinuteWith('y')).to.equal(undefined);
+    } finally {
+      scrubber.close();
+      mock.timers.reset();
+    }
   });
 
   it('ends a pass while keys are added faster than it reads values', async () => {

@@ -43,6 +43,8 @@ export class SegmentFolder implements SegmentOwner {
   /** In ascending order. */
   readonly #pins = new Set<number>();
   #lastPin = 0;
+  /** Each listener, with the number of the last pin that it waits for. */
+  readonly #pinListeners = new Map<() => void, number>();
   readonly #deletions = new Set<Promise<void>>();
   /** The segments of all checkpoints that a start may open. */
   #checkpointed = new Set<Segment>();
@@ -140,7 +142,22 @@ export class SegmentFolder implements SegmentOwner {
     return () => {
       this.#pins.delete(pin);
       this.#deleteUnneeded();
+      this.#notifyPinListeners();
     };
+  }
+
+  /** Calls `listener` once when the current pins have ended, unless the folder is closed. Repeats have no effect. */
+  afterPins(listener: () => void): void {
+    if (!this.#pinListeners.has(listener)) this.#pinListeners.set(listener, this.#lastPin);
+    this.#notifyPinListeners();
+  }
+
+  #notifyPinListeners(): void {
+    for (const [listener, lastPin] of this.#pinListeners) {
+      if (!this.isOpen || this.#hasPin(0, lastPin)) continue;
+      this.#pinListeners.delete(listener);
+      queueMicrotask(listener);
+    }
   }
 
   /** Keeps the segments of a checkpoint that has begun. */
@@ -164,6 +181,18 @@ export class SegmentFolder implements SegmentOwner {
   get obsoleteBytes(): number {
     let bytes = 0;
     for (const segment of this.#retired.keys()) if (this.#checkpointed.has(segment)) bytes += segment.size;
+    return bytes;
+  }
+
+  /** The size of all segments. */
+  get bytes(): number {
+    return [...this.#segments].reduce((sum, { size }) => sum + size, 0);
+  }
+
+  /** The size of the segments that a view keeps, and the state no longer uses. */
+  get pinnedBytes(): number {
+    let bytes = 0;
+    for (const [{ firstPin, size }, lastPin] of this.#retired) if (this.#hasPin(firstPin, lastPin)) bytes += size;
     return bytes;
   }
 

@@ -24,6 +24,10 @@ const CHECKPOINT_SEGMENTS = 16;
 /** The bytes that the running rewrites of this process copy. The shards of a node share one disk. */
 let plannedBytes = 0;
 
+function unusedBytes(segments: readonly Segment[]): number {
+  return segments.reduce((sum, { size, used }) => sum + size - used, 0);
+}
+
 /** The app that has the state. */
 export interface StateHolder {
   current(): Store;
@@ -45,6 +49,7 @@ export class StateFiles implements DurableState {
   #lacksSpace = false;
   /** The largest size of the state since the last checkpoint or snapshot. */
   #peakBytes = 0;
+  #requestCheckpoint: (() => Promise<unknown>) | undefined;
 
   constructor(folder: SegmentFolder, state: StateHolder) {
     this.#folder = folder;
@@ -132,6 +137,11 @@ export class StateFiles implements DurableState {
     return gain >= Math.max(bytes, CHECKPOINT_SEGMENTS * this.#folder.segmentBytes);
   }
 
+  /** A group reads `wantsCheckpoint` only if it has new entries, but a rewrite may end after the last checkpoint. */
+  requestCheckpointsBy(request: () => Promise<unknown>): void {
+    this.#requestCheckpoint = request;
+  }
+
   get #awaitsCheckpoint(): boolean {
     return this.#lacksSpace && this.#folder.obsoleteBytes >= CHECKPOINT_SEGMENTS * this.#folder.segmentBytes;
   }
@@ -143,14 +153,35 @@ export class StateFiles implements DurableState {
     if (this.#values?.tidy(this.#folder.segmentBytes) === true) this.#considerRewrite();
   }
 
-  /** Rewrites the segments that have unused space. The next checkpoint frees it. @throws {CorruptionError} */
-  async defragment(): Promise<void> {
+  /**
+   * Rewrites the segments that have unused space. The next checkpoint frees it.
+   * @returns the unused bytes that it has skipped because of views, and whether the disk was too full for the rest.
+   * @throws {CorruptionError}
+   */
+  async defragment(): Promise<{ skippedBytes: number; lacksSpace: boolean }> {
     while (this.#rewriting !== undefined) await this.#rewriting;
-    await this.#beginRewrite(this.#sparseSegments(SPARSE_ON_REQUEST), true);
+    const { sparse, skipped } = this.#sparseSegments(SPARSE_ON_REQUEST);
+    await this.#beginRewrite(sparse, true);
+    return { skippedBytes: unusedBytes(skipped), lacksSpace: this.#lacksSpace && sparse.some(({ used }) => used > 0) };
   }
 
-  /** Reads all values in steps. Damage is only reported. It ends early if the state is replaced or closed. */
-  *check(onDamage: (version: Version, error: CorruptionError) => void): Generator<void, void> {
+  /** Calls `listener` when the current views have ended, unless the files are closed by then. */
+  afterViews(listener: () => void): void {
+    this.#folder.afterPins(listener);
+  }
+
+  /** Resolves when the deletions that have begun have ended. */
+  async diskUse(): Promise<Pick<SegmentFolder, 'bytes' | 'obsoleteBytes' | 'pinnedBytes'>> {
+    const { bytes, obsoleteBytes, pinnedBytes } = this.#folder;
+    await this.#folder.whenDeleted();
+    return { bytes, obsoleteBytes, pinnedBytes };
+  }
+
+  /**
+   * Reads all values in steps. Damage is only reported.
+   * @returns false if it has ended early, because the state is not loaded yet, or was replaced or closed.
+   */
+  *check(onDamage: (version: Version, error: CorruptionError) => void): Generator<void, boolean> {
     const folder = this.#folder;
     const values = this.#values;
     const read = (version: Version): void => {
@@ -166,27 +197,39 @@ export class StateFiles implements DurableState {
       }
     };
     const steps = checkValues(() => this.#state.current(), read);
-    while (this.#values === values && folder.isOpen && steps.next().done !== true) yield;
+    while (values !== undefined && this.#values === values && folder.isOpen) {
+      if (steps.next().done === true) return true;
+      yield;
+    }
+    return false;
   }
 
-  #sparseSegments(fraction: number): Segment[] {
-    const sparse = this.#values?.segments.filter(({ used, size }) => used < size * fraction) ?? [];
+  #sparseSegments(fraction: number): { sparse: Segment[]; skipped: Segment[] } {
+    const all = this.#values?.segments.filter(({ used, size }) => used < size * fraction) ?? [];
     // A view keeps the source and the target of a rewrite. If targets were rewritten too, it would keep ever more.
-    return sparse.filter((segment) => !this.#folder.hasOlderPin(segment));
+    const isSkipped = (segment: Segment): boolean => segment.used > 0 && this.#folder.hasOlderPin(segment);
+    return { sparse: all.filter((segment) => !isSkipped(segment)), skipped: all.filter(isSkipped) };
   }
 
-  #considerRewrite(): void {
+  readonly #considerRewrite = (): void => {
     if (this.#rewriting !== undefined || this.#awaitsCheckpoint) return;
     this.#lacksSpace = false;
     const { size, history } = this.#state.current();
-    const sparse = this.#sparseSegments(SPARSE);
-    const gain = sparse.reduce((sum, segment) => sum + segment.size - segment.used, 0);
+    const { sparse, skipped } = this.#sparseSegments(SPARSE);
+    if (skipped.length > 0) this.afterViews(this.#considerRewrite);
+    const gain = unusedBytes(sparse);
     // A rewrite visits every version, so the gain must grow with their number.
     const cost = (history.values?.usedBytes ?? 0) / 4 + (size + history.size) * REFERENCE_BYTES;
     if (gain < Math.max(cost, REWRITE_SEGMENTS * this.#folder.segmentBytes)) return;
-    this.#beginRewrite(sparse, false).catch((error: unknown) => {
+    this.#rewriteInBackground(sparse).catch((error: unknown) => {
       this.#folder.warn(`unused space in ${this.#folder.path} was not freed: ${errorMessage(error)}`);
     });
+  };
+
+  async #rewriteInBackground(sparse: readonly Segment[]): Promise<void> {
+    await this.#beginRewrite(sparse, false);
+    if (this.#folder.isOpen && this.#folder.obsoleteBytes > 0 && this.wantsCheckpoint)
+      await this.#requestCheckpoint?.();
   }
 
   #beginRewrite(sparse: readonly Segment[], isRequested: boolean): Promise<void> {

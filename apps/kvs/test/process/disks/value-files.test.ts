@@ -96,8 +96,11 @@ describe('kvs serve and its files of values', function () {
       await output(['put', 'later', 'x', ...on(fleet)]);
       await fleet.client('n1').takeSnapshot(fleet.node('n1').address);
       await fleet.kill('n1');
-      for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
+      const names = readdirSync(folder);
+      for (const name of names) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
       await fleet.start('n1');
+      await output(['get', 'later', ...on(fleet)]);
+      expect(readdirSync(folder), 'a start from a snapshot would replace the files').to.include.members(names);
       await until(() => fleet.log('n1').includes('has a damaged value'), 'the damage is logged');
       await output(['put', 'large', 'new', ...on(fleet)]);
       await output(['compact', ...on(fleet)]);
@@ -118,6 +121,7 @@ describe('kvs serve and its files of values', function () {
     expect(hasFiles('n1')).to.equal(true);
     await directory.change({ type: 'place', group: 'main', hosts: ['n2'] });
     await until(() => !hasFiles('n1') && hasFiles('n2'), 'only n2 has the files');
+    expect(await output(['defrag', '--endpoints', fleet.addressesOf('n1', 'n2').join()])).to.include('group main');
     expect(Buffer.from((await client.get('large'))?.value ?? []).toString()).to.equal(VALUE);
   });
 });
