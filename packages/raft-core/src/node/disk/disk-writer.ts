@@ -17,6 +17,8 @@ export interface ReserveDeps {
   checkSpace(bytes: number): Promise<void>;
   /** See `reserveShareOf`. */
   shareOf(group: GroupId): number;
+  /** The least `retryDelayOf` of all groups. */
+  retryDelay(): number;
   /** Called repeatedly while the disk is full. */
   freeSpace(): void;
 }
@@ -285,7 +287,7 @@ export class DiskWriter {
     }
     this.#isBlocked = true;
     this.#scheduleSpaceCheck();
-    this.#retry = this.#clock.setTimer(FULL_RETRY_MS, () => {
+    this.#retry = this.#clock.setTimer(this.#reserve?.retryDelay() ?? FULL_RETRY_MS, () => {
       this.#retry = undefined;
       this.kick();
     });

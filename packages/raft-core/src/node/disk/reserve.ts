@@ -3,6 +3,11 @@ import type { ConsensusState } from '../../consensus/state.js';
 /** Milliseconds between two tries of a write that the disk has refused. */
 export const FULL_RETRY_MS = 250;
 
+/** A leader steps down if its disk is silent for an election timeout, so short timeouts need quicker retries. */
+export function retryDelayOf({ options }: Readonly<ConsensusState>): number {
+  return Math.min(FULL_RETRY_MS, options.electionTimeoutMin / 4);
+}
+
 /** The fractions of the reserve for any entries, and for those that a new leader needs before it serves reads. */
 const ENTRY_SHARE = 1 / 2;
 const ELECTION_SHARE = 3 / 4;
@@ -19,7 +24,7 @@ const BYTES_PER_MS = 1;
  */
 export function reserveShareOf(s: Readonly<ConsensusState>, waited: number): number {
   const leaderDelay = s.commitIndex > s.log.durableIndex ? s.options.electionTimeoutMax : 0;
-  if (waited < (s.role === 'leader' ? leaderDelay : 1.5 * FULL_RETRY_MS)) return 0;
+  if (waited < (s.role === 'leader' ? leaderDelay : 1.5 * retryDelayOf(s))) return 0;
   const isElected = s.leader !== undefined && s.log.termAt(s.commitIndex) === s.term;
   return isElected ? ENTRY_SHARE : ELECTION_SHARE;
 }

@@ -13,6 +13,7 @@ import type { RaftStorage, StoredState } from '../../ports/storage.js';
 import type { CallContext, PeerIdentity, PeerTraffic, Transport, TransportHandlers } from '../../ports/transport.js';
 import { Contacts } from './contacts.js';
 import { DiskWriter, type DiskWriterHandlers, type ReserveDeps } from '../disk/disk-writer.js';
+import { FULL_RETRY_MS, retryDelayOf } from '../disk/reserve.js';
 import { Elections } from './elections.js';
 import { Events, type HostEvents } from '../events.js';
 import type { GroupDriver } from '../group/group-driver.js';
@@ -176,7 +177,9 @@ export class RaftHost {
       },
       onFull: (full) => {
         this.events.emit('diskFull', { full });
-        if (!full) for (const { consensus } of this.#groups.drivers.values()) consensus.setLacksSpace(false);
+        // Set before the entries are stored: a follower that rests after that could not report it.
+        const lacksSpace = full && options.storage.checkSpace !== undefined;
+        for (const { consensus } of this.#groups.drivers.values()) consensus.setLacksSpace(lacksSpace);
       },
       onUnblocked: () => {
         for (const group of this.#groups.drivers.values()) group.diskFull(false);
@@ -281,6 +284,11 @@ export class RaftHost {
     return {
       checkSpace: storage.checkSpace.bind(storage),
       shareOf: (group) => this.#groups.drivers.get(group)?.reserveShare ?? 0,
+      retryDelay: () =>
+        [...this.#groups.drivers.values()].reduce(
+          (least, { consensus }) => Math.min(least, retryDelayOf(consensus.state)),
+          FULL_RETRY_MS,
+        ),
       freeSpace: () => this.#groups.drivers.forEach((group) => group.freeSpace()),
     };
   }

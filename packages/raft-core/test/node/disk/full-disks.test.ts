@@ -72,6 +72,21 @@ describe('nodes with full disks (rule 17)', () => {
     await all.write(leader, LARGE);
   });
 
+  for (const who of ['all', 'followers'])
+    it(`commit only small commands with a short election timeout, if ${who} are full`, async () => {
+      const consensus = { heartbeatInterval: 20, electionTimeoutMin: 100, electionTimeoutMax: 200 };
+      const { all, leader, free } = await start(['a', 'b', 'c']);
+      for (const node of all.nodes.values()) watch(node.group.tune(new Map(Object.entries(consensus))));
+      await all.write(leader, 'one');
+      const { term } = leader.group.status();
+      for (const node of all.nodes.values()) if (who === 'all' || node !== leader) free.set(node, RESERVE);
+      await all.write(leader, 'delete');
+      expect(leader.group.status()).to.include({ role: 'leader', term });
+      await all.clock.advance(5_000);
+      const large = watch(leader.group.write(bytes(LARGE)));
+      await all.until('it is refused', () => large.ending === 'STORAGE_FULL');
+    });
+
   it('are not made the leader while the others have space', async () => {
     const { all, leader, free } = await start(['a', 'b', 'c']);
     const changed = watch(leader.group.changeMembership([{ type: 'prioritize', id: leader.id, priority: 1 }]));

@@ -8,7 +8,8 @@ import { ManualClock } from '../../support/manual-clock.js';
 /** The shares at the first retry, at the second one, and after an election timeout. */
 function shares(changes: object): number[] {
   const log = { durableIndex: 5, termAt: () => 2 };
-  const state = { role: 'follower', leader: 'n1', term: 2, commitIndex: 5, log, options: { electionTimeoutMax: 3000 } };
+  const options = { electionTimeoutMin: 1000, electionTimeoutMax: 3000 };
+  const state = { role: 'follower', leader: 'n1', term: 2, commitIndex: 5, log, options };
   return [250, 500, 3000].map((waited) =>
     reserveShareOf({ ...state, ...changes } as unknown as ConsensusState, waited),
   );
