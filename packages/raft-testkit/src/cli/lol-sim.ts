@@ -3,7 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../sim/kernel/kernel.js';
-import { runScenario, runSeed, type RunOptions, type SeedResult } from '../sim/run-seed.js';
+import { runScenario, type RunOptions, type SeedResult } from '../sim/run-seed.js';
+import { SimRandom } from '../sim/kernel/random.js';
+import { drawScenario } from '../sim/scenarios/draw-scenario.js';
+import { withReserve } from '../sim/scenarios/reserve-scenario.js';
 import { durableReplay } from '../sim/scenarios/durable-scenario.js';
 import { decodeReplay, encodeReplay } from '../sim/scenarios/scenario-json.js';
 import { shrink } from '../sim/shrink.js';
@@ -43,15 +46,21 @@ function version(): string {
   return (JSON.parse(manifest) as { version: string }).version;
 }
 
-function runNumber(seed: number, { steady, durable, nodes }: SimOptions, run: RunOptions): Promise<SeedResult> {
-  if (durable) return runScenario(durableReplay(seed, nodes), run);
-  return steady ? runScenario({ seed, scenario: steadyScenario(nodes ?? 3) }, run) : runSeed(seed, run);
+function runNumber(
+  seed: number,
+  { steady, durable, reserve, nodes }: SimOptions,
+  run: RunOptions,
+): Promise<SeedResult> {
+  if (steady) return runScenario({ seed, scenario: steadyScenario(nodes ?? 3) }, run);
+  const replay = durable ? durableReplay(seed, nodes) : { seed, scenario: drawScenario(new SimRandom(seed), nodes) };
+  return runScenario(reserve ? withReserve(replay) : replay, run);
 }
 
 async function runAll(options: SimOptions, run: RunOptions): Promise<number> {
   const { json, trace, keepGoing, count, seconds } = options;
   const nodes = options.nodes === undefined ? '' : ` --nodes ${options.nodes}`;
-  const replayFlags = `${nodes}${options.steady ? ' --steady' : ''}${options.durable ? ' --durable' : ''}`;
+  const profiles = (['steady', 'durable', 'reserve'] as const).filter((name) => options[name]);
+  const replayFlags = nodes + profiles.map((name) => ` --${name}`).join('');
   const summary = new Summary();
   for (const seed of options.seeds) {
     if (summary.seconds >= seconds) break;
@@ -133,6 +142,11 @@ async function main(): Promise<number> {
   // Rejected calls create thousands of errors whose stack traces are never read.
   Error.stackTraceLimit = options.trace ? 10 : 0;
   let kernel: Kernel | undefined;
+  // As an uncaught error, a closed pipe would be printed to that pipe, without end.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') process.stderr.write(`lol-sim: ${error.message}\n`);
+    process.exit(1);
+  });
   // An unhandled rejection in a simulated host fails the seed. It must not end the simulator's process.
   process.on('uncaughtException', (error: Error) => {
     if (kernel === undefined) throw error;

@@ -14,6 +14,7 @@ settings, load and faults. After every step, all safety rules are checked.
   --nodes N        only clusters of N nodes, 1 to 7 (default: all sizes)
   --steady         default settings, steady load and no faults, to measure speed (3 nodes unless you give --nodes)
   --durable        the apps keep their state in files, which have faults too
+  --reserve        the disks have a reserve, and fill up to different levels
   --trace          print every event of each run
   --shrink         with --seed or --scenario: look for a smaller run that breaks the same rule
   --out FILE       file for the result of --shrink (default lol-sim-SEED.json)
@@ -33,6 +34,7 @@ export interface SimOptions {
   readonly nodes: number | undefined;
   readonly steady: boolean;
   readonly durable: boolean;
+  readonly reserve: boolean;
   readonly trace: boolean;
   readonly shrink: boolean;
   readonly out: string | undefined;
@@ -63,6 +65,7 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
       nodes: { type: 'string' },
       steady: { type: 'boolean', default: false },
       durable: { type: 'boolean', default: false },
+      reserve: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
       out: { type: 'string' },
@@ -79,8 +82,9 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
   if (values.shrink && values.seed === undefined && values.scenario === undefined)
     throw new Error('--shrink needs the --seed or --scenario that fails');
   if (values.steady && values.scenario !== undefined) throw new Error('--steady and --scenario are mutually exclusive');
-  if (values.durable && (values.steady || values.scenario !== undefined))
-    throw new Error('--durable, --steady and --scenario are mutually exclusive');
+  const addition = (['durable', 'reserve'] as const).find((name) => values[name]);
+  if (addition !== undefined && (values.steady || values.scenario !== undefined))
+    throw new Error(`--${addition}, --steady and --scenario are mutually exclusive`);
   const fresh = values.seeds === 'fresh';
   if (fresh && values.for === undefined) throw new Error('--seeds fresh needs --for, or it would never end');
   const list = fresh ? undefined : parseSeeds(values.seed ?? values.seeds ?? '1..100');
@@ -92,6 +96,7 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
     nodes: values.nodes === undefined ? undefined : parseInteger('nodes', values.nodes, 1, 7),
     steady: values.steady,
     durable: values.durable,
+    reserve: values.reserve,
     trace: values.trace,
     shrink: values.shrink,
     out: values.out,

@@ -8,7 +8,7 @@ const PLAYGROUND = 'http://127.0.0.1:5173/playground.html';
 /** The URL that replays a run. By the hash of the trace, the playground notices if its build runs differently. */
 export async function playgroundLink(result: SeedResult, options: SimOptions): Promise<string> {
   const link = new URLSearchParams();
-  if (options.shrink || options.durable || options.scenario !== undefined) {
+  if (options.shrink || options.durable || options.reserve || options.scenario !== undefined) {
     link.set('scenario', await packReplay(result));
   } else {
     link.set('sim', String(result.seed));

@@ -1,5 +1,7 @@
 import { Administrator } from './actors/administrator.js';
 import { checkHistories } from './checks/check-histories.js';
+import { checkReserve } from './checks/reserve-checks.js';
+import { DiskFiller } from './actors/disk-filler.js';
 import { DiskLosses } from './actors/disk-losses.js';
 import { drawScenario } from './scenarios/draw-scenario.js';
 import { Duplicates } from './actors/duplicates.js';
@@ -61,6 +63,7 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   onCluster?.(cluster);
   configureNodes(cluster, scenario);
   const durable = scenario.durable && new DurableRun(cluster, scenario.durable);
+  const filler = DiskFiller.of(cluster, scenario);
   const upgrader = Upgrader.of(cluster, scenario);
   const late = startNodes(cluster, scenario);
   const workload = new Workload(cluster, scenario);
@@ -72,7 +75,7 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   const duplicates = Duplicates.of(cluster, scenario);
   const newGroups = NewGroups.of(cluster, scenario);
   await cluster.kernel.run(() => false, scenario.duration);
-  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates, durable]) actor?.stop();
+  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates, durable, filler]) actor?.stop();
   let undecided = 0;
   if (cluster.kernel.violation === undefined) {
     nemesis.stop();
@@ -161,6 +164,7 @@ async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: N
     await checkBootstrap(cluster, groups, absent);
     if (isSound()) await checkLiveness(cluster);
   }
+  if (scenario.reserve !== undefined && isSound()) await checkReserve(cluster);
   if (scenario.failover === true && isSound()) await checkFailover(cluster);
 }
 

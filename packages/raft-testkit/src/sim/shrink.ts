@@ -32,6 +32,7 @@ function reductions(from: Scenario): Reduction[] {
     { what: 'no sessions', apply: ({ sessions: _, ...s }) => s },
     { what: 'one build', apply: ({ upgrades: _, ...s }) => s },
     { what: 'one election timeout', apply: ({ electionTimeouts: _, ...s }) => s },
+    { what: 'no reserve', apply: ({ reserve: _, ...s }) => s },
     { what: 'state in memory', apply: ({ durable: _, ...s }) => s },
     { what: 'no snapshots', apply: ({ compaction: _, durable: _durable, ...s }) => s },
     to('a quiet network', { network: QUIET_NETWORK }),

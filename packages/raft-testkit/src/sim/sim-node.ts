@@ -247,7 +247,7 @@ export class SimNode {
         this.files?.processEnded();
         this.#incarnation = undefined;
         // The faults may have ended while the process was paused. Nothing else would restart it then.
-        if (error instanceof StorageFullError && !this.disk.full) this.start();
+        if (error instanceof StorageFullError && this.disk.hasSpace()) this.start();
         else if (transport.isAddressInUse) {
           this.failingStarts = Math.max(0, this.failingStarts - 1);
           this.start();

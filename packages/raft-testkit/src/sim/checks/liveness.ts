@@ -1,5 +1,5 @@
 import { crc32c, encodeSessions, findMember, groupId, isJoint, type RaftGroup } from '@lolraft/raft-core';
-import type { CallEnd } from '../workload/calls.js';
+import type { CallEnd, SimCall } from '../workload/calls.js';
 import type { NewGroups } from '../actors/new-groups.js';
 import type { SimCluster } from '../sim-cluster.js';
 import type { SimNode } from '../sim-node.js';
@@ -15,6 +15,7 @@ const CATCH_UP_MS_PER_ENTRY = 8;
 const STATE_CHECK_WRITES = 4;
 /** Milliseconds before another try. */
 const RETRY_MS = 20;
+const PROBE_KEY = 200;
 
 /**
  * Checks liveness after the faults have ended. Within a bound, each group has one leader and serves a new write and a
@@ -130,7 +131,7 @@ export async function checkFailover(cluster: SimCluster): Promise<void> {
 }
 
 /** Milliseconds within which a cluster without faults must have recovered. */
-function recoveryTime({ nodes, ledgers, consensus }: SimCluster): number {
+export function recoveryTime({ nodes, ledgers, consensus }: SimCluster): number {
   const entries = Math.max(...nodes.flatMap(({ disk }) => ledgers.map((l) => lastIndex(disk, l.group))));
   return RECOVERY_ELECTION_TIMEOUTS * consensus.electionTimeoutMax + 5_000 + entries * CATCH_UP_MS_PER_ENTRY;
 }
@@ -139,13 +140,25 @@ function lastIndex(disk: SimCluster['nodes'][number]['disk'], group: string): nu
   return disk.group(groupId(group))?.lastIndex ?? 0;
 }
 
-/** Retries at the current leader until a write and then a read succeed. */
-async function serve(cluster: SimCluster, group: number, deadline: number): Promise<boolean> {
-  const key = 200;
-  const write = (leader: SimNode, done: (end: CallEnd) => void) =>
-    cluster.write(leader, cluster.put(key, 7, group), {}, done);
-  const read = (leader: SimNode, done: (end: CallEnd) => void) => cluster.read(leader, group, key, {}, done);
-  for (const send of [write, read]) {
+/** Sends one call. Returns undefined if the node is down. */
+export type Probe = (leader: SimNode, done: (end: CallEnd) => void) => SimCall | undefined;
+
+export function writeProbe(cluster: SimCluster, group: number, padding = 0): Probe {
+  return (leader, done) => cluster.write(leader, cluster.put(PROBE_KEY, 7, group), { padding }, done);
+}
+
+export function readProbe(cluster: SimCluster, group: number): Probe {
+  return (leader, done) => cluster.read(leader, group, PROBE_KEY, {}, done);
+}
+
+/** Retries at the current leader until each probe has succeeded, in order. */
+export async function serve(
+  cluster: SimCluster,
+  group: number,
+  deadline: number,
+  probes = [writeProbe(cluster, group), readProbe(cluster, group)],
+): Promise<boolean> {
+  for (const send of probes) {
     const ends: CallEnd[] = [];
     while (ends.at(-1)?.type !== 'ok') {
       if (cluster.now >= deadline || cluster.kernel.violation !== undefined) return false;

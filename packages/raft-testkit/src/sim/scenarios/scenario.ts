@@ -154,6 +154,8 @@ export interface Scenario {
   readonly compaction?: Partial<CompactionOptions>;
   /** Undefined: apps keep their state in memory. Needs `compaction`. */
   readonly durable?: DurableSettings;
+  /** Undefined: disks have no reserve. `every` is the mean milliseconds between two changes of their free space. */
+  readonly reserve?: { readonly every: number };
   readonly snapshots: SnapshotSettings;
   readonly snapshotPadding: number;
   /** Simulated milliseconds with faults. */

@@ -15,6 +15,7 @@ import {
 import { storedGroupName } from '@lolraft/raft-core/internal';
 import { copyPlain } from '../network/copy-plain.js';
 import { GroupImage } from './disk-image.js';
+import type { SimSpace } from './sim-space.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -83,6 +84,8 @@ export class SimDisk {
   #copiedNotes: Uint8Array | undefined;
   /** While true, writes that need space are refused. */
   full = false;
+  /** @internal Undefined: the disk has no reserve. Set it before a process starts. */
+  space: SimSpace | undefined;
   #hanging = false;
   #stuck: (() => void)[] = [];
   #failAt: { write: number; point: 'before' | 'after' } | undefined;
@@ -135,6 +138,11 @@ export class SimDisk {
   /** Whether a write has failed since the process started. */
   get poisoned(): boolean {
     return this.#poisoned !== undefined;
+  }
+
+  /** @internal Whether this many bytes are free above the reserve. */
+  hasSpace(bytes = 0): boolean {
+    return !this.full && this.space?.fits(bytes) !== false;
   }
 
   // ---- faults ----
@@ -272,7 +280,7 @@ export class SimDisk {
   write(process: SimProcess, writes: readonly GroupWrite[]): Promise<void> {
     this.#writes++;
     if (this.#busy) this.#kernel.violate('port', 'a second write while one is under way');
-    if (this.full && writes.some((write) => this.#needsSpace(write))) {
+    if (writes.some((write) => this.#needsSpace(write)) && (this.full || this.space?.tryTake(writes) === false)) {
       for (const { group, truncateFrom } of writes) {
         const image = this.#groups.get(group);
         if (image === undefined || truncateFrom === undefined) continue;

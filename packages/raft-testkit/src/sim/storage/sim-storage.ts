@@ -8,6 +8,7 @@ import {
   IdentityMismatchError,
   type RaftStorage,
   type StorageCapabilities,
+  StorageFullError,
   type StoredGroup,
   type StoredState,
   type StoreIdentity,
@@ -20,6 +21,8 @@ import type { SimDisk } from './sim-disk.js';
 /** One process's handle on a simulated disk. No call settles after the process has died. */
 export class SimStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };
+  /** @internal Only for a disk with a reserve. */
+  readonly checkSpace?: (bytes: number) => Promise<void>;
   readonly #kernel: Kernel;
   readonly #disk: SimDisk;
   readonly #process: SimProcess;
@@ -29,6 +32,11 @@ export class SimStorage implements RaftStorage {
     this.#kernel = kernel;
     this.#disk = disk;
     this.#process = process;
+    if (disk.space === undefined) return;
+    this.checkSpace = (bytes) =>
+      this.#call(true, () => {
+        if (!disk.hasSpace(bytes)) throw new StorageFullError('the simulated disk is full');
+      });
   }
 
   #call<T>(read: boolean, run: () => T): Promise<T> {
