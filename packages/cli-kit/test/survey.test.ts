@@ -194,6 +194,13 @@ describe('a status survey', () => {
     expect(isHealthy(found.answers)).to.equal(false);
   });
 
+  it('is not healthy while a replica waits for a failed snapshot', async () => {
+    const snapshot = { ...status('n2').snapshot, failure: 'no space', blocksReplica: true };
+    const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { snapshot }) }), ['ws://n2:1']);
+    expect(isHealthy(found.answers)).to.equal(false);
+    expect(statusTable(found)).to.match(/^n2 .* it waits for a snapshot: no space$/m);
+  });
+
   it('shows other problems beside a failed snapshot', async () => {
     const snapshot = { ...status('n2').snapshot, failure: 'no space' };
     const n2 = status('n2', { snapshot, settings: [{ name: 'files', value: 'a bad line' }] });

@@ -135,7 +135,7 @@ export function statusCommands(calls: Calls): Command[] {
       .description('show the status of each node')
       .addHelpText(
         'after',
-        '\nExit codes: 0 if there is a leader and every node responds, else 1.\n' +
+        '\nExit codes: 0 if there is a leader and every node responds and is healthy, else 1.\n' +
           'With shards, that must hold for all groups, unless --group names one.\n',
       )
       .action(calls.online(status, { showsNodes: true })),

@@ -74,8 +74,16 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
     failure ??
       (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
       divergence?.message ??
-      [diskNote(response.status), snapshot.failure, ...serverNotes(response.status)].filter(Boolean).join('; '),
+      [diskNote(response.status), snapshotNote(response.status), ...serverNotes(response.status)]
+        .filter(Boolean)
+        .join('; '),
   ];
+}
+
+function snapshotNote({ role, snapshot: { failure = '', blocksReplica } }: NodeStatus): string {
+  return blocksReplica === true
+    ? `${role === 'leader' ? 'a follower' : 'it'} waits for a snapshot: ${failure}`
+    : failure;
 }
 
 function diskNote({ disk }: NodeStatus): string {
@@ -90,7 +98,7 @@ export function responseToJson(response: NodeResponse): object {
 }
 
 function hasUsableState({ failure, divergence, snapshot }: NodeStatus): boolean {
-  return (failure ?? divergence) === undefined && snapshot.activity !== 'unreadable';
+  return (failure ?? divergence) === undefined && snapshot.activity !== 'unreadable' && snapshot.blocksReplica !== true;
 }
 
 /** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has its state. */

@@ -252,6 +252,8 @@ function replicaProblems(member: Member, best: NodeStatus, leader: string | unde
   if (status.snapshot.activity === 'unreadable') return error('cannot read its snapshot', DAMAGED);
   if (best.role === 'leader' && (status.leader !== best.id || replicationOf(best, id).connected === false))
     return warning('does not follow the leader', CONNECTION_ADVICE);
+  if (status.snapshot.blocksReplica === true)
+    return error('has a failed snapshot, so a replica cannot catch up', 'read why in its log, or in "raftctl status"');
   if (status.snapshot.failure !== undefined) return warning('has a failed snapshot', 'read why in its log');
   return lagProblems(id, Math.max(rowOf(member, best).lag ?? 0, status.commitIndex - status.appliedIndex));
 }

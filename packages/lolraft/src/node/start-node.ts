@@ -7,7 +7,7 @@ import {
   type RestoreSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, reportProblemsInStatus } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
 import { abortOnSignal } from './end-on-signal.js';
@@ -49,7 +49,7 @@ export interface AppLifecycle {
   close?(): Promise<void>;
   /** Metrics of the app, beside those of the node. */
   readonly metrics?: MetricSource;
-  /** Problems of the app, for the status page. */
+  /** Problems of the app, for the status page and `raftctl status`. */
   readonly notes?: readonly Check[];
 }
 
@@ -172,7 +172,7 @@ async function startRaft<C, R, Q, A>(
     app,
     storage,
     snapshots,
-    transport,
+    transport: lifecycle.notes === undefined ? transport : reportProblemsInStatus(transport, lifecycle.notes),
     forward: { transport: clientTransport },
     services: (node) => [
       clusterNameService(options.cluster),

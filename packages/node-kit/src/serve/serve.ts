@@ -16,7 +16,7 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { parseStoredGroupName } from '@lolraft/raft-core/internal';
+import { parseStoredGroupName, reportProblemsInStatus } from '@lolraft/raft-core/internal';
 import { drainHost, groupStatusSource, logHost } from '@lolraft/service-kit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { TlsOptions } from '@lolraft/transport-ws';
@@ -36,7 +36,6 @@ import { ignoredRestore, restoreSource } from '../backup/restore-source.js';
 import { clusterOfPlacedRestore, preparePlacedRestore, refuseStartWithoutBackup } from '../backup/restore-start.js';
 import type { Settings } from '../settings/settings.js';
 import { openSnapshots } from './snapshots.js';
-import { reportProblemsInStatus } from './status-problems.js';
 import { abortStartOn, openTransport } from './transport.js';
 import {
   FileProblems,
@@ -110,7 +109,7 @@ export async function serve<Own extends object>(
         : await initialize(app, initialSettings, { storage, secrets }, log, signal);
     const composition = await app.compose(settings);
     const opened = await openTransport(settings, secrets, (warning) => log.warn(warning), composition.clientMemory);
-    const transport = reportProblemsInStatus(abortStartOn(signal, opened), problems, composition.notes);
+    const transport = reportProblemsInStatus(abortStartOn(signal, opened), composition.notes, problems);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();

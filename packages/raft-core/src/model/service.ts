@@ -414,6 +414,8 @@ export interface SnapshotStatus {
   readonly total: number;
   /** Why the last snapshot attempt failed, in human-readable form. Undefined if it succeeded. */
   readonly failure: string | undefined;
+  /** True if a replica waits for that snapshot: this node could not fetch it, or could not make it for a follower. */
+  readonly blocksReplica?: boolean;
 }
 
 /** The build that a node runs. */

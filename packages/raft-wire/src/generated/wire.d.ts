@@ -6890,6 +6890,9 @@ export namespace lol {
             /** Why the last snapshot attempt failed. Human-readable, at most 4,096 bytes of UTF-8. */
             failure?: (string|null);
 
+            /** A replica waits for that snapshot: this node could not fetch it, or could not make it for a follower. */
+            blocksReplica: boolean;
+
             /**
              * Encodes the specified SnapshotStatus message. Does not implicitly {@link lol.v1.SnapshotStatus.verify|verify} messages.
              * @param message SnapshotStatus message or plain object to encode
@@ -6928,6 +6931,9 @@ export namespace lol {
 
                 /** Why the last snapshot attempt failed. Human-readable, at most 4,096 bytes of UTF-8. */
                 failure?: (string|null);
+
+                /** A replica waits for that snapshot: this node could not fetch it, or could not make it for a follower. */
+                blocksReplica?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

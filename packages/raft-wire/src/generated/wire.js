@@ -3030,6 +3030,7 @@ class lol_v1_SnapshotStatus {
     this.received = 0;
     this.total = 0;
     this.failure = null;
+    this.blocksReplica = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3040,6 +3041,7 @@ class lol_v1_SnapshotStatus {
     if ((v = m.received) != null && v !== 0) w.uint32(24).uint64(v);
     if ((v = m.total) != null && v !== 0) w.uint32(32).uint64(v);
     if ((v = m.failure) != null) w.uint32(42).string(v);
+    if ((v = m.blocksReplica) != null && v !== false) w.uint32(48).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3053,6 +3055,7 @@ class lol_v1_SnapshotStatus {
         case 24: m.received = r.uint64(); break;
         case 32: m.total = r.uint64(); break;
         case 42: m.failure = r.stringVerify(); break;
+        case 48: m.blocksReplica = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

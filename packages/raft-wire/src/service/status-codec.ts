@@ -77,18 +77,25 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
 }
 
 function snapshotToProto(status: SnapshotStatus): proto.SnapshotStatus.$Properties | null {
-  const { size, activity, received, total, failure } = status;
-  const isEmpty = size === 0 && received === 0 && total === 0;
+  const { size, activity, received, total, failure, blocksReplica = false } = status;
+  const isEmpty = size === 0 && received === 0 && total === 0 && !blocksReplica;
   if (isEmpty && activity === NO_SNAPSHOT.activity && failure === undefined) return null;
   const text = failure === undefined ? null : cutText(failure, MAX_FAILURE_BYTES);
-  return { size, activity: ACTIVITIES.valueOf(activity), received, total, failure: text };
+  return { size, activity: ACTIVITIES.valueOf(activity), received, total, failure: text, blocksReplica };
 }
 
 function snapshotFromProto(m: proto.SnapshotStatus.$Properties | null | undefined): SnapshotStatus {
   if (!m) return NO_SNAPSHOT;
-  const { size, activity, received, total } = scalars(m);
+  const { size, activity, received, total, blocksReplica } = scalars(m);
   const failure = typeof m.failure === 'string' ? bounded('a failure', m.failure, MAX_FAILURE_BYTES) : undefined;
-  return { size, activity: present('the activity', ACTIVITIES.nameOf(activity)), received, total, failure };
+  return {
+    size,
+    activity: present('the activity', ACTIVITIES.nameOf(activity)),
+    received,
+    total,
+    failure,
+    ...(blocksReplica && { blocksReplica }),
+  };
 }
 
 function peerToProto({

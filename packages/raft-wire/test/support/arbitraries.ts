@@ -499,13 +499,17 @@ const peerStatus: fc.Arbitrary<PeerStatus> = fc.record(
 
 const snapshot: fc.Arbitrary<SnapshotStatus> = fc.oneof(
   fc.constant({ size: 0, activity: 'idle' as const, received: 0, total: 0, failure: undefined }),
-  fc.record({
-    size: uint53,
-    activity: fc.constantFrom(...(['idle', 'taking', 'fetching', 'installing', 'unreadable'] as const)),
-    received: uint53,
-    total: uint53,
-    failure: optional(text),
-  }),
+  fc.record(
+    {
+      size: uint53,
+      activity: fc.constantFrom(...(['idle', 'taking', 'fetching', 'installing', 'unreadable'] as const)),
+      received: uint53,
+      total: uint53,
+      failure: optional(text),
+      blocksReplica: fc.constant(true),
+    },
+    { requiredKeys: ['size', 'activity', 'received', 'total', 'failure'] },
+  ),
 );
 
 const membership: fc.Arbitrary<MembershipStatus> = fc.oneof(

@@ -86,7 +86,8 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
   return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
 }
 
-function stateProblemOf({ snapshot, divergence }: NodeStatus): string | undefined {
+function stateProblemOf({ role, snapshot, divergence }: NodeStatus): string | undefined {
   if (snapshot.activity === 'unreadable') return 'it cannot read its snapshot';
+  if (snapshot.blocksReplica === true && role !== 'leader') return 'it could not fetch a snapshot: see its log';
   return divergence?.repairing === true ? 'its state differs from that of the others' : undefined;
 }

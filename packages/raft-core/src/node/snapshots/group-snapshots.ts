@@ -1,5 +1,5 @@
 import type { Effect } from '../../consensus/effects.js';
-import { completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
+import { awaitsExport, completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
 import { raceAbort } from '../../internal/abort.js';
 import { ClosedError, UnavailableError, type RaftError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
@@ -307,9 +307,12 @@ export class GroupSnapshots {
     this.#retention.pin(tag);
   }
 
-  /** Verifies the snapshot at `index`, because a peer could not use it. */
+  /** A peer could not use the snapshot at `index`. It may be damaged, or too large for the peer's disk. */
   refused(index: number): void {
-    if (!this.#stopped && index === completeSnapshot(this.#deps.consensus.state)?.index) void this.#reader.verify();
+    const record = completeSnapshot(this.#deps.consensus.state);
+    if (this.#stopped || record?.index !== index) return;
+    if (this.#isAtCheckpoint && this.#exports.mayHaveShrunk) this.#exports.withdraw(record.tag);
+    else void this.#reader.verify();
   }
 
   received(from: NodeId, message: TransferMessage): void {
@@ -335,7 +338,15 @@ export class GroupSnapshots {
       received: fetching?.received ?? 0,
       total: fetching?.record.size ?? 0,
       failure: this.#receiver.failure ?? this.#creator.failure ?? this.#exporter?.failure,
+      ...((this.#receiver.failure !== undefined || this.#failsFollower) && { blocksReplica: true }),
     };
+  }
+
+  /** Whether a follower waits for an export that has failed. */
+  get #failsFollower(): boolean {
+    const { state } = this.#deps.consensus;
+    if (this.#exporter?.failure === undefined) return false;
+    return Array.from(state.leadership?.peers.values() ?? []).some((p) => awaitsExport(state, p));
   }
 
   #activity(): SnapshotStatus['activity'] {

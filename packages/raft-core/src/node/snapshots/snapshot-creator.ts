@@ -207,7 +207,7 @@ export class SnapshotCreator {
         // An abort, such as in favour of a fetched snapshot, is not a failure.
         if (signal.aborted) return;
         if (method === 'fold' && isDamage(error)) this.#isBaseLost = true;
-        this.#failed(error);
+        this.#failed(error, now);
       },
     );
     this.#making = { stop, done };
@@ -262,18 +262,23 @@ export class SnapshotCreator {
   }
 
   /** Fails the waiting callers, and retries after a backoff. */
-  #failed(error: unknown): void {
+  #failed(error: unknown, begun: number): void {
     this.#wanted = true;
-    this.#backOff(error);
+    this.#backOff(error, begun);
     this.#waiters.reject(error);
     this.#deps.wake();
   }
 
-  #backOff(error: unknown): void {
+  #backOff(error: unknown, begun = this.#deps.clock.now()): void {
     const { events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
     const limit = activeDurableState(this.#deps) === undefined ? Infinity : MAX_CHECKPOINT_BACKOFF * retryMin;
-    this.#retry = nextRetry(this.#deps, this.#retry, error, { retryMin, retryMax: Math.min(retryMax, limit) });
+    this.#retry = nextRetry(
+      this.#deps,
+      this.#retry,
+      { error, begun },
+      { retryMin, retryMax: Math.min(retryMax, limit) },
+    );
     events.emit('snapshotFailed', { group, what: 'take', error });
   }
 

@@ -81,10 +81,10 @@ describe('an app with a durable state (rule 25)', () => {
   for (const when of ['before', 'after'])
     it(`installs no snapshot while its files would not fit ${when} the fetch, and says why`, async () => {
       const { all, leader, late } = await behind();
-      appOf(leader).durableState.size = () => 3 * 2 ** 20;
+      appOf(leader).durableState.size = () => 30 * 2 ** 20;
       await result(all, leader.group.takeSnapshot());
       // The state shrinks after the snapshot.
-      appOf(leader).durableState.size = () => 0;
+      appOf(leader).durableState.size = () => 28 * 2 ** 20;
       let fittingChecks = when === 'before' ? 0 : 1;
       late.storage.checkSpace = async (size) => {
         if (size > 2 ** 21 && fittingChecks-- <= 0) throw new StorageFullError('add space');
@@ -92,12 +92,55 @@ describe('an app with a durable state (rule 25)', () => {
       const app = await restart(all, late);
       all.heal();
       await all.until('a retry has failed too', () => fittingChecks < -1);
-      expect(late.group.status().snapshot.failure).to.match(/1 MiB needs 3 MiB more.*add space/);
+      expect(late.group.status().snapshot.failure).to.match(/1 MiB needs 30 MiB more.*add space/);
+      expect(late.group.status().snapshot.blocksReplica).to.equal(true);
       expect(app.state).to.deep.equal([]);
       fittingChecks = Infinity;
       await all.until('it has caught up', () => app.state.length === leader.app.state.length);
       expect(late.group.status().snapshot.failure).to.equal(undefined);
     });
+
+  it('replaces a snapshot that does not fit when the state has shrunk, and not before', async () => {
+    const { all, leader, late } = await behind();
+    appOf(leader).durableState.size = () => 30_000;
+    let refusals = 0;
+    late.storage.checkSpace = async (size) => {
+      if (size > 20_000) throw new StorageFullError(`refusal ${++refusals}`);
+    };
+    const app = await restart(all, late);
+    all.heal();
+    await all.until('it has refused several offers', () => refusals > 3);
+    expect(appOf(leader).views).to.equal(1);
+    await all.write(leader, 'delete');
+    appOf(leader).durableState.size = () => 10_000;
+    await all.until('it has caught up', () => app.state.length === leader.app.state.length);
+    expect([appOf(leader).views, late.group.status().snapshot.blocksReplica]).to.deep.equal([2, undefined]);
+  });
+
+  it('replaces a refused snapshot of a state without a size only after a command and a pause', async () => {
+    const { all, leader, late } = await behind({ compaction: { pinLimit: 30_000 } });
+    late.storage.checkSpace = () => Promise.reject(new StorageFullError('add space'));
+    await restart(all, late);
+    all.heal();
+    await all.until('it has refused an offer', () => late.group.status().snapshot.failure !== undefined);
+    await all.write(leader, 'delete');
+    await all.clock.advance(20_000);
+    expect(appOf(leader).views).to.equal(1);
+    await all.clock.advance(80_000);
+    expect(appOf(leader).views).to.equal(2);
+  }).timeout(60_000);
+
+  it('reports a follower that waits for space on the leader, and serves it soon after space returns', async () => {
+    const { all, leader, late } = await behind({ compaction: { retryMin: 1_000, retryMax: 300_000 } });
+    fail(leader, 'create', new StorageFullError('add space'));
+    all.heal();
+    await all.clock.advance(70_000);
+    expect(leader.group.status().snapshot).to.include({ failure: 'add space', blocksReplica: true });
+    leader.snapshots.before = () => undefined;
+    await all.clock.advance(10_000);
+    expect(late.app.state).to.deep.equal(leader.app.state);
+    expect(leader.group.status().snapshot.blocksReplica).to.equal(undefined);
+  }).timeout(60_000);
 
   it('deletes the partial copy of an earlier export, also if the next export has the same index', async () => {
     const { all, leader, late } = await behind({ compaction: { keep: 1, pinLimit: 1_000 } });

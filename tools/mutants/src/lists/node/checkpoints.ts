@@ -109,5 +109,26 @@ export const CHECKPOINTS: readonly Mutant[] = [
     'durableState !== undefined',
     'durableState === null',
   ),
+  one(
+    'full-disk-install-ignores-the-size-of-files',
+    'rule 17',
+    'node/snapshots/transfer/snapshot-fetch',
+    'checkSpace(stateSize)',
+    'checkSpace(record.size)',
+  ),
+  one(
+    'full-disk-keeps-a-stale-export',
+    'rule 17',
+    'node/snapshots/durable/snapshot-exporter',
+    'SHRUNK_FRACTION = 0.9',
+    'SHRUNK_FRACTION = 0',
+  ),
+  one(
+    'full-disk-delays-snapshots-for-minutes',
+    'rule 17',
+    'node/snapshots/snapshot-retry',
+    'MAX_FULL_BACKOFF = 8',
+    'MAX_FULL_BACKOFF = 800',
+  ),
   one('the-throttle-never-ends', MINORITY, THROTTLE, 'begunAt < options.electionTimeoutMax', 'begunAt < 0'),
 ];

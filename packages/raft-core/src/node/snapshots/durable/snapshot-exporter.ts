@@ -12,6 +12,10 @@ import { SnapshotWaiters, type TakenSnapshot } from '../snapshot-waiters.js';
 
 /** An export fails if it stores nothing for this long. It allows for the final sync of a large file. */
 const STALL_MINUTES = 10;
+/** A refused export is made anew once the state is below this fraction of its size in that export. */
+const SHRUNK_FRACTION = 0.9;
+/** If the size is unknown, that happens after `pinLimit`, and after this multiple of the export's duration. */
+const RENEWAL_FACTOR = 10;
 
 export interface SnapshotExporterHooks {
   /** Whether the app's state may be copied now. */
@@ -38,6 +42,8 @@ export class SnapshotExporter {
   /** Of the running export, or else of the last one. */
   #progress: CatchUp = { index: 0, size: 0, copied: 0 };
   #progressAt = 0;
+  /** The last export that has succeeded. `stateSize` is 0 if unknown. */
+  #last = { index: Infinity, stateSize: 0, renewAt: Infinity };
 
   constructor(
     deps: SnapshotDeps,
@@ -60,6 +66,14 @@ export class SnapshotExporter {
     return this.#deps.clock.now() < this.#retry.at + this.#options().retryMax ? this.#retry.failure : undefined;
   }
 
+  /** Whether a new export is worth a try, for a follower that may have no space for the last one. */
+  get mayHaveShrunk(): boolean {
+    const { app, applier, clock } = this.#deps;
+    const { index, stateSize, renewAt } = this.#last;
+    if (applier.applied <= index) return false;
+    return stateSize > 0 ? (app.durableState?.size?.() ?? 0) < SHRUNK_FRACTION * stateSize : clock.now() >= renewAt;
+  }
+
   get deadline(): number {
     return this.#isDue ? -Infinity : this.#stallsAt;
   }
@@ -76,7 +90,7 @@ export class SnapshotExporter {
     if (now < this.#stallsAt) return;
     this.#job?.stop.abort();
     const message = `a snapshot made no progress for ${STALL_MINUTES} minutes: check the snapshot store and the app`;
-    this.#failed(new UnavailableError(message, 'not_applied'));
+    this.#failed(new UnavailableError(message, 'not_applied'), this.#progressAt);
   }
 
   get #isDue(): boolean {
@@ -125,7 +139,7 @@ export class SnapshotExporter {
     onStored(0);
     const making = makeSnapshot(this.#deps, 'copy', signal, this.#retention, { isUrgent: () => true, onStored });
     const record = await making.catch((error: unknown): undefined => {
-      if (!signal.aborted) this.#failed(error);
+      if (!signal.aborted) this.#failed(error, begun);
     });
     this.#job = undefined;
     if (record === undefined || signal.aborted) {
@@ -133,6 +147,8 @@ export class SnapshotExporter {
       this.#publish(consensus.state.exported);
     } else {
       this.#retry = NO_RETRY;
+      const pause = Math.max(this.#options().pinLimit, RENEWAL_FACTOR * (clock.now() - begun));
+      this.#last = { index, stateSize: stateSize ?? 0, renewAt: clock.now() + pause };
       this.#hooks.exported(record.tag, stateSize);
       this.#retention.exported(record.tag);
       this.#publish(record);
@@ -147,9 +163,9 @@ export class SnapshotExporter {
     this.#hooks.ended();
   }
 
-  #failed(error: unknown): void {
+  #failed(error: unknown, begun: number): void {
     const { events, group } = this.#deps;
-    this.#retry = nextRetry(this.#deps, this.#retry, error, this.#options());
+    this.#retry = nextRetry(this.#deps, this.#retry, { error, begun }, this.#options());
     this.#waiters.reject(error);
     events.emit('snapshotFailed', { group, what: 'take', error });
   }
@@ -158,7 +174,7 @@ export class SnapshotExporter {
     this.#deps.step({ type: 'exportChanged', now: this.#deps.clock.now(), record, isExporting: this.isBusy });
   }
 
-  /** Stops offering a snapshot that is deleted or damaged. */
+  /** Stops offering a snapshot that is deleted, damaged or needlessly large. */
   withdraw(tag: SnapshotTag): void {
     const { exported } = this.#deps.consensus.state;
     if (exported !== undefined && sameTag(exported.tag, tag)) this.#publish(undefined);

@@ -1,13 +1,6 @@
-import {
-  responderOf,
-  callHandler,
-  type ResponseEnd,
-  type ServiceResponse,
-  type Transport,
-  type TransportHandlers,
-} from '@lolraft/raft-core';
-import type { Check } from '@lolraft/service-kit';
-import type { FileProblems } from './security.js';
+import type { ServiceResponse } from '../model/service.js';
+import { callHandler, responderOf } from '../ports/call-handler.js';
+import type { ResponseEnd, Transport, TransportHandlers } from '../ports/transport.js';
 
 /** The wire format's limit on the value of a setting. */
 const MAX_TEXT = 1024;
@@ -18,15 +11,15 @@ const MAX_TEXT = 1024;
  */
 export function reportProblemsInStatus<T extends Transport>(
   transport: T,
-  files: FileProblems,
-  notes: readonly Check[] = [],
+  notes: readonly { problem(): string | undefined }[] = [],
+  files?: { readonly text: string | undefined },
 ): T {
   const start = transport.start.bind(transport);
   const withProblems = (response: ServiceResponse): ServiceResponse => {
     if (response.type !== 'status') return response;
     const { status } = response;
     const problems = [
-      { name: 'files', value: files.text ?? '' },
+      { name: 'files', value: files?.text ?? '' },
       { name: 'notes', value: notes.flatMap((note) => note.problem() ?? []).join('; ') },
     ].flatMap(({ name, value }) => (value === '' ? [] : { name, value: value.slice(0, MAX_TEXT) }));
     return { ...response, status: { ...status, settings: [...status.settings, ...problems] } };
