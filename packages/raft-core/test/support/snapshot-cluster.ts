@@ -134,6 +134,7 @@ export class FoldingApp extends ListApp {
 }
 
 export interface NodeSettings {
+  readonly timing?: Record<'heartbeatInterval' | 'electionTimeoutMin' | 'electionTimeoutMax', number>;
   readonly compaction?: Partial<CompactionOptions>;
   readonly app?: ListApp;
   /** Groups beside `main`, by name. */
@@ -222,6 +223,7 @@ export class SnapshotCluster {
       rest = true,
       checkInterval = 1000,
       snapshotPatience,
+      timing,
       initial = 'new',
       cluster = NAME,
       build,
@@ -250,6 +252,7 @@ export class SnapshotCluster {
           heartbeatInterval: 100,
           electionTimeoutMin: 500,
           electionTimeoutMax: 2000,
+          ...timing,
           rest,
           checkInterval,
           ...(logCacheBytes === undefined ? undefined : { logCacheBytes }),

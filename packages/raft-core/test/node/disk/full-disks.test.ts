@@ -74,10 +74,8 @@ describe('nodes with full disks (rule 17)', () => {
 
   for (const who of ['all', 'followers'])
     it(`commit only small commands with a short election timeout, if ${who} are full`, async () => {
-      const consensus = { heartbeatInterval: 20, electionTimeoutMin: 100, electionTimeoutMax: 200 };
-      const { all, leader, free } = await start(['a', 'b', 'c']);
-      for (const node of all.nodes.values()) watch(node.group.tune(new Map(Object.entries(consensus))));
-      await all.write(leader, 'one');
+      const timing = { heartbeatInterval: 20, electionTimeoutMin: 100, electionTimeoutMax: 200 };
+      const { all, leader, free } = await start(['a', 'b', 'c'], { timing, checkInterval: Infinity });
       const { term } = leader.group.status();
       for (const node of all.nodes.values()) if (who === 'all' || node !== leader) free.set(node, RESERVE);
       await all.write(leader, 'delete');
