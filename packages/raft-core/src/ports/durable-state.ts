@@ -48,6 +48,7 @@ export interface Checkpoint extends Pick<SnapshotSource, 'read' | 'release'> {
   /**
    * Resolves when the state up to the checkpoint survives a power loss. Called once, before `read`, while commands are
    * applied. A rejection stops the group on this node, because a second sync may succeed although data was lost.
+   * The install of a snapshot waits for it.
    */
   sync(): MaybePromise<void>;
   readonly files?: CheckpointFiles | undefined;

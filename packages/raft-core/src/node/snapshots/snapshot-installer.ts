@@ -1,10 +1,17 @@
 import { backoff } from '../../internal/backoff.js';
-import { AppFailedError, CorruptionError, SnapshotNotFoundError, UnknownEntryError } from '../../model/errors.js';
+import {
+  AppFailedError,
+  ClosedError,
+  CorruptionError,
+  SnapshotNotFoundError,
+  UnknownEntryError,
+} from '../../model/errors.js';
 import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
 import type { CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotDeps } from './deps.js';
+import { runningSync } from './durable/begin-checkpoint.js';
 import { openCheckpoint } from './durable/open-checkpoint.js';
 import { type LoadedState, RecordedSnapshot } from './stored.js';
 
@@ -62,7 +69,11 @@ export class SnapshotInstaller {
     const startedAt = clock.now();
     let thrown: { readonly error: unknown } | undefined;
     let loaded: LoadedState | undefined;
+    // The app replaces its files, which would fail a sync of them.
+    const sync = runningSync(this.#deps);
+    if (sync !== undefined) await sync;
     try {
+      if (this.#stopped) throw new ClosedError('the group');
       if (isCheckpoint(record)) loaded = await openCheckpoint(this.#deps, snapshot, signal);
       else {
         await app.install(snapshot);

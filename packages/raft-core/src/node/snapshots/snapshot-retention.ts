@@ -147,6 +147,8 @@ export class SnapshotRetention {
    * one.
    */
   collect(partial: boolean): void {
+    // At a start: an interrupted snapshot may have left parts without a manifest, and no export may ever follow.
+    if (!partial && this.#retained.some(({ tag }) => kindOfTag(tag) !== 'plain')) this.parts.collect();
     if (this.#collecting !== undefined) return;
     void this.#begin((found) =>
       found.partial ? partial : !this.holds(found.tag) && !this.#retainIfPredecessor(found.tag),

@@ -77,7 +77,7 @@ describe('a snapshot in parts', () => {
     }
   });
 
-  for (const fault of ['missing', 'damaged'])
+  for (const fault of ['missing', 'damaged', 'silently damaged'])
     it(`stores a ${fault} part again`, async () => {
       const { app, node, clock, snapshotAfter, restarted } = await withSnapshot();
       for (const [path, content] of node.snapshots.committed) {
@@ -96,6 +96,17 @@ describe('a snapshot in parts', () => {
       await snapshotAfter('third');
       expect((await restarted()).state).to.deep.equal(app.state);
     });
+
+  it('deletes the parts of an interrupted snapshot at the next start', async () => {
+    const { node, clock, write, restarted } = await withSnapshot();
+    await write('third', 'fourth');
+    node.snapshots.before = () => new Promise((resolve) => clock.setTimer(1, resolve));
+    watch(node.group.takeSnapshot());
+    while (node.snapshots.committed.size < FIXED + 4) await clock.advance(1);
+    node.snapshots.before = () => undefined;
+    await restarted();
+    expect(node.snapshots.committed.size).to.equal(FIXED + 2);
+  });
 
   for (const isShared of [false, true])
     it(`reaches a follower ${isShared ? 'through the bucket' : 'from the leader'}`, async () => {

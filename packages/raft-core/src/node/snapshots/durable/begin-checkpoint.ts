@@ -1,5 +1,5 @@
 import { AppFailedError, InvalidArgumentError } from '../../../model/errors.js';
-import type { SnapshotSource } from '../../../ports/app.js';
+import type { MaybePromise, SnapshotSource } from '../../../ports/app.js';
 import type { AppliedPosition, AppliedState, DurableState } from '../../../ports/durable-state.js';
 import type { SnapshotDeps } from '../deps.js';
 import { type CheckpointHeader, isPosition, limitFiles } from '../format/checkpoint-header.js';
@@ -22,6 +22,22 @@ export function positionOf(applied: AppliedState): AppliedPosition {
   throw new InvalidArgumentError('position() must return an id of at most 128 characters, an index and a term');
 }
 
+/** The calls of `Checkpoint.sync` that still run. An aborted checkpoint does not wait for its own. */
+const syncs = new WeakMap<DurableState, Promise<unknown>>();
+
+function trackSync(durable: DurableState, sync: MaybePromise<void>): MaybePromise<void> {
+  const all: Promise<unknown> = Promise.allSettled([syncs.get(durable), sync]).then(
+    () => syncs.get(durable) === all && syncs.delete(durable),
+  );
+  syncs.set(durable, all);
+  return sync;
+}
+
+/** Resolves when the app no longer syncs its files. Undefined if it does not sync now. */
+export function runningSync({ app: { durableState } }: SnapshotDeps): Promise<unknown> | undefined {
+  return durableState && syncs.get(durableState);
+}
+
 export interface BegunCheckpoint {
   readonly header: CheckpointHeader;
   /** Syncs the app's files before it yields anything, so that no checkpoint is recorded ahead of them (rule 25). */
@@ -35,8 +51,9 @@ export function beginCheckpoint(deps: SnapshotDeps, durable: DurableState, signa
   const checkpoint = durable.checkpoint(index);
   const source: SnapshotSource = {
     async *read(written) {
+      if (signal.aborted) return;
       try {
-        await checkpoint.sync();
+        await trackSync(durable, checkpoint.sync());
       } catch (error) {
         deps.stop(new AppFailedError(index, error));
         throw error;

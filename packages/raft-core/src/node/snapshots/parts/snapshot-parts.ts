@@ -8,7 +8,7 @@ import type { SnapshotDeps } from '../deps.js';
 import { BlockBuffer } from '../format/block-buffer.js';
 import { encodeBlocks, encodeEnd, encodeStart, type ResourceHeader } from '../format/resource.js';
 import { BlockKind, type SummedBytes } from '../format/resource-blocks.js';
-import { isDamage, type StoreHooks, storePieces } from '../stored.js';
+import { checkMeasure, isDamage, measureResource, type StoreHooks, storePieces } from '../stored.js';
 import { Semaphore } from '../transfer/semaphore.js';
 import {
   decodeManifest,
@@ -62,10 +62,12 @@ export class SnapshotParts {
       const stored = [await storePart(encodeStart(snapshot.header, snapshot.sessions))];
       for (const part of snapshot.parts) {
         const { name } = checkPart(part, stored.length);
-        const state = new BlockBuffer();
-        stored.push(
-          shared.get(name) ?? { ...(await storePart(encodeBlocks(BlockKind.State, part.read(), state), state)), name },
-        );
+        const old = shared.get(name);
+        if (old !== undefined && (await this.#isIntact(old, signal, hooks))) stored.push(old);
+        else {
+          const state = new BlockBuffer();
+          stored.push({ ...(await storePart(encodeBlocks(BlockKind.State, part.read(), state), state)), name });
+        }
       }
       const stateBytes = stored.reduce((sum, part) => sum + part.stateBytes, 0);
       return [...stored, await storePart(summed([encodeEnd(stateBytes).bytes]))];
@@ -112,7 +114,7 @@ export class SnapshotParts {
     }
   }
 
-  /** The named parts of `previous` that still exist. A damaged manifest shares nothing. */
+  /** The named parts of `previous`. A damaged manifest shares nothing. */
   async #sharedParts(
     previous: SnapshotTag | undefined,
     signal: AbortSignal,
@@ -123,10 +125,26 @@ export class SnapshotParts {
       if (isDamage(error)) return [];
       throw error;
     });
-    const sizes = new Map<string | undefined, number | undefined>();
-    for await (const { tag, size, partial } of store.list(this.#owner)) if (!partial) sizes.set(nonceOf(tag), size);
-    const intact = parts.filter(({ name, nonce, size }) => name !== undefined && sizes.get(nonce) === size);
-    return new Map(intact.map((part) => [part.name, part]));
+    return new Map(parts.filter(({ name }) => name !== undefined).map((part) => [part.name, part]));
+  }
+
+  /** Reads the whole part, because every later snapshot would inherit its damage. */
+  async #isIntact(part: StoredPart, signal: AbortSignal, { onStored }: StoreHooks): Promise<boolean> {
+    const { store, clock, events, group } = this.#deps;
+    let reported = 0;
+    const onBytes = (read: number): void => {
+      onStored?.(read - reported);
+      reported = read;
+    };
+    try {
+      checkMeasure(await measureResource(store, clock, partTag(this.#owner, part), signal, onBytes), part);
+      return true;
+    } catch (error) {
+      if (signal.aborted) throw error;
+      // The app still has these bytes, so any error only costs a new copy.
+      events.emit('snapshotFailed', { group, what: 'read', error });
+      return false;
+    }
   }
 
   /** Deletes unnamed parts in the background. A failure is reported, and the next collection finds them again. */

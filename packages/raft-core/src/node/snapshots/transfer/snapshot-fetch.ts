@@ -81,6 +81,28 @@ export class SnapshotFetch {
     return false;
   }
 
+  /**
+   * Keeps the source from deleting the snapshot while this node waits for a slot, or while the store copies. A leader's
+   * repeated offers do that, but none come during a repair or from a former leader. So this node pulls the last byte.
+   * @returns the function that ends it.
+   */
+  keepPinned(): () => void {
+    const { clock, consensus } = this.#deps;
+    const { from, record } = this.offered;
+    const pin = (): void => {
+      timer = clock.setTimer(this.#keepAliveInterval, pin);
+      const { leader, lacksState } = consensus.state;
+      if (this.#pull === undefined && !this.signal.aborted && (lacksState || leader !== from))
+        this.#deps.send(from, { type: 'snapshotPull', tag: record.tag, offset: record.size - 1, length: 1 });
+    };
+    let timer = clock.setTimer(this.#keepAliveInterval, pin);
+    return () => timer.cancel();
+  }
+
+  get #keepAliveInterval(): number {
+    return this.#deps.consensus.state.options.snapshotPatience / KEEP_ALIVES_PER_TIMEOUT;
+  }
+
   /** @returns the record with the local tag. */
   async run(): Promise<TaggedRecord> {
     const { record, realm } = this.offered;
@@ -126,9 +148,9 @@ export class SnapshotFetch {
    * this node reads the bytes only afterwards.
    */
   async #adopt(): Promise<Fetched | undefined> {
-    const { store, owner, clock, consensus } = this.#deps;
+    const { store, owner, clock } = this.#deps;
     const { record } = this.offered;
-    const interval = consensus.state.options.snapshotPatience / KEEP_ALIVES_PER_TIMEOUT;
+    const interval = this.#keepAliveInterval;
     // A store reports no progress while it copies, and the leader times out a stalled follower. So report one more
     // byte per interval as a keep-alive.
     let timer: Timer | undefined;

@@ -91,6 +91,7 @@ export class SnapshotReceiver {
   }
 
   async #runFetch(fetching: SnapshotFetch, previous: Promise<void>): Promise<TaggedRecord | undefined> {
+    const unpin = fetching.keepPinned();
     try {
       await previous;
       await this.#retention.stopCollecting();
@@ -108,6 +109,8 @@ export class SnapshotReceiver {
       this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'fetch', error });
       this.#deps.step({ type: 'snapshotFailed', now: this.#deps.clock.now() });
       return undefined;
+    } finally {
+      unpin();
     }
   }
 
