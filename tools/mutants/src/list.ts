@@ -32,6 +32,7 @@ import { RESTORE } from './lists/node/restore.js';
 import { SECURITY } from './lists/adapters/security.js';
 import { SERVICES } from './lists/node/services.js';
 import { SESSIONS } from './lists/node/sessions.js';
+import { SQLITE } from './lists/apps/sqlite.js';
 import { START } from './lists/node/start.js';
 import { CHECKPOINTS } from './lists/node/checkpoints.js';
 import { SNAPSHOTS } from './lists/node/snapshots.js';
@@ -97,5 +98,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...WATCH,
   ...ETCD,
   ...DECLARED,
+  ...SQLITE,
   ...START,
 ];

@@ -105,6 +105,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/app' },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
+  'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/health-kit': [{ project: 'packages/health-kit', only: /^(http|health)\b/ }],

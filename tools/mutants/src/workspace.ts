@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   cpSync,
@@ -52,8 +53,10 @@ export class Workspace {
       const { name } = JSON.parse(readFileSync(path.join(repo, project, 'package.json'), 'utf8')) as { name: string };
       symlinkSync(path.join(this.root, project), path.join(modules, name));
     }
-    // Some tests check the code against the docs.
-    symlinkSync(path.join(repo, 'docs'), path.join(this.root, 'docs'));
+    // Some tests check the code against the docs, or build a native dependency.
+    mkdirSync(path.join(this.root, 'tools'), { recursive: true });
+    for (const folder of ['docs', 'tools/bootstrap'])
+      symlinkSync(path.join(repo, folder), path.join(this.root, folder));
   }
 
   /** Whether there was anything compiled to copy. */
@@ -72,6 +75,9 @@ export class Workspace {
    * @throws if the mutant's text is not found, or does not compile.
    */
   async with<T>(mutant: Mutant, use: () => Promise<T>): Promise<T> {
+    // Within a test, the first build of the binding would count as a hang.
+    if (projectOf(mutant) === 'packages/app-sqlite')
+      execFileSync(process.execPath, [path.join(this.#repo, 'tools/bootstrap/build-sqlite.mjs')]);
     const restore: (() => void)[] = [];
     try {
       for (const [file, code] of this.#compile(mutant)) {

@@ -1,0 +1,121 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const one = mutantsOf('packages/app-sqlite/src');
+
+/** Faults of SQLite as the state of a declared app. */
+export const SQLITE: readonly Mutant[] = [
+  one(
+    'sqlite-a-failed-command-keeps-its-rows',
+    'a command is atomic',
+    'sql/writer',
+    'let isKept = false;',
+    'let isKept = true;',
+  ),
+  one(
+    'sqlite-deferred-keys-share-a-transaction',
+    'replicas apply alike',
+    'sql/writer',
+    "hasWord(sql, 'deferred')",
+    "hasWord(sql, 'never')",
+  ),
+  one(
+    'sqlite-the-last-rowid-outlives-its-command',
+    'replicas apply alike',
+    'sql/writer',
+    "if (mode !== 'read') this.connection.run",
+    "if (mode === 'schema') this.connection.run",
+  ),
+  one(
+    'sqlite-a-migration-cascades',
+    'a command is atomic',
+    'sql/writer',
+    "connection.exec('PRAGMA foreign_keys = OFF');",
+    '',
+  ),
+  one(
+    'sqlite-the-date-is-local',
+    'replicas apply alike',
+    'sql/functions',
+    'new Date(this.#environment.now)',
+    'new Date()',
+  ),
+  one(
+    'sqlite-random-numbers-are-local',
+    'replicas apply alike',
+    'sql/functions',
+    '${seed} ${index}',
+    '${Math.random()} ${index}',
+  ),
+  one(
+    'sqlite-a-query-writes',
+    'replicas apply alike',
+    'sql/app-database',
+    "kind === 'write' && call.mode === 'read'",
+    "kind === 'schema' && call.mode === 'read'",
+  ),
+  one(
+    'sqlite-a-command-reads-the-schema-table',
+    'replicas apply alike',
+    'sql/app-database',
+    "systemTable !== undefined && call.mode !== 'read'",
+    "systemTable !== undefined && call.mode === 'schema'",
+  ),
+  one(
+    'sqlite-a-command-sets-a-full-text-option',
+    'replicas apply alike',
+    'sql/app-database',
+    "? 'schema' : info.kind",
+    "? 'write' : info.kind",
+  ),
+  one(
+    'sqlite-a-full-disk-is-a-response',
+    'replicas apply alike',
+    'sql/errors',
+    "new Set(['ERROR', ",
+    "new Set(['FULL', 'ERROR', ",
+  ),
+  one(
+    'sqlite-a-lost-transaction-keeps-its-timers',
+    'a command is atomic',
+    'store/sqlite-engine',
+    'tasks.journal = journal;',
+    '',
+  ),
+  one('sqlite-timers-are-not-stored', 'rule 25', 'store/sqlite-engine', 'responses, journal.keys())', 'responses, [])'),
+  one(
+    'sqlite-the-position-is-stored-late',
+    'rule 25',
+    'store/sqlite-engine',
+    '{ position, meta, tasks }',
+    '{ position: this.#store.position, meta, tasks }',
+  ),
+  one(
+    'sqlite-responses-are-deleted-before-their-checkpoint',
+    'rule 25',
+    'store/records',
+    'last_index <= ?',
+    'last_index <= ? + 1000',
+  ),
+  one(
+    'sqlite-a-snapshot-renumbers-rows',
+    'replicas apply alike',
+    'sql/schema',
+    'columns: [rowid, ...columns]',
+    'columns',
+  ),
+  one('sqlite-a-view-sees-later-commands', 'rule 25', 'store/view', 'BEGIN; SELECT 1 FROM _lol_state', 'BEGIN'),
+  one(
+    'sqlite-an-unverified-snapshot-deletes-the-database',
+    'rule 25',
+    'store/store',
+    'Readable.from(snapshot.read())',
+    'Readable.from([])',
+  ),
+  one(
+    'sqlite-a-queued-statement-runs-after-a-migration',
+    'a query reads the schema of its version',
+    'store/sqlite-engine',
+    'if (!isTrial) store.file',
+    'if (steps.length < 0) store.file',
+  ),
+];
