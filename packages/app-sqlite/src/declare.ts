@@ -11,6 +11,16 @@ import { SqliteEngine } from './store/sqlite-engine.js';
 /** The `state` of an app whose functions get a `T`. */
 export type SqliteState<T> = (() => T & DatabaseState) & { readonly database: object };
 
+/** The name of a column may follow these tokens. */
+const BEFORE_COLUMN = new Set(['(', ',', 'as', 'add', 'column', 'to']);
+
+/** SQLite ignores the case of a column's name, but that name is also the key in each row that the app reads. */
+function significantTokens(sql: string): string[] {
+  return tokenize(sql).map(({ text, start, end }, position, all) =>
+    BEFORE_COLUMN.has(all[position - 1]?.text ?? '') ? sql.slice(start, end) : text,
+  );
+}
+
 /**
  * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
  * @param schema the statements that create the database of this version in a new cluster.
@@ -25,7 +35,7 @@ export function sqlite<T extends object = Database>(
     throw new InvalidArgumentError("sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)')");
   const statements = splitStatements(schema);
   for (const statement of statements) checkStatement(statement);
-  const tokens = statements.map((statement) => tokenize(statement).map(({ text }) => text));
+  const tokens = statements.map(significantTokens);
   const database: SqliteDeclaration = {
     // A checkout with CRLF must create the same schema.
     schema: schema.replaceAll('\r\n', '\n'),

@@ -138,14 +138,18 @@ describe('SQL on replicas', () => {
   });
 
   it('checks a deferred foreign key at the end of each command', async () => {
-    const results = await inAnyBatches(
+    // A batch would also commit when its time slice ends.
+    const now = performance.now();
+    performance.now = () => now;
+    const [, ...results] = await inAnyBatches(
       'CREATE TABLE p (id INTEGER PRIMARY KEY); CREATE TABLE c (p REFERENCES p DEFERRABLE INITIALLY DEFERRED)',
+      ['exec', 'SELECT 1'],
       ['exec', 'INSERT INTO c VALUES (1)'],
       ['later', { now: 'INSERT INTO c VALUES (1)', then: '' }],
       ['exec', 'INSERT INTO p VALUES (1)'],
       ['exec', 'INSERT INTO c VALUES (2); INSERT INTO p VALUES (2)'],
       ['sql', 'SELECT * FROM c'],
-    );
+    ).finally(() => Reflect.deleteProperty(performance, 'now'));
     expect(results).to.deep.equal(['SQLITE_CONSTRAINT', 'SQLITE_CONSTRAINT', undefined, undefined, [[2]]]);
   });
 
@@ -195,5 +199,16 @@ describe('SQL on replicas', () => {
     expect(await other.sql(all))
       .to.have.length(10)
       .and.deep.equal(await one.sql(all));
+  });
+
+  it('keeps the responses after the recorded checkpoint, and deletes the others', async () => {
+    await using test = new TestReplica(sqlApp(ROWS));
+    const durable = test.replica.app.durableState!;
+    for (const sql of ['SELECT 1', 'SELECT 2']) await test.sql(sql);
+    durable.checkpointRecorded!(1);
+    await test.sql('SELECT 3');
+    const kept = test.responses.slice(1).map((bytes) => new Uint8Array(bytes));
+    expect(durable.applied!.responses(test.log.slice(1))).to.deep.equal(kept);
+    expect(() => durable.applied!.responses(test.log)).to.throw('entry 1 is missing');
   });
 });

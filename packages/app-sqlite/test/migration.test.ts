@@ -26,9 +26,10 @@ function differences(actual: string, declared: string): string {
 describe('a migration', () => {
   const INDEX = '(a, b); CREATE INDEX i ON t';
   for (const [actual, declared, message] of [
-    ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "int" instead of "int default 2000"'],
+    ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "y int" instead of "y int default 2000"'],
     ["(a DEFAULT 'x')", "(a DEFAULT 'X')", "default 'X'"],
-    ['(a INT)', '(a TEXT)', 'instead of "text"'],
+    ['(a INT)', '(a TEXT)', 'instead of "a text"'],
+    ['(userid)', '(userId)', 'has "userid" instead of "userId"'],
     ['(a)', '(a NOT NULL)', 'not null'],
     ['(a INT)', '(a INT) STRICT', 'strict'],
     ['(a, b, PRIMARY KEY (a, b))', '(a, b, PRIMARY KEY (b, a))', 'primary key (b, a) of t is missing'],
@@ -42,7 +43,7 @@ describe('a migration', () => {
 
   it('may spell the schema differently', () => {
     const actual = `(x varchar( 9 ) unique DEFAULT NULL); create index if not exists "I" on [t](x asc);
-      ALTER TABLE t RENAME x TO "A"; ALTER TABLE t ADD b DEFAULT (1) REFERENCES P`;
+      ALTER TABLE t RENAME x TO "a"; ALTER TABLE t ADD b DEFAULT (1) REFERENCES P`;
     const declared = `(b DEFAULT 1, a VARCHAR(9), UNIQUE (a), FOREIGN KEY (b) REFERENCES p (id));
       CREATE INDEX i ON t (a)`;
     expect(differences(actual, declared)).to.equal('');

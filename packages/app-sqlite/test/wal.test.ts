@@ -53,14 +53,16 @@ describe("SQLite's WAL", () => {
     // The next copy has nothing to sync, so a slow disk does not delay it.
     file.connection.exec('INSERT INTO t VALUES (-1, randomblob(3000000)); PRAGMA wal_checkpoint(PASSIVE)');
     let ended = 0;
+    const query = { name: 'q', timeLeft: () => Infinity, abort: (error: Error) => void reports.push(error) };
     const reads = Array.from({ length: 1000 }, () =>
-      file.reads.add('SELECT sum(id) FROM t', [], { now: 0 }).then(() => ended++),
+      file.reads.add('SELECT sum(id) FROM t', [], 0, query).then(() => ended++),
     );
-    expect(await file.reads.add('SELECT 1', [], { now: 0 }).catch(String)).to.include('1000 statements wait');
+    void file.reads.add('SELECT 1', [], 0, query);
+    expect(String(reports)).to.include('1000 statements wait');
     expect(await write()).to.be.below(3e6);
     expect(ended).to.be.below(reads.length);
     await Promise.all(reads);
-    expect(await file.reads.add("SELECT 'a'", [], { now: 0 })).to.deep.equal([['a']]);
+    expect(await file.reads.add("SELECT 'a'", [], 0, query)).to.deep.equal([['a']]);
   }).timeout(120_000);
 
   it('counts towards the size of the state, and free pages do not', () => {

@@ -1,7 +1,9 @@
+import { setTimeout } from 'node:timers/promises';
 import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
 import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { connect, defineApp } from 'lolraft';
+import type { Database } from '../src/index.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { Cluster, failure } from './support/cluster.js';
 import { TestReplica } from './support/test-replica.js';
@@ -12,7 +14,7 @@ const app = defineApp({
     each: (db, statements: string[]) => Promise.all(statements.map((sql) => db.prepare(sql).raw().allInWorker())),
     twice(db, sql: string) {
       const statement = db.prepare(sql).raw();
-      const [first, second] = [statement.allInWorker(), statement.allInWorker()];
+      const [first, second] = [statement.allInWorker(), statement.allInWorker().then((rows) => rows)];
       return first.then(() => second);
     },
   },
@@ -95,5 +97,34 @@ describe('statements in the worker thread', function () {
     const beforeMigration = twice(test, 'SELECT 1');
     machine.upgradeTo(machine.latest.manifest);
     expect(await beforeMigration).to.equal('UNAVAILABLE');
+  });
+
+  it('do not pass a timeout to the app, which might not handle it', async () => {
+    const queries = {
+      twice(db: Database, sql: string) {
+        const read = async () => await db.prepare(sql).allInWorker();
+        void read();
+        return read().catch(() => 'caught');
+      },
+    };
+    await using replica = new TestReplica(defineApp({ ...app, queries }));
+    await replica.sql('SELECT 1');
+    expect(await twice(replica, 'SELECT 1', () => 0)).to.equal('DEADLINE_EXCEEDED');
+  });
+
+  it('reach a watch even if they take longer than a usual read may', async () => {
+    await using cluster = await Cluster.of(1);
+    const count = async (db: Database) => {
+      const [[rows] = []] = await db.prepare('SELECT count(*) FROM t').raw().allInWorker();
+      // Stands for a slow statement.
+      return rows === 0 ? rows : setTimeout(3_500, rows);
+    };
+    const slow = defineApp({ ...app, queries: { count: (db) => count(db) } });
+    await cluster.start('n1', {}, slow);
+    await using client = connect(slow, Object.values(cluster.members), { timeout: 60_000 });
+    const watch = client.watch.count();
+    expect((await watch.next()).value).to.equal(0);
+    await client.commands.sql('INSERT INTO t VALUES (1, 1)');
+    expect((await watch.next()).value).to.equal(1);
   });
 });

@@ -3,7 +3,7 @@ export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';
 // For lolraft/testing.
-export { errorMessage } from './errors.js';
+export { errorMessage, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, encodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
@@ -24,6 +24,7 @@ export type {
   EngineOptions,
   Environment,
   MigrationStep,
+  RunningQuery,
   StateTransaction,
 } from './machine/engine.js';
 export { NO_STATE } from './machine/machine.js';

@@ -1,4 +1,4 @@
-import type { Environment } from '@lolraft/app/internal';
+import { type Environment, type RunningQuery, synchronous } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
@@ -19,7 +19,7 @@ export interface Call {
   hasWritten?: boolean;
 }
 
-export type WorkerRead = (sql: string, values: SqlValue[], environment: Environment) => Promise<SqlValue[][]>;
+export type WorkerRead = (sql: string, values: SqlValue[], now: number, query: RunningQuery) => Promise<SqlValue[][]>;
 
 interface Prepared extends StatementInfo {
   readonly native: NativeStatement;
@@ -64,16 +64,20 @@ export class AppDatabase implements Database {
   }
 
   exec(sql: string): void {
-    for (const statement of splitStatements(sql.replaceAll('\r\n', '\n'))) this.prepare(statement).run();
+    // The file of a migration may be checked out with CRLF on only some nodes.
+    const text = running?.call.mode === 'schema' ? sql.replaceAll('\r\n', '\n') : sql;
+    for (const statement of splitStatements(text)) this.prepare(statement).run();
   }
 
   transaction<P extends unknown[], R>(work: (...parameters: P) => R): (...parameters: P) => R {
     const control = (sql: string): void => this.#attempt(() => this.#current.#connection.run(sql));
     const run = (...parameters: P): R => {
       control('SAVEPOINT _lol_part');
+      const undoTasks = running?.call.environment.savepoint?.();
       try {
-        return work(...parameters);
+        return synchronous(work(...parameters), 'the function', 'of a transaction');
       } catch (error) {
+        undoTasks?.();
         control('ROLLBACK TO _lol_part');
         throw error;
       } finally {
@@ -114,16 +118,13 @@ export class AppDatabase implements Database {
           allRows(prepared, values).map((row) => shape(row, prepared)),
         ),
       allInWorker: (...parameters) =>
-        this.#execute(text, parameters, (prepared, values, { mode, environment }) => {
-          if (mode !== 'read' || prepared.kind !== 'read')
+        this.#execute(text, parameters, (prepared, values, { environment: { now, query } }) => {
+          if (query === undefined || prepared.kind !== 'read')
             throw refused('allInWorker', 'it is only for a SELECT of a query');
           const reading =
-            this.#current.#readInWorker?.(prepared.sql, values, environment) ??
+            this.#current.#readInWorker?.(prepared.sql, values, now, query) ??
             Promise.resolve(allRows(prepared, values));
-          const result = reading.then((rows) => rows.map((row) => shape(row, prepared)));
-          // A query may await this late, or fail before it does. An unhandled rejection would end the process.
-          void Promise.allSettled([result]);
-          return result;
+          return HandledPromise.resolve(reading).then((rows) => rows.map((row) => shape(row, prepared)));
         }),
       raw: () => this.#statement(text, true),
     };
@@ -177,7 +178,7 @@ export class AppDatabase implements Database {
     try {
       return run(call);
     } catch (thrown) {
-      const error = asAppError(thrown) ?? (thrown as Error);
+      const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
       if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;
       throw error;
@@ -189,4 +190,19 @@ function allRows({ native, columns }: Prepared, values: readonly SqlValue[]): Sq
   if (columns.length > 0) return native.all(...values);
   native.run(...values);
   return [];
+}
+
+/**
+ * A query may await a statement late, or fail before it does. An unhandled rejection would end the process, so each
+ * result of `then`, `catch` and `finally` counts as handled.
+ */
+class HandledPromise<T> extends Promise<T> {
+  override then<A = T, B = never>(
+    fulfilled?: ((value: T) => A | PromiseLike<A>) | null,
+    rejected?: ((error: unknown) => B | PromiseLike<B>) | null,
+  ): Promise<A | B> {
+    const next = super.then(fulfilled, rejected);
+    void Promise.prototype.then.call(next, undefined, () => undefined);
+    return next;
+  }
 }

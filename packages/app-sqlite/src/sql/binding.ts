@@ -40,18 +40,26 @@ type NativeClass = new (file: string, options: object) => NativeDatabase;
 /** Milliseconds for which a statement waits for a lock. */
 export const BUSY_TIMEOUT = 5_000;
 const MAX_STATEMENTS = 500;
+/** Characters of all cached statements. A compiled statement takes about 50 bytes for each. */
+const MAX_CACHED_LENGTH = 512 * 1024;
 /** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
 const MIN_VERSION = 3_051_003;
 const ADVICE =
   "pass sqlite: 'node:sqlite' on a current Node 22 or newer, " +
   "or install better-sqlite3 and pass sqlite: 'better-sqlite3'";
 
-/** Returns a cached value. A full cache drops its oldest one. */
+/** Returns a cached value. A full cache drops its oldest ones. */
 export function cached<T>(cache: Map<string, T>, sql: string, create: (sql: string) => T): T {
   let value = cache.get(sql);
   if (value !== undefined) return value;
   value = create(sql);
-  if (cache.size >= MAX_STATEMENTS) cache.delete(cache.keys().next().value as string);
+  let length = sql.length;
+  for (const each of cache.keys()) length += each.length;
+  for (const oldest of cache.keys()) {
+    if (cache.size < MAX_STATEMENTS && length <= MAX_CACHED_LENGTH) break;
+    cache.delete(oldest);
+    length -= oldest.length;
+  }
   cache.set(sql, value);
   return value;
 }

@@ -4,6 +4,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 /** The names of result codes, which node:sqlite gives as numbers. */
 const NAMES: Readonly<Record<number, string>> = {
   1: 'ERROR',
+  4: 'ABORT',
   5: 'BUSY',
   6: 'LOCKED',
   8: 'READONLY',
@@ -20,10 +21,21 @@ const NAMES: Readonly<Record<number, string>> = {
 };
 
 /**
- * Results that follow from the statement and the rows. An app causes `CORRUPT_VTAB` by a wrong use of FTS5. `LOCKED` is
- * a conflict within one connection, such as a statement that writes an R-tree while it reads it.
+ * Results that follow from the statement and the rows. `LOCKED` and `ABORT` are conflicts within one connection, such
+ * as a statement that writes a virtual table while it reads it. An app causes `CORRUPT_VTAB` by a wrong use of FTS5. If
+ * the disk has caused it, the comparison of replicas finds that.
  */
-const DETERMINISTIC = new Set(['ERROR', 'LOCKED', 'TOOBIG', 'CONSTRAINT', 'MISMATCH', 'RANGE', 'CORRUPT_VTAB']);
+const DETERMINISTIC = new Set([
+  'ERROR',
+  'ABORT',
+  'LOCKED',
+  'TOOBIG',
+  'CONSTRAINT',
+  'MISMATCH',
+  'RANGE',
+  'CORRUPT_VTAB',
+]);
+const REBUILD = ". To repair a full-text index f, let a command run INSERT INTO f (f) VALUES ('rebuild')";
 
 export function refused(what: string, reason: string): AppError {
   return new AppError('SQL_REFUSED', `${what} is not allowed: ${reason}`);
@@ -35,11 +47,15 @@ function resultCodeOf(error: unknown): string {
   return /^SQLITE_(CORRUPT_VTAB|[A-Z]+)/.exec(String(code))?.[1] ?? '';
 }
 
-/** The error for the app, if every node gets it. Undefined for a failure of this node, such as a full disk. */
-export function asAppError(error: unknown): AppError | undefined {
+/**
+ * The error for the app, if every node gets it. Undefined for a failure of this node, such as a full disk.
+ * @param hasWriteLock whether `BUSY` can only be a conflict within the connection.
+ */
+export function asAppError(error: unknown, hasWriteLock = false): AppError | undefined {
   if (error instanceof AppError) return error;
   const code = resultCodeOf(error);
-  if (DETERMINISTIC.has(code)) return new AppError(`SQLITE_${code}`, errorMessage(error));
+  if (DETERMINISTIC.has(code) || (hasWriteLock && code === 'BUSY'))
+    return new AppError(`SQLITE_${code}`, errorMessage(error) + (code === 'CORRUPT_VTAB' ? REBUILD : ''));
   // An endless recursion of the app may overflow the stack inside a statement.
   return error instanceof RangeError && error.message.includes('call stack')
     ? new AppError('COMMAND_FAILED', error.message)

@@ -61,6 +61,8 @@ function columnsOf(connection: Connection, table: string): Part[] {
   return columns.map(([name, type, notNull, value, hidden]) => [
     `column ${table}.${name}`,
     join(
+      // The name is the key in each row that the app reads, so its case counts.
+      name,
       normalize(type),
       notNull === 1n && 'not null',
       normalize(value) !== 'null' && `default ${normalize(value)}`,

@@ -26,7 +26,7 @@ const REFUSED = new Map([
 
 /** Tables, columns and functions that depend on the file or the connection. */
 const LOCAL_NAME =
-  /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
+  /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|fts5_source_id|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
 
 /** A snapshot rebuilds these tables, with other rowids and texts. */
 const SYSTEM_TABLE = /^sqlite_(master|schema|sequence)$/;

@@ -11,6 +11,9 @@ function toSql(value: unknown, name: string | number): SqlValue {
   // node:sqlite of Node 22 reads a text only up to its first NUL.
   if (typeof value === 'string' && value.includes('\0'))
     throw invalid(`the SQL parameter ${name} contains the character NUL: remove it, or pass a Uint8Array`);
+  // Bindings store different bytes for a lone surrogate.
+  if (typeof value === 'string' && /\p{Cs}/u.test(value))
+    throw invalid(`the SQL parameter ${name} contains half of a character: pass the result of its toWellFormed()`);
   if (typeof value === 'string' || value === null) return value;
   if (Number.isNaN(value))
     throw invalid(`the SQL parameter ${name} is NaN, which SQLite would take for NULL: pass a number or null`);

@@ -7,17 +7,9 @@ import { checkCopyable } from './check-copyable.js';
 import { asAppError } from './errors.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
+import { enforceLimits, MAX_ROWID, ROWID_ERROR } from './row-limits.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
-
-const MAX_ROWID = 2n ** 63n - 1n;
-const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite would choose random ones after it';
-/**
- * SQLite reports the end of a sequence as a full disk. Ignored rows advance a sequence too, and no trigger sees that
- * before their statement ends. So sequences end earlier, by more rows than one statement can try.
- */
-const MAX_SEQUENCE = 2n ** 63n - 2n ** 40n;
-const SEQUENCE_ERROR = `a table with AUTOINCREMENT takes no more rows once an id exceeds ${MAX_SEQUENCE}`;
 
 /** A command has failed in a way that also undoes the earlier commands of its transaction. */
 export class TransactionLost extends Error {
@@ -131,7 +123,7 @@ export class Writer {
         if (isNew && position === 0) this.#database.exec(declarationOf(app).schema);
         run(this.#stateOf(app));
         if (call.failure !== undefined) throw call.failure;
-        this.#checkOutline(app);
+        this.#checkOutline(app, environment);
       }
       // These checks read whole tables.
       if (call.hasWritten !== true) return;
@@ -173,19 +165,9 @@ export class Writer {
     this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
     const tables = tablesOf(connection);
     this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
-    for (const [position, { name, isShadow, rowid }] of tables.entries()) {
-      if (isShadow || rowid === undefined) continue;
-      const refuse = (timing: string, event: string, condition: string, message: string): void =>
-        connection.exec(
-          `CREATE TEMP TRIGGER _lol_${timing}_${event}_${position} ${timing} ${event} ON main.${quoteName(name)}
-           WHEN ${condition} BEGIN SELECT RAISE(ABORT, '${message}'); END`,
-        );
-      for (const event of ['INSERT', 'UPDATE']) refuse('AFTER', event, `new.${rowid} = ${MAX_ROWID}`, ROWID_ERROR);
-      if (objects.some(([, each, sql]) => each === name && hasWord(sql, 'autoincrement'))) {
-        const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
-        const ids = [`new.${rowid}`, sequence, `SELECT max(${rowid}) FROM main.${quoteName(name)}`];
-        refuse('BEFORE', 'INSERT', ids.map((id) => `(${id}) > ${MAX_SEQUENCE}`).join(' OR '), SEQUENCE_ERROR);
-      }
+    for (const [position, table] of tables.entries()) {
+      const hasSequence = objects.some(([, name, sql]) => name === table.name && hasWord(sql, 'autoincrement'));
+      if (!table.isShadow) enforceLimits(connection, table, position, hasSequence);
     }
   }
 
@@ -198,9 +180,10 @@ export class Writer {
   }
 
   /** A migrated cluster must have the schema of a new one, on which the app's tests run. */
-  #checkOutline(app: DeclaredApp): void {
+  #checkOutline(app: DeclaredApp, environment: Environment): void {
     const fresh = new Connection(this.#module, ':memory:');
     try {
+      new Functions(this.#module, fresh).use(environment);
       fresh.exec(`PRAGMA foreign_keys = OFF; ${declarationOf(app).schema}`);
       const problems = schemaDifferences(this.connection, fresh);
       if (problems.length > 0)

@@ -5,6 +5,7 @@ import { DATABASE } from '@lolraft/app/internal';
 import { CorruptionError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
+import { asAppError } from '../sql/errors.js';
 import {
   allObjectsOf,
   createObject,
@@ -43,6 +44,34 @@ export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'
   for (const table of tables)
     if (purpose === 'snapshot' || !table.isShadow || !FULL_TEXT_INDEX.test(table.name))
       yield* dumpTable(connection, table);
+  for (const [, name, sql] of purpose === 'comparison' ? objects : [])
+    if (/^create virtual table .* using \W?fts5\b/i.test(words(sql))) yield* dumpTerms(connection, name);
+}
+
+/** The terms of an FTS5 index with their counts. Unlike its layout, they are equal on all nodes that have no damage. */
+function* dumpTerms(connection: Connection, table: string): Generator<Uint8Array, void> {
+  connection.exec(`CREATE VIRTUAL TABLE temp._lol_terms USING fts5vocab(main, ${quoteName(table)}, row)`);
+  let rows: string[] = [];
+  let work = 0;
+  try {
+    for (const row of connection.prepare('SELECT CAST(term AS BLOB), doc, cnt FROM temp._lol_terms').iterate()) {
+      const text = JSON.stringify(row.map(toCell));
+      rows.push(text);
+      // SQLite reads each occurrence of the term.
+      work += text.length + Number(row[2] ?? row[1]);
+      if (work < LINE_LENGTH) continue;
+      yield line(table, rows);
+      rows = [];
+      work = 0;
+    }
+  } catch (error) {
+    // A wrong use of FTS5 causes this on all nodes alike, so the comparison must decide.
+    if (asAppError(error) === undefined) throw error;
+    rows.push('["unreadable"]');
+  } finally {
+    connection.exec('DROP TABLE temp._lol_terms');
+  }
+  yield line(table, rows);
 }
 
 function line(table: string | null, rows: readonly string[]): Uint8Array {

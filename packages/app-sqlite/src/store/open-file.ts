@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { StorageFailedError } from '@lolraft/raft-core';
+import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage } from '../sql/errors.js';
@@ -76,6 +76,7 @@ export class OpenFile {
     this.reads = new WorkerReads(module, file, {
       // Slow statements must not follow each other without a gap in which the WAL is emptied.
       pause: () => (this.#lastPass === undefined ? undefined : this.#copying),
+      log,
       failed: (error) => {
         if (isDamage(error)) failed(error);
       },
@@ -135,8 +136,7 @@ export class OpenFile {
   }
 
   async #sync(): Promise<void> {
-    // Closing the last connection syncs the database.
-    if (this.#isClosed) return;
+    if (this.#isClosed) throw new ClosedError('the database');
     // The database itself is never opened here: closing any descriptor of it would drop SQLite's locks.
     await syncFile(`${this.#file}-wal`);
     if (this.#hasSyncedNames) return;

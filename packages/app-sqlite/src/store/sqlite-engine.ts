@@ -340,7 +340,7 @@ export class SqliteEngine implements Engine {
     }
     const { writer } = store;
     // These statements were written for the old schema.
-    if (!isTrial) store.file?.reads.rejectAll('the version of the app has just changed');
+    if (!isTrial) store.file?.reads.abortAll('the version of the app has just changed');
     try {
       writer.migrate(steps, environment, false);
     } catch (error) {

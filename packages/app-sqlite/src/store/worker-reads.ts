@@ -1,14 +1,16 @@
+import type { RunningQuery } from '@lolraft/app/internal';
 import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { WorkerRead } from '../sql/app-database.js';
 import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 
 const MAX_WAITING = 1_000;
+/** Milliseconds after which a running statement is logged. */
+const SLOW_STATEMENT = 10_000;
 
 interface Read {
   readonly request: ThreadRequest;
-  /** See `Environment.timeLeft`. */
-  readonly timeLeft: () => number;
+  readonly query: RunningQuery;
   /** The milliseconds that were left when the statement was queued. */
   readonly timeout: number;
   resolve(rows: SqlValue[][]): void;
@@ -19,6 +21,7 @@ interface WorkerReadsDeps {
   /** No statement begins while this returns a promise. That promise never rejects. */
   pause(): Promise<void> | undefined;
   failed(error: unknown): void;
+  log(line: string): void;
 }
 
 /** The queue of `allInWorker`. Its thread gets one statement at a time, because no binding can interrupt one. */
@@ -40,26 +43,30 @@ export class WorkerReads {
     return this.#thread?.idle;
   }
 
-  readonly add: WorkerRead = (sql, values, { now, timeLeft = () => Infinity }) =>
+  /** If a statement is dropped, its query is aborted, and its promise never settles. */
+  readonly add: WorkerRead = (sql, values, now, query) =>
     new Promise((resolve, reject) => {
       if (this.#waiting.length >= MAX_WAITING) this.#dropAbandoned();
-      if (this.#waiting.length >= MAX_WAITING)
-        throw new OverloadedError(`${MAX_WAITING} statements wait for the worker thread`);
+      if (this.#waiting.length >= MAX_WAITING) {
+        query.abort(new OverloadedError(`${MAX_WAITING} statements wait for the worker thread`));
+        return;
+      }
       // The caller may change a blob while the statement waits.
       const request = structuredClone({ sql, values, now });
-      this.#waiting.push({ request, timeLeft, timeout: timeLeft(), resolve, reject });
+      this.#waiting.push({ request, query, timeout: query.timeLeft(), resolve, reject });
       this.#draining ??= Promise.resolve().then(() => this.#drain());
     });
 
-  /** Fails all statements with an error after which clients repeat their queries. */
-  rejectAll(reason: string): void {
+  /** Aborts all queries with an error after which clients repeat them. */
+  abortAll(reason: string): void {
     const error = new UnavailableError(`${reason}: repeat the query`, 'not_applied');
-    for (const read of [this.#running, ...this.#waiting.splice(0)]) read?.reject(error);
+    for (const read of [this.#running, ...this.#waiting.splice(0)]) read?.query.abort(error);
+    this.#running = undefined;
   }
 
   /** Waits only for the running statement. */
   async close(): Promise<void> {
-    this.rejectAll('this node stops or installs a snapshot');
+    this.abortAll('this node stops or installs a snapshot');
     await this.#draining;
     await this.#thread?.close();
   }
@@ -69,15 +76,26 @@ export class WorkerReads {
       for (let pause = this.#deps.pause(); pause !== undefined; pause = this.#deps.pause()) await pause;
       const read = (this.#running = this.#takeNext());
       if (read === undefined) break;
-      try {
-        if (this.#thread?.hasFailed !== false) this.#thread = new Thread(this.#data);
-        read.resolve(await this.#thread.run(read.request));
-      } catch (error) {
-        this.#deps.failed(error);
-        read.reject(error);
-      }
+      await this.#run(read);
     }
     this.#draining = undefined;
+  }
+
+  async #run(read: Read): Promise<void> {
+    const warning =
+      `the query ${read.query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
+      'a shutdown wait for it. If it never ends, kill this node';
+    const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
+    try {
+      if (this.#thread?.hasFailed !== false) this.#thread = new Thread(this.#data);
+      const rows = await this.#thread.run(read.request);
+      if (this.#running === read) read.resolve(rows);
+    } catch (error) {
+      this.#deps.failed(error);
+      if (this.#running === read) read.reject(error);
+    } finally {
+      clearTimeout(timer);
+    }
   }
 
   /**
@@ -86,14 +104,14 @@ export class WorkerReads {
    */
   #takeNext(): Read | undefined {
     this.#dropAbandoned();
-    const position = this.#waiting.findIndex(({ timeLeft, timeout }) => timeLeft() >= timeout / 2);
+    const position = this.#waiting.findIndex(({ query, timeout }) => query.timeLeft() >= timeout / 2);
     return position < 0 ? this.#waiting.pop() : this.#waiting.splice(position, 1)[0];
   }
 
   #dropAbandoned(): void {
     for (const read of this.#waiting.splice(0)) {
-      if (read.timeLeft() > 0) this.#waiting.push(read);
-      else read.reject(new DeadlineExceededError('not_applied', 'the statement waited too long for the worker thread'));
+      if (read.query.timeLeft() > 0) this.#waiting.push(read);
+      else read.query.abort(new DeadlineExceededError('not_applied', 'the worker thread was busy until the timeout'));
     }
   }
 }

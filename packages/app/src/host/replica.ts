@@ -73,6 +73,7 @@ export class Replica {
     this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
     this.requests.classError = () => this.#upgrader.classError;
     const { engine } = this.machine;
+    this.watches.hasSlowQueries = engine !== undefined;
     this.app = engine === undefined ? this.#port() : this.#portWith(engine);
   }
 

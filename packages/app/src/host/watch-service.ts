@@ -1,10 +1,13 @@
 import { type AppHost, type MountedService, UnavailableError, waitFor } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
+import { decodeMessage, encodeMessage, type Request } from '../machine/messages.js';
 import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
 
 /** Milliseconds after which a query runs again without a change, so that a node without a leader ends the watch. */
 const RECHECK_INTERVAL = 1_000;
 const READ_TIMEOUT = 3_000;
+/** Milliseconds for a query that may wait for a worker thread. */
+const SLOW_READ_TIMEOUT = 600_000;
 /** The minimum pause between two runs of one query, in milliseconds. */
 const MIN_PAUSE = 10;
 /** The pause grows by this many milliseconds for each watch, so all of them make at most 5,000 reads a second. */
@@ -14,6 +17,8 @@ const PAUSE_PER_WATCH = 0.2;
 export class Watches {
   /** Known once the group has started. */
   host: AppHost | undefined;
+  /** Whether a query may take long on a node that works. */
+  hasSlowQueries = false;
   #count = 0;
   #changes = 0;
   readonly #waiters = new Set<() => void>();
@@ -39,7 +44,9 @@ export class Watches {
     try {
       for (let last: Uint8Array | undefined; !signal.aborted; ) {
         const seen = this.#changes;
-        const result = await host.read(request, { signal, timeout: READ_TIMEOUT });
+        const result = await (this.hasSlowQueries
+          ? readSlowly(host, request, signal)
+          : host.read(request, { signal, timeout: READ_TIMEOUT }));
         if (last === undefined || Buffer.compare(last, result) !== 0) yield result;
         last = result;
         await waitFor(host.clock, MIN_PAUSE + this.#count * PAUSE_PER_WATCH, signal);
@@ -63,5 +70,25 @@ export class Watches {
       this.#waiters.add(wake);
       const stopListening = onAbort(signal, wake);
     });
+  }
+}
+
+/** Waits for a query as long as quick reads of the status show that this node is up to date. */
+async function readSlowly(host: AppHost, request: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
+  const ended = new AbortController();
+  const stopListening = onAbort(signal, () => ended.abort());
+  const probe = async (): Promise<never> => {
+    for (;;) {
+      await waitFor(host.clock, RECHECK_INTERVAL, ended.signal);
+      ended.signal.throwIfAborted();
+      const status = encodeMessage({ ...decodeMessage<Request>(request).header, type: 'status' });
+      await host.read(status, { signal: ended.signal, timeout: READ_TIMEOUT });
+    }
+  };
+  try {
+    return await Promise.race([host.read(request, { signal: ended.signal, timeout: SLOW_READ_TIMEOUT }), probe()]);
+  } finally {
+    stopListening();
+    ended.abort();
   }
 }

@@ -24,6 +24,8 @@ export class CommandScope {
   readonly #info: CommandInfo;
   /** By id. Undefined cancels the timer. */
   #changes: Map<string, Omit<Task, 'sequence'> | undefined> | undefined;
+  /** From the first savepoint on: what undoes each change. */
+  #undo: (() => void)[] | undefined;
   #randomBytes: Buffer | undefined;
   #blocks = 0;
   #hasEnded = false;
@@ -58,6 +60,23 @@ export class CommandScope {
       if (task === undefined) this.#tasks.delete(this.#info.key ?? '', id);
       else this.#tasks.put({ ...task, sequence: sequence() });
     }
+  }
+
+  /** See `Environment.savepoint`. */
+  savepoint(): () => void {
+    const undo = (this.#undo ??= []);
+    const { length } = undo;
+    return () => {
+      while (undo.length > length) undo.pop()?.();
+    };
+  }
+
+  #change(id: string, task: Omit<Task, 'sequence'> | undefined): void {
+    this.#changes ??= new Map();
+    const changes = this.#changes;
+    const old = changes.get(id);
+    this.#undo?.push(() => (old === undefined ? changes.delete(id) : changes.set(id, old)));
+    changes.set(id, task);
   }
 
   end(): void {
@@ -106,8 +125,7 @@ export class CommandScope {
 
   #add(kind: Task['kind'], name: string, input: string, due: number): string {
     const id = this.#uuid();
-    this.#changes ??= new Map();
-    this.#changes.set(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0 });
+    this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0 });
     return id;
   }
 
@@ -116,8 +134,7 @@ export class CommandScope {
     if (typeof id !== 'string') return false;
     const task = this.#changes?.has(id) === true ? this.#changes.get(id) : this.#tasks.get(this.#info.key ?? '', id);
     if (task?.kind !== 'timer' || task.error !== undefined) return false;
-    this.#changes ??= new Map();
-    this.#changes.set(id, undefined);
+    this.#change(id, undefined);
     return true;
   }
 }

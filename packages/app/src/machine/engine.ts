@@ -3,6 +3,7 @@ import type {
   AppliedCommand,
   DurableState,
   MaybePromise,
+  RaftError,
   SnapshotSource,
   StoredSnapshot,
 } from '@lolraft/raft-core';
@@ -28,8 +29,18 @@ export interface Environment {
   /** Undefined in a query, whose random numbers need not repeat. */
   readonly seed?: string;
   readonly index?: number;
-  /** In a query: the milliseconds for which its caller still waits. */
-  readonly timeLeft?: (() => number) | undefined;
+  /** In a command: returns a function that undoes the changes of timers and effects from now on. */
+  readonly savepoint?: () => () => void;
+  readonly query?: RunningQuery;
+}
+
+/** A query whose statements may wait for a worker thread. */
+export interface RunningQuery {
+  readonly name: string;
+  /** The milliseconds for which its caller still waits. */
+  timeLeft(): number;
+  /** Fails the call for a reason of this node. The app never sees that error, so it cannot leave it unhandled. */
+  abort(error: RaftError): void;
 }
 
 export interface MigrationStep {

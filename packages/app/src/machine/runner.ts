@@ -1,11 +1,11 @@
-import { AppError, type ErrorCode, type MaybePromise, RaftError } from '@lolraft/raft-core';
+import { AppError, type MaybePromise, type RaftError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
-import type { Engine, Environment, StateTransaction } from './engine.js';
+import type { Engine, StateTransaction } from './engine.js';
 import type { Contents } from './snapshot.js';
 import { migrate } from './versions.js';
 
@@ -13,7 +13,6 @@ import { migrate } from './versions.js';
 const LARGE_FIELDS = 64 * 1024;
 /** Milliseconds between two log lines about bugs in one function. */
 const BUG_LOG_INTERVAL = 10_000;
-const RETRIED: ReadonlySet<ErrorCode> = new Set(['UNAVAILABLE', 'OVERLOADED', 'DEADLINE_EXCEEDED']);
 
 /** Wraps each call of code that must be deterministic. */
 export type Guard = <T>(run: () => T) => T;
@@ -27,6 +26,17 @@ export interface CommandCall {
   readonly input: string;
   readonly info: CommandInfo;
   /** Set if the state of `app` is a database. */
+  readonly engine?: Engine | undefined;
+}
+
+interface QueryCall {
+  readonly name: string;
+  readonly input: string;
+  readonly key?: string | undefined;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  /** See `RunningQuery.timeLeft`. */
+  readonly timeLeft?: (() => number) | undefined;
   readonly engine?: Engine | undefined;
 }
 
@@ -53,9 +63,11 @@ export class Runner {
     const { app, commands, name, info } = call;
     const run = commands.includes(name) ? own(app.commands, name) : undefined;
     if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
-    const transaction: StateTransaction =
-      call.engine?.begin(app, 'write', name, info) ?? new Transaction(stored, 'write', info.key);
     const scope = new CommandScope(app, commands, tasks, info);
+    const { now, seed, index } = info;
+    const transaction: StateTransaction =
+      call.engine?.begin(app, 'write', name, { now, seed, index, savepoint: () => scope.savepoint() }) ??
+      new Transaction(stored, 'write', info.key);
     let done: CommandResult;
     try {
       const input = decode(call.input);
@@ -74,27 +86,29 @@ export class Runner {
     return done;
   }
 
-  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {RaftError} */
-  query(
-    app: DeclaredApp,
-    stored: StoredState,
-    call: Environment & { name: string; input: string; key?: string | undefined; engine?: Engine | undefined },
-  ): MaybePromise<string> {
-    const { name, key, now, timeLeft, engine } = call;
+  /** Returns the encoded result. @throws {RaftError} */
+  query(app: DeclaredApp, stored: StoredState, call: QueryCall): MaybePromise<string> {
+    const { name, key, now, timeLeft = () => Infinity, engine } = call;
+    let abort: ((error: RaftError) => void) | undefined;
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
     const transaction: StateTransaction =
-      engine?.begin(app, 'read', name, { now, timeLeft }) ?? new Transaction(stored, 'read', key);
+      engine?.begin(app, 'read', name, {
+        now,
+        query: { name, timeLeft, abort: (error) => queueMicrotask(() => abort?.(error)) },
+      }) ?? new Transaction(stored, 'read', key);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (error: unknown): never => {
-      // The worker thread of the database has not run the statement, so the client must repeat the query.
-      if (engine !== undefined && error instanceof RaftError && RETRIED.has(error.code)) throw error;
       this.#logBug(name, `the query ${name}`, error);
       throw callerError(error, 'QUERY_FAILED');
     };
     try {
       const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
       // A database may run a statement in another thread.
-      if (engine !== undefined && result instanceof Promise) return result.then(encoded).catch(fail);
+      if (engine !== undefined && result instanceof Promise)
+        return new Promise((resolve, reject) => {
+          abort = reject;
+          result.then(encoded).catch(fail).then(resolve, reject);
+        });
       return encoded(synchronous(result, 'the query', name));
     } catch (error) {
       return fail(error);

@@ -116,10 +116,9 @@ export class Calls implements CallTracker {
   #timeoutError(call: Call): DeadlineExceededError {
     const cause = call.lastError ?? (call.attempt === undefined ? this.#waitReason() : undefined);
     const message = 'the deadline has passed';
-    return new DeadlineExceededError(
-      call.outcome,
-      cause === undefined ? message : `${message}; before it: ${cause.message}`,
-    );
+    const before =
+      cause?.message === message ? 'an attempt got no response in time (see attemptTimeout)' : cause?.message;
+    return new DeadlineExceededError(call.outcome, before === undefined ? message : `${message}; before it: ${before}`);
   }
 
   /** Rejects the selected calls that have had no effect, and will have none. */

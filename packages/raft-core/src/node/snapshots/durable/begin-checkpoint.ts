@@ -51,7 +51,7 @@ export function beginCheckpoint(deps: SnapshotDeps, durable: DurableState, signa
   const checkpoint = durable.checkpoint(index);
   const source: SnapshotSource = {
     async *read(written) {
-      if (signal.aborted) return;
+      signal.throwIfAborted();
       try {
         await trackSync(durable, checkpoint.sync());
       } catch (error) {

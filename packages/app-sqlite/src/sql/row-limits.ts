@@ -1,0 +1,45 @@
+import type { Connection } from './binding.js';
+import type { TableInfo } from './schema.js';
+import { quoteName } from './tokens.js';
+
+export const MAX_ROWID = 2n ** 63n - 1n;
+export const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite would choose random ones after it';
+/**
+ * SQLite reports the end of a sequence as a full disk. Ignored rows advance a sequence too, and no trigger sees that
+ * before their statement ends. So sequences end earlier, by more rows than one statement can try.
+ */
+const MAX_SEQUENCE = 2n ** 63n - 2n ** 40n;
+const SEQUENCE_ERROR = `a table with AUTOINCREMENT takes no more rows once an id exceeds ${MAX_SEQUENCE}`;
+/** A snapshot has each row in one string of JSON, with up to 6 characters for a byte. V8 limits that to 512 MiB. */
+const MAX_ROW_BYTES = 64 * 1024 * 1024;
+export const ROW_SIZE_ERROR = 'a row may have 64 MiB at most';
+
+/** Creates temporary triggers that refuse rows beyond the limits. `position` makes their names unique. */
+export function enforceLimits(connection: Connection, table: TableInfo, position: number, hasSequence: boolean): void {
+  const { name, rowid } = table;
+  const target = `main.${quoteName(name)}`;
+  const refuse = (condition: string, message: string): string =>
+    `SELECT RAISE(ABORT, '${message}') WHERE ${condition};`;
+  const create = (timing: string, event: string, body: string): void =>
+    connection.exec(
+      `CREATE TEMP TRIGGER _lol_${timing}_${event}_${position} ${timing} ${event} ON ${target} BEGIN ${body} END`,
+    );
+  const checkRowid = rowid === undefined ? '' : refuse(`new.${rowid} = ${MAX_ROWID}`, ROWID_ERROR);
+  for (const event of ['INSERT', 'UPDATE'])
+    create('AFTER', event, checkRowid + refuse(isTooLarge(table, 'new'), ROW_SIZE_ERROR));
+  if (!hasSequence || rowid === undefined) return;
+  const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
+  const ids = [`new.${rowid}`, sequence, `SELECT max(${rowid}) FROM ${target}`];
+  create('BEFORE', 'INSERT', refuse(ids.map((id) => `(${id}) > ${MAX_SEQUENCE}`).join(' OR '), SEQUENCE_ERROR));
+}
+
+/** The SQL condition for a row that a snapshot could not copy. @param row `new` in a trigger, or a table's alias. */
+export function isTooLarge({ columns }: TableInfo, row: string): string {
+  return `${sumOf(columns.map((column) => `ifnull(octet_length(${row}.${column}), 0)`))} > ${MAX_ROW_BYTES}`;
+}
+
+/** In halves, because SQLite limits the depth of an expression. */
+function sumOf(terms: readonly string[]): string {
+  const half = terms.length >> 1;
+  return half === 0 ? terms.join() : `(${sumOf(terms.slice(0, half))} + ${sumOf(terms.slice(half))})`;
+}

@@ -1,0 +1,99 @@
+import path from 'node:path';
+import { expect } from 'chai';
+import { defineApp } from 'lolraft';
+import { cached, Connection } from '../src/sql/binding.js';
+import { ROWS, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { TestReplica } from './support/test-replica.js';
+
+const TEXTS = "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c'), ('spam d e'), ('spam z')";
+
+describe('a transaction within a command', () => {
+  const base = sqlApp(ROWS);
+  const app = defineApp({
+    ...base,
+    commands: {
+      ...base.commands,
+      withAwait(db) {
+        void db.transaction(async () => {
+          await Promise.resolve(db.prepare('INSERT INTO t VALUES (1, 1)').run());
+          db.exec('INSERT INTO t VALUES (2, 2)');
+        })();
+      },
+      withTasks(db, _: undefined, { after, cancel, emit }) {
+        const timer = after(100, 'sql', 'kept');
+        const part = db.transaction(() => {
+          db.transaction(() => emit('mail', 'undone'))();
+          cancel(timer);
+          throw new Error('of the part');
+        });
+        expect(part).to.throw('of the part');
+      },
+    },
+  });
+
+  it('fails its command if it is async', async () => {
+    await using test = new TestReplica(app);
+    expect(await test.batch(['withAwait', null], ['sql', 'SELECT * FROM t'])).to.deep.equal(['ASYNC_FUNCTION', []]);
+  });
+
+  it('undoes its timers and effects', async () => {
+    await using test = new TestReplica(app);
+    await test.batch(['withTasks', null]);
+    expect([...test.replica.machine.tasks.byId.values()].map(({ kind }) => kind)).to.deep.equal(['timer']);
+  });
+});
+
+describe('a statement', () => {
+  for (const [code, schema, sql] of [
+    [
+      'SQLITE_ABORT',
+      `${TEXTS}; CREATE VIRTUAL TABLE v USING fts5vocab(f, instance)`,
+      "REPLACE INTO f (rowid, a) SELECT doc, 'removed' FROM v WHERE term >= 'b'",
+    ],
+    ['SQLITE_BUSY', `${ROWS}; ${TEXTS.replace('fts5', 'fts4')}`, 'INSERT INTO t (v) SELECT optimize(f) FROM f'],
+    [
+      'SQLITE_CONSTRAINT',
+      'CREATE TABLE t (a PRIMARY KEY, b, c) WITHOUT ROWID',
+      'INSERT INTO t VALUES (1, NULL, zeroblob(7e7))',
+    ],
+    ['INVALID_VALUE', ROWS, ['SELECT ?', '😀'.slice(0, 1)]],
+    ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],
+  ] as const)
+    it(`fails only its command with ${code}`, async () => {
+      await using test = new TestReplica(sqlApp(schema));
+      expect(await test.batch(['sql', sql], ['sql', ['SELECT ?', '😀']])).to.deep.equal([code, [['😀']]]);
+    });
+
+  it('keeps CRLF in a string of exec', async () => {
+    await using test = new TestReplica(sqlApp(ROWS));
+    await test.batch(['exec', "INSERT INTO t VALUES (1, 'a\r\nb')"]);
+    expect(await test.sql('SELECT v FROM t')).to.deep.equal([['a\r\nb']]);
+  });
+
+  it('leaves the cache sooner if it is long', () => {
+    const cache = new Map<string, string>();
+    for (const letter of 'abcd') cached(cache, letter.repeat(200_000), () => letter);
+    expect([...cache.values()]).to.deep.equal(['c', 'd']);
+  });
+
+  it('reads other keys if the case of a column changes, so that needs a migration', () => {
+    const previous = sqlApp('CREATE TABLE t (id, userid)');
+    expect(() => defineApp({ ...sqlApp('CREATE TABLE t (id, userId)'), version: 2, previous })).to.throw('migrate');
+  });
+});
+
+describe('a damaged FTS5 index', () => {
+  for (const block of ["x'ffffffffff'", "unhex(replace(hex(block), hex('spam'), hex('span')))"])
+    it(`differs in the comparison, until a command rebuilds it: ${block}`, async () => {
+      await using test = new TestReplica(sqlApp(TEXTS));
+      await test.sql('SELECT 1');
+      const intact = await test.state();
+      const other = new Connection(BINDING, path.join(test.folder, 'app.db'), 'load');
+      other.exec(`UPDATE f_data SET block = ${block} WHERE id > 10`);
+      other.close();
+      expect(await test.state()).to.not.equal(intact);
+      await test.sql("INSERT INTO f (f) VALUES ('rebuild')");
+      expect(await test.state()).to.equal(intact);
+    });
+});
