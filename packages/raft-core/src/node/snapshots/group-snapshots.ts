@@ -55,7 +55,6 @@ export class GroupSnapshots {
     const options = (): CompactionOptions => this.#options;
     this.#retention = new SnapshotRetention(deps, options, (tag) => this.#exporter?.withdraw(tag));
     this.#reader = new SnapshotReader(deps, this.#retention, (tag) => {
-      this.#retention.damaged(tag);
       if (this.#isAtCheckpoint) this.#exports.withdraw(tag);
       else this.#creator.replace();
     });

@@ -12,7 +12,6 @@ interface Retained {
   /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
   readonly isExport?: boolean;
-  isDamaged?: boolean;
 }
 
 /** The name in the tag, if the tag belongs to `owner`. */
@@ -58,15 +57,9 @@ export class SnapshotRetention {
     return this.#parts;
   }
 
-  /** The newest complete snapshot, whose parts the next one may share. Undefined if it is damaged. */
+  /** The newest complete snapshot, whose parts the next one may share. */
   get shareable(): SnapshotTag | undefined {
-    const newest = this.#retained[this.#retained.length - (this.#isAtCheckpoint ? 2 : 1)];
-    return newest?.isDamaged === true ? undefined : newest?.tag;
-  }
-
-  damaged(tag: SnapshotTag): void {
-    const retained = this.#find(tag);
-    if (retained !== undefined) retained.isDamaged = true;
+    return this.#retained[this.#retained.length - (this.#isAtCheckpoint ? 2 : 1)]?.tag;
   }
 
   /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
