@@ -59,6 +59,15 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-reserve',
+      what: 'full disks and their reserve in the simulator, with new seeds',
+      command: [
+        ...['node', 'packages/raft-testkit/bin/lol-sim.mjs', '--reserve'],
+        ...['--seeds', 'fresh', '--for', count(300), '--keep-going'],
+      ],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),
