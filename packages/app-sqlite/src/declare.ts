@@ -13,11 +13,12 @@ export type SqliteState<T> = (() => T & DatabaseState) & { readonly database: ob
 
 /** The name of a column may follow these tokens. */
 const BEFORE_COLUMN = new Set(['(', ',', 'as', 'add', 'column', 'to']);
+const RESERVED = new Set(['check', 'constraint', 'foreign', 'primary', 'select', 'unique']);
 
 /** SQLite ignores the case of a column's name, but that name is also the key in each row that the app reads. */
 function significantTokens(sql: string): string[] {
   return tokenize(sql).map(({ text, start, end }, position, all) =>
-    BEFORE_COLUMN.has(all[position - 1]?.text ?? '') ? sql.slice(start, end) : text,
+    BEFORE_COLUMN.has(all[position - 1]?.text ?? '') && !RESERVED.has(text) ? sql.slice(start, end) : text,
   );
 }
 
@@ -33,12 +34,13 @@ export function sqlite<T extends object = Database>(
 ): SqliteState<NoInfer<T>> {
   if (typeof schema !== 'string' || (wrap !== undefined && typeof wrap !== 'function'))
     throw new InvalidArgumentError("sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)')");
-  const statements = splitStatements(schema);
+  // A checkout with CRLF must create the same schema.
+  const text = schema.replaceAll('\r\n', '\n');
+  const statements = splitStatements(text);
   for (const statement of statements) checkStatement(statement);
   const tokens = statements.map(significantTokens);
   const database: SqliteDeclaration = {
-    // A checkout with CRLF must create the same schema.
-    schema: schema.replaceAll('\r\n', '\n'),
+    schema: text,
     wrap,
     fingerprint: createHash('sha256').update(JSON.stringify(tokens)).digest('hex').slice(0, 12),
     createEngine: (machine, options) => new SqliteEngine(machine, options),

@@ -92,12 +92,14 @@ describe('a declared app in SQLite', () => {
       state: sqlite(ROWS, (db) => drizzle(db as never, { schema: { t } })),
       commands: {
         add: (db, v: string) =>
-          db.transaction((outer) => outer.transaction((inner) => inner.insert(t).values({ v }).returning().get())),
+          db.transaction(() => db.transaction((inner) => inner.insert(t).values({ v }).returning().get())),
+        bySavepoint: (db) => db.transaction((outer) => outer.transaction(() => 1)),
       },
       queries: { find: (db, v: string) => db.query.t.findFirst({ where: eq(t.v, v) }).sync() },
     });
     await using cluster = await testCluster(app, OPTIONS);
     expect((await cluster.commands.add('x')).id).to.equal(1);
+    expect(await failure(cluster.commands.bySavepoint())).to.include('Use db.transaction()');
     expect(await cluster.queries.find('x')).to.deep.equal({ id: 1, v: 'x' });
   });
 

@@ -65,6 +65,41 @@ describe('a statement', () => {
       expect(await test.batch(['sql', sql], ['sql', ['SELECT ?', '😀']])).to.deep.equal([code, [['😀']]]);
     });
 
+  for (const sql of [
+    'SAVEPOINT sp0',
+    'EXPLAIN SELECT 1',
+    'UPDATE OR REPLACE t SET id = 1',
+    "INSERT INTO Ü (Ü, rank) VALUES ('rank', 'x()')",
+  ])
+    it(`is refused in a command: ${sql}`, async () => {
+      await using test = new TestReplica(sqlApp(`${ROWS}; CREATE VIRTUAL TABLE Ü USING fts5(a)`));
+      expect(await test.sql(sql)).to.equal('SQL_REFUSED');
+    });
+
+  it('of the schema cannot make updates replace rows', () => {
+    expect(() => sqlApp('CREATE TABLE t (a UNIQUE ON CONFLICT REPLACE)')).to.throw('can damage an index');
+  });
+
+  for (const [column, result] of [
+    ['k', 'SQL_REFUSED'],
+    ['e', 'SQL_REFUSED'],
+    ['v', []],
+  ] as const)
+    it(`with REPLACE gives ${JSON.stringify(result)} if a trigger updates the column ${column} of a parent`, async () => {
+      await using test = new TestReplica(
+        sqlApp(`CREATE TABLE t (id INTEGER PRIMARY KEY, k UNIQUE, e, v, p REFERENCES t ON DELETE SET NULL);
+          CREATE UNIQUE INDEX i ON t (lower(e)); CREATE TABLE u (a);
+          CREATE TRIGGER x AFTER INSERT ON u BEGIN UPDATE t SET ${column} = (1) WHERE id = new.a; END`),
+      );
+      expect(await test.sql('INSERT OR REPLACE INTO u VALUES (2)')).to.deep.equal(result);
+    });
+
+  it('of the schema may change its line ends and the case of its constraints', () => {
+    const previous = sqlApp("CREATE TABLE t (a DEFAULT 'x\ny', UNIQUE (a))");
+    const next = sqlApp("CREATE TABLE t (a DEFAULT 'x\r\ny', unique (a))");
+    expect(() => defineApp({ ...next, version: 2, previous })).to.not.throw();
+  });
+
   it('keeps CRLF in a string of exec', async () => {
     await using test = new TestReplica(sqlApp(ROWS));
     await test.batch(['exec', "INSERT INTO t VALUES (1, 'a\r\nb')"]);

@@ -127,4 +127,17 @@ describe('statements in the worker thread', function () {
     await client.commands.sql('INSERT INTO t VALUES (1, 1)');
     expect((await watch.next()).value).to.equal(1);
   });
+
+  for (const [many, one] of [
+    [600_000, 3_000],
+    [3_000, 600_000],
+  ] as const)
+    it(`with a timeout of ${one} ms do not wait for all with ${many} ms`, async () => {
+      await using replica = new TestReplica(app);
+      await replica.sql('SELECT 1');
+      const timeouts = [...Array<number>(10).fill(many), one].sort((a, b) => b - a);
+      const order: number[] = [];
+      await Promise.all(timeouts.map((each) => twice(replica, 'SELECT 1', () => each).then(() => order.push(each))));
+      expect(order.indexOf(one)).to.be.below(2);
+    });
 });

@@ -5,6 +5,7 @@ import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, refused } from './errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
+import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
 import { checkStatement, type StatementInfo } from './statement-rules.js';
 import { splitStatements } from './tokens.js';
@@ -140,6 +141,7 @@ export class AppDatabase implements Database {
 
   readonly #compile = (text: string): Prepared => {
     const info = checkStatement(text);
+    refuseInheritedReplace(this.#connection, text);
     const native = this.#connection.prepare(info.sql);
     const kind = info.kind === 'write' && setsFullTextOption(this.#connection, text) ? 'schema' : info.kind;
     return { ...info, kind, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
@@ -151,14 +153,14 @@ export class AppDatabase implements Database {
     run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
   ): T {
     const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
-    const { kind, systemTable } = prepared;
+    const { kind, queryOnly } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
     const values = bind(prepared.parameters, parameters);
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
-      if (systemTable !== undefined && call.mode !== 'read')
-        throw refused(`${systemTable} outside a query`, 'it can differ between nodes after a snapshot');
+      if (queryOnly !== undefined && call.mode !== 'read')
+        throw refused(`${queryOnly} outside a query`, 'it can differ between nodes after a snapshot');
       if (kind === 'schema') {
         if (call.mode !== 'schema')
           throw refused('a change of the schema', 'declare a new version, and change it in migrate');

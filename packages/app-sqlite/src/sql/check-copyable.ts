@@ -2,6 +2,7 @@ import { AppError } from '@lolraft/raft-core';
 import { Connection } from './binding.js';
 import { asAppError, refused } from './errors.js';
 import { setsFullTextOption } from './full-text-options.js';
+import { refuseInheritedReplace } from './replacing-updates.js';
 import { isTooLarge, ROW_SIZE_ERROR } from './row-limits.js';
 import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
 import { quoteName } from './tokens.js';
@@ -22,6 +23,7 @@ export function checkCopyable(module: string, connection: Connection): void {
   for (const [type, name, sql] of objects) {
     if (type === 'trigger' && setsFullTextOption(connection, sql))
       throw refused(`an option of FTS5 in the trigger ${name}`, 'set it in migrate');
+    refuseInheritedReplace(connection, sql);
     const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
     if (called !== undefined)
       throw refused(

@@ -1,5 +1,5 @@
 import type { Connection } from './binding.js';
-import { tokenize, unquote } from './tokens.js';
+import { foldCase, tokenize, unquote } from './tokens.js';
 
 /** After the columns: one row that starts an action, and sets no option. */
 const ACTION = /^values \( (merge|integrity-check) , [^()]* \)( ;|$)/;
@@ -20,6 +20,6 @@ export function setsFullTextOption(connection: Connection, sql: string): boolean
     if (!columns.includes('rank') || !columns.includes(table)) return false;
     if (columns[0] === table && ACTION.test(names.slice(close + 1).join(' '))) return false;
     const virtual = connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'virtual'");
-    return virtual.some(([each]) => each.toLowerCase() === table);
+    return virtual.some(([each]) => foldCase(each) === table);
   });
 }

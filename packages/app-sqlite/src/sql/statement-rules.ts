@@ -1,22 +1,28 @@
 import { refused } from './errors.js';
+import { refuseReplacingUpdate } from './replacing-updates.js';
 import { nameOf, splitStatements, tokenize, unquote } from './tokens.js';
 
 export interface StatementInfo {
-  readonly kind: 'read' | 'write' | 'schema' | 'savepoint';
+  readonly kind: 'read' | 'write' | 'schema';
   /** The statement with `?` for each parameter, because bindings treat names differently. */
   readonly sql: string;
   /** The name of each parameter; empty for `?`. */
   readonly parameters: readonly string[];
-  /** A table of SQLite itself that the statement names. */
-  readonly systemTable: string | undefined;
+  /** A part of the statement whose result depends on the file, so that only a query may use it. */
+  readonly queryOnly: string | undefined;
 }
 
-const ATOMIC = 'each command is a transaction already. Throw to undo it, or use transaction() for a part of it';
+const ATOMIC = 'each command is a transaction already. Throw to undo it, or use db.transaction() for a part of it';
+const NESTED =
+  "it would not undo timers and effects. Use db.transaction(), also in place of Drizzle's tx.transaction()";
 const ONE_FILE = 'only the main database is replicated';
 const REFUSED = new Map([
   ['begin', ATOMIC],
   ['commit', ATOMIC],
   ['end', ATOMIC],
+  ['rollback', ATOMIC],
+  ['savepoint', NESTED],
+  ['release', NESTED],
   ['attach', ONE_FILE],
   ['detach', ONE_FILE],
   ['pragma', 'it concerns only one connection of one node. Foreign keys are on, and off during a migration'],
@@ -56,6 +62,7 @@ export function checkStatement(text: string): StatementInfo {
   // The name of a new object is at most the seventh token: CREATE VIRTUAL TABLE IF NOT EXISTS temp.name
   if (kind === 'schema' && /^create temp(orary)? | '?temp'? \./.test(names.slice(0, 8).join(' ')))
     throw refused('a temporary object', ONE_FILE);
+  refuseReplacingUpdate(statement);
   const parameters: string[] = [];
   let sql = '';
   let copied = 0;
@@ -66,18 +73,17 @@ export function checkStatement(text: string): StatementInfo {
     copied = token.end;
   }
   if (new Set(parameters.map((name) => name === '')).size > 1) throw refused('a mix of ? and names', 'use one of them');
-  const systemTable = names.find((name) => SYSTEM_TABLE.test(name));
-  return { kind, sql: sql + statement.slice(copied), parameters, systemTable };
+  const queryOnly = words[0] === 'explain' ? 'EXPLAIN' : names.find((name) => SYSTEM_TABLE.test(name));
+  return { kind, sql: sql + statement.slice(copied), parameters, queryOnly };
 }
 
 function kindOf(words: readonly string[]): StatementInfo['kind'] {
   const [first = ''] = words;
-  const reason = first === 'rollback' && !words.includes('to') ? ATOMIC : REFUSED.get(first);
+  const reason = REFUSED.get(first);
   if (reason !== undefined) throw refused(first.toUpperCase(), reason);
   // Some pragmas take effect when they are prepared.
   if (first === 'explain') kindOf(words.slice(words[1] === 'query' ? 3 : 1));
   if (['create', 'alter', 'drop', 'reindex'].includes(first)) return 'schema';
-  if (['savepoint', 'release', 'rollback'].includes(first)) return 'savepoint';
   // These words are reserved, so they are never bare names.
   return first !== 'explain' && words.some((word) => ['into', 'update', 'delete'].includes(word)) ? 'write' : 'read';
 }

@@ -10,22 +10,31 @@ export interface Token {
 const TOKEN =
   /\s+|--[^\n]*|\/\*[^]*?(?:\*\/|$)|((?:'[^']*')+|(?:"[^"]*")+|(?:`[^`]*`)+|\[[^\]]*\]|\?\d*|[:@]?[\w$\u0080-\uffff]+|[^])/g;
 
+/** SQLite ignores the case of ASCII letters only. */
+export function foldCase(name: string): string {
+  return name.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
+}
+
 export function tokenize(sql: string): Token[] {
   const tokens: Token[] = [];
   for (const { 1: text, index } of sql.matchAll(TOKEN))
     if (text !== undefined)
-      tokens.push({ text: /^\w/.test(text) ? text.toLowerCase() : text, start: index, end: index + text.length });
+      tokens.push({
+        text: /^[\w\u0080-\uffff]/.test(text) ? foldCase(text) : text,
+        start: index,
+        end: index + text.length,
+      });
   return tokens;
 }
 
 /** A token without the quotes of an identifier, in lower case. */
 export function nameOf({ text }: Token): string {
-  return /^["`[]/.test(text) ? text.slice(1, -1).toLowerCase() : text;
+  return /^["`[]/.test(text) ? foldCase(text.slice(1, -1)) : text;
 }
 
 /** Like `nameOf`, and also for a string. */
 export function unquote(token: Token): string {
-  return token.text.startsWith("'") ? token.text.slice(1, -1).toLowerCase() : nameOf(token);
+  return token.text.startsWith("'") ? foldCase(token.text.slice(1, -1)) : nameOf(token);
 }
 
 export function quoteName(name: string): string {

@@ -95,7 +95,7 @@ export class Writer {
       },
       end: () => {
         this.#database.leave();
-        // A query may have left a savepoint open.
+        // A failure within `transaction()` leaves its savepoint open.
         if (mode === 'read') this.rollBack();
         if (call.failure !== undefined)
           throw call.failure instanceof AppError ? new TransactionLost(call.failure) : call.failure;

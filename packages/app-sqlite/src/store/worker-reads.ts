@@ -13,6 +13,8 @@ interface Read {
   readonly query: RunningQuery;
   /** The milliseconds that were left when the statement was queued. */
   readonly timeout: number;
+  /** By `performance.now`. */
+  readonly deadline: number;
   resolve(rows: SqlValue[][]): void;
   reject(error: unknown): void;
 }
@@ -31,6 +33,7 @@ export class WorkerReads {
   #thread: Thread | undefined;
   readonly #waiting: Read[] = [];
   #running: Read | undefined;
+  #prefersUrgent = false;
   #draining: Promise<void> | undefined;
 
   constructor(module: string, file: string, deps: WorkerReadsDeps) {
@@ -53,7 +56,8 @@ export class WorkerReads {
       }
       // The caller may change a blob while the statement waits.
       const request = structuredClone({ sql, values, now });
-      this.#waiting.push({ request, query, timeout: query.timeLeft(), resolve, reject });
+      const timeout = query.timeLeft();
+      this.#waiting.push({ request, query, timeout, deadline: performance.now() + timeout, resolve, reject });
       this.#draining ??= Promise.resolve().then(() => this.#drain());
     });
 
@@ -99,13 +103,18 @@ export class WorkerReads {
   }
 
   /**
-   * The oldest statement that has half of its time left, or else the newest. In the order of arrival, each statement
-   * of an overloaded queue would begin just before its deadline, and no caller would get a result.
+   * Takes the oldest statement and the most urgent one in turn, so that neither watches nor calls with short timeouts
+   * starve. Statements that have used half of their time come last, the newest first. Otherwise each statement of an
+   * overloaded queue would begin just before its deadline, and no caller would get a result.
    */
   #takeNext(): Read | undefined {
     this.#dropAbandoned();
-    const position = this.#waiting.findIndex(({ query, timeout }) => query.timeLeft() >= timeout / 2);
-    return position < 0 ? this.#waiting.pop() : this.#waiting.splice(position, 1)[0];
+    const timely = this.#waiting.filter(({ query, timeout }) => query.timeLeft() >= timeout / 2);
+    let [next] = timely;
+    if (next === undefined) return this.#waiting.pop();
+    this.#prefersUrgent = !this.#prefersUrgent;
+    if (this.#prefersUrgent) for (const read of timely) if (read.deadline < next.deadline) next = read;
+    return this.#waiting.splice(this.#waiting.indexOf(next), 1)[0];
   }
 
   #dropAbandoned(): void {

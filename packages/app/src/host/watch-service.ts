@@ -8,6 +8,8 @@ const RECHECK_INTERVAL = 1_000;
 const READ_TIMEOUT = 3_000;
 /** Milliseconds for a query that may wait for a worker thread. */
 const SLOW_READ_TIMEOUT = 600_000;
+/** Without a change, such a query runs again only after this multiple of its duration. */
+const SLOW_IDLE_FACTOR = 10;
 /** The minimum pause between two runs of one query, in milliseconds. */
 const MIN_PAUSE = 10;
 /** The pause grows by this many milliseconds for each watch, so all of them make at most 5,000 reads a second. */
@@ -40,24 +42,27 @@ export class Watches {
   async *watch(request: Uint8Array, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     const { host } = this;
     if (host === undefined) throw new UnavailableError('the app has not started on this node', 'not_applied');
+    const wait = <T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> =>
+      this.hasSlowQueries ? whileUpToDate(host, request, signal, work) : work(signal);
+    const [timeout, idleFactor] = this.hasSlowQueries ? [SLOW_READ_TIMEOUT, SLOW_IDLE_FACTOR] : [READ_TIMEOUT, 0];
     this.#count++;
     try {
       for (let last: Uint8Array | undefined; !signal.aborted; ) {
         const seen = this.#changes;
-        const result = await (this.hasSlowQueries
-          ? readSlowly(host, request, signal)
-          : host.read(request, { signal, timeout: READ_TIMEOUT }));
+        const startedAt = host.clock.now();
+        const result = await wait((each) => host.read(request, { signal: each, timeout }));
+        const idle = Math.max(RECHECK_INTERVAL, idleFactor * (host.clock.now() - startedAt));
         if (last === undefined || Buffer.compare(last, result) !== 0) yield result;
         last = result;
         await waitFor(host.clock, MIN_PAUSE + this.#count * PAUSE_PER_WATCH, signal);
-        if (seen === this.#changes) await this.#nextChange(host, signal);
+        if (seen === this.#changes) await wait((each) => this.#nextChange(host, idle, each));
       }
     } finally {
       this.#count--;
     }
   }
 
-  #nextChange({ clock }: AppHost, signal: AbortSignal): Promise<void> {
+  #nextChange({ clock }: AppHost, timeout: number, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return Promise.resolve();
     return new Promise((resolve) => {
       const wake = (): void => {
@@ -66,15 +71,20 @@ export class Watches {
         stopListening();
         resolve();
       };
-      const timer = clock.setTimer(RECHECK_INTERVAL, wake);
+      const timer = clock.setTimer(timeout, wake);
       this.#waiters.add(wake);
       const stopListening = onAbort(signal, wake);
     });
   }
 }
 
-/** Waits for a query as long as quick reads of the status show that this node is up to date. */
-async function readSlowly(host: AppHost, request: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
+/** Waits for `work` as long as quick reads of the status show that this node is up to date. */
+async function whileUpToDate<T>(
+  host: AppHost,
+  request: Uint8Array,
+  signal: AbortSignal,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
   const ended = new AbortController();
   const stopListening = onAbort(signal, () => ended.abort());
   const probe = async (): Promise<never> => {
@@ -86,7 +96,7 @@ async function readSlowly(host: AppHost, request: Uint8Array, signal: AbortSigna
     }
   };
   try {
-    return await Promise.race([host.read(request, { signal: ended.signal, timeout: SLOW_READ_TIMEOUT }), probe()]);
+    return await Promise.race([work(ended.signal), probe()]);
   } finally {
     stopListening();
     ended.abort();

@@ -1,4 +1,4 @@
-import { AppError, type MaybePromise, type RaftError } from '@lolraft/raft-core';
+import { AppError, type MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
@@ -6,6 +6,7 @@ import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
+import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
 import { migrate } from './versions.js';
 
@@ -76,7 +77,7 @@ export class Runner {
       done = { state: transaction.commit() ?? stored, response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
-      return callerError(error, 'COMMAND_FAILED');
+      return callerError(call.engine === undefined ? error : statementError(error), 'COMMAND_FAILED');
     } finally {
       scope.end();
       transaction.end();
@@ -88,31 +89,25 @@ export class Runner {
 
   /** Returns the encoded result. @throws {RaftError} */
   query(app: DeclaredApp, stored: StoredState, call: QueryCall): MaybePromise<string> {
-    const { name, key, now, timeLeft = () => Infinity, engine } = call;
-    let abort: ((error: RaftError) => void) | undefined;
+    const { name, key, now, timeLeft, engine } = call;
+    const query = new PendingQuery(name, timeLeft);
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
     const transaction: StateTransaction =
-      engine?.begin(app, 'read', name, {
-        now,
-        query: { name, timeLeft, abort: (error) => queueMicrotask(() => abort?.(error)) },
-      }) ?? new Transaction(stored, 'read', key);
+      engine?.begin(app, 'read', name, { now, query }) ?? new Transaction(stored, 'read', key);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (error: unknown): never => {
       this.#logBug(name, `the query ${name}`, error);
-      throw callerError(error, 'QUERY_FAILED');
+      throw callerError(engine === undefined ? error : statementError(error), 'QUERY_FAILED');
     };
     try {
       const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
       // A database may run a statement in another thread.
-      if (engine !== undefined && result instanceof Promise)
-        return new Promise((resolve, reject) => {
-          abort = reject;
-          result.then(encoded).catch(fail).then(resolve, reject);
-        });
+      if (engine !== undefined && result instanceof Promise) return query.settleWith(result.then(encoded).catch(fail));
       return encoded(synchronous(result, 'the query', name));
     } catch (error) {
       return fail(error);
     } finally {
+      query.returned();
       transaction.end();
     }
   }
@@ -138,4 +133,11 @@ export class Runner {
         'and commands fail above 4 MiB: move large collections into a Table',
     );
   }
+}
+
+/** Drizzle wraps the error of a statement in one that has neither its code nor its reason. */
+function statementError(error: unknown): unknown {
+  return error instanceof Error && error.name === 'DrizzleError' && error.cause instanceof AppError
+    ? error.cause
+    : error;
 }

@@ -57,8 +57,8 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-a-command-reads-the-schema-table',
     'replicas apply alike',
     'sql/app-database',
-    "systemTable !== undefined && call.mode !== 'read'",
-    "systemTable !== undefined && call.mode === 'schema'",
+    "queryOnly !== undefined && call.mode !== 'read'",
+    "queryOnly !== undefined && call.mode === 'schema'",
   ),
   one(
     'sqlite-a-command-sets-a-full-text-option',

@@ -1,0 +1,40 @@
+import type { RaftError } from '@lolraft/raft-core';
+import type { RunningQuery } from './engine.js';
+
+/** The call of a query. It has no time left once it has a result or an error, so its other statements are dropped. */
+export class PendingQuery implements RunningQuery {
+  readonly name: string;
+  readonly #timeLeft: (() => number) | undefined;
+  #hasEnded = false;
+  #error: RaftError | undefined;
+  #reject: ((error: RaftError) => void) | undefined;
+
+  constructor(name: string, timeLeft: (() => number) | undefined) {
+    this.name = name;
+    this.#timeLeft = timeLeft;
+  }
+
+  timeLeft(): number {
+    return this.#hasEnded ? 0 : (this.#timeLeft?.() ?? Infinity);
+  }
+
+  abort(error: RaftError): void {
+    this.#hasEnded = true;
+    this.#error ??= error;
+    this.#reject?.(this.#error);
+  }
+
+  /** Settles as `result` does, or with the error of an earlier abort. */
+  settleWith(result: Promise<string>): Promise<string> {
+    return new Promise<string>((resolve, reject) => {
+      this.#reject = reject;
+      if (this.#error !== undefined) reject(this.#error);
+      result.then(resolve, reject);
+    }).finally(() => (this.#hasEnded = true));
+  }
+
+  /** The app's function has returned or thrown. That ends the call, unless `settleWith` has got its promise. */
+  returned(): void {
+    if (this.#reject === undefined) this.#hasEnded = true;
+  }
+}
