@@ -7,6 +7,8 @@ import {
   type Query,
 } from '@lolraft/kvs-client';
 import {
+  AppFailedError,
+  CorruptionError,
   type AccessRole,
   type AppComparison,
   type AppHost,
@@ -228,9 +230,14 @@ export class KvsApp implements RaftApp {
       if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();
       const change = command?.type === 'guarded' ? command.change : command;
       const readBytes = change?.type === 'put' ? bytesReadBy(this.#store, change) : 0;
-      responses.push(
-        applyPlainPut(this.#store, decoded) ?? (yield* applyRequest(this.#store, decoded, { index, term }, budget)),
-      );
+      try {
+        responses.push(
+          applyPlainPut(this.#store, decoded) ?? (yield* applyRequest(this.#store, decoded, { index, term }, budget)),
+        );
+      } catch (error) {
+        // The node would name the first entry of the batch, but an operator may have to skip this one.
+        throw error instanceof CorruptionError ? new AppFailedError(index, error) : error;
+      }
       if (command !== undefined) {
         this.#quota.applied(command);
         this.#notifyLeaseListener(command, index);

@@ -33,6 +33,21 @@ describe('the background check of values', () => {
     expect(replica.damage).to.deep.equal([]);
   });
 
+  it('still names a damaged value after a rewrite has moved it', async () => {
+    using replica = await Replica.start();
+    const scrubber = new ValueScrubber(replica.options.onWarning);
+    scrubber.add('main', replica.durable);
+    replica.apply(put('bad', 'x'.repeat(1_500)), put('unused', 'v'.repeat(2_000)), del('unused'), put('later'));
+    replica.apply(compact(replica.app.store.revision));
+    await replica.checkpoint();
+    for (const file of replica.files) writeFileSync(file, 'y', { flag: 'r+' });
+    await replica.durable.defragment();
+    await replica.checkpoint();
+    expect((await replica.durable.diskUse()).bytes).to.equal(1_500);
+    Array.from(scrubber.pass());
+    expect([replica.warnings.map((line) => line.split('"')[1]), replica.damage]).to.deep.equal([['bad'], []]);
+  });
+
   it('checks a state soon that was still loading during the first pass, and then pauses for long', async () => {
     using replica = await Replica.start();
     replica.apply(put('a', 'x'.repeat(5_000)));

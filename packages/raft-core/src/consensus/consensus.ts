@@ -77,6 +77,7 @@ import {
   onSnapshotInstalled,
   onSnapshotOffer,
   onSnapshotRecorded,
+  onSnapshotUnreadable,
   onSnapshotWritten,
 } from './snapshots/snapshots.js';
 import { BUILDS, ConsensusState, STORES, type Identity, type Leadership, type Recovered } from './state.js';
@@ -304,9 +305,7 @@ export class Consensus {
         onExportChanged(s, input.record, input.isExporting);
         return;
       case 'snapshotUnreadable':
-        s.unreadable = true;
-        s.loading = false;
-        s.installing = undefined;
+        onSnapshotUnreadable(s);
         return;
       case 'diverged':
         onDiverged(s, input.index, input.mark, input.expected);

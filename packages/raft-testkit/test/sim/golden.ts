@@ -5,6 +5,6 @@
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, 'da87f00c900e6c29'],
   [5, 'abd79e9422ee02c0'],
-  [3, '43ea5941fbf46990'],
+  [3, '9e26752a8d7e3c09'],
   [11, '37891ebd6c8141f0'],
 ]);

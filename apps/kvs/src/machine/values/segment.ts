@@ -124,11 +124,16 @@ export class Segment {
 
   /** Reads a value into `target` at `at`. @throws {CorruptionError | OverloadedError | ClosedError} */
   read(offset: number, length: number, checksum: number, target: Uint8Array, at: number): void {
+    this.readUnchecked(offset, length, target, at);
+    if (crc32c(target, at, at + length) !== checksum)
+      throw this.#owner.damaged(`the value at byte ${offset} of ${this.path} fails its checksum`);
+  }
+
+  /** Like `read`, for a copy that keeps the checksum of the original. */
+  readUnchecked(offset: number, length: number, target: Uint8Array, at: number): void {
     const start = offset - this.#written;
     if (start >= 0) copyInto(target, at, this.#buffer, start, start + length);
     else if (!this.#fill(offset, length, target, at)) throw this.#owner.damaged(`${this.path} is cut short`);
-    if (crc32c(target, at, at + length) !== checksum)
-      throw this.#owner.damaged(`the value at byte ${offset} of ${this.path} fails its checksum`);
   }
 
   /** @returns false if the file ends too early. */

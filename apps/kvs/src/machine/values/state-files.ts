@@ -117,6 +117,10 @@ export class StateFiles implements DurableState {
     };
   }
 
+  size(): number {
+    return this.#state.current().memoryBytes;
+  }
+
   checkpointRecorded(): void {
     this.#folder.keepOnly(this.#begun);
     // A rewrite that ended at a full disk may have space now.

@@ -84,10 +84,13 @@ export class ValueLog {
    * @returns false if the write failed.
    */
   move(version: Version): boolean {
-    const { value } = version;
+    // A damaged value moves too, and still fails its checksum. A failure here would repeat after each start.
+    const source = this.segmentOf(version);
+    const value = Buffer.allocUnsafe(version.valueLength);
+    source.readUnchecked(version.bytes.readUInt32LE(version.valueAt + Reference.offset), value.length, value, 0);
     const segment = this.#append(value, 0, value.length);
     if (segment === undefined) return false;
-    segment.firstPin = Math.min(segment.firstPin, this.segmentOf(version).firstPin);
+    segment.firstPin = Math.min(segment.firstPin, source.firstPin);
     this.release(version);
     writeLocation(version.bytes, version.valueAt, segment, segment.size - value.length);
     return true;

@@ -1,5 +1,7 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { encodeQuery, KvsClient } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
@@ -13,6 +15,7 @@ import { until } from '../support/processes.js';
 import { RecordedLoad } from '../support/recorded-load.js';
 
 const IDS = ['n1', 'n2', 'n3'];
+const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 const VALUE = 'large'.repeat(4000);
 
 /** `LOL_RELEASED_KVS`, or else this build without cluster version 6 and without files of values. */
@@ -106,6 +109,30 @@ describe('kvs serve and its files of values', function () {
       await output(['compact', ...on(fleet)]);
       await output(['snapshot', 'save', file, '--force', ...on(fleet)]);
     });
+
+  it('names the command that reads a damaged value, and serves after that is skipped', async () => {
+    await using fleet = await Fleet.bootstrap(['n1'], 1);
+    const { address, dataDir } = fleet.node('n1');
+    const folder = path.join(dataDir, 'state', 'main');
+    await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
+    await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
+    await client.put('large', VALUE);
+    await fleet.client('n1').takeSnapshot(address);
+    await client.put('before', 'kept');
+    await client.put('large', 'skipped', { prevKv: true });
+    await fleet.kill('n1');
+    for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
+    const failing = await fleet.launch('n1');
+    const failure = /the app failed at index (\d+)/;
+    await until(() => failing.exit !== undefined && failure.test(fleet.log('n1')), 'n1 ends');
+    execFileSync(process.execPath, [RAFTCTL, 'log', 'skip', dataDir, failure.exec(fleet.log('n1'))![1]!, '--yes'], {
+      stdio: 'pipe',
+    });
+    rmSync(path.join(folder, 'damaged'));
+    await fleet.start('n1');
+    await client.put('large', 'new');
+    expect(Buffer.from((await client.get('before'))?.value ?? []).toString()).to.equal('kept');
+  });
 
   it('deletes those of a shard that has left the node', async () => {
     await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);

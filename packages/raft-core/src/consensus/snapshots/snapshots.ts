@@ -118,10 +118,22 @@ function reply(s: ConsensusState, to: NodeId, { index }: SnapshotRecord, receive
   s.send(to, { type: 'snapshotReply', term: s.term, index, status: 'fetching', received });
 }
 
+function delayNextRequest(s: ConsensusState): void {
+  s.askAt = s.now + s.options.heartbeatInterval * (1 << Math.min(s.failedFetches++, MAX_BACKOFF_EXPONENT));
+}
+
+/** A fetched snapshot that cannot be read counts as a failed fetch. */
+export function onSnapshotUnreadable(s: ConsensusState): void {
+  if (s.installing !== undefined) delayNextRequest(s);
+  s.unreadable = true;
+  s.loading = false;
+  s.installing = undefined;
+}
+
 export function onSnapshotFailed(s: ConsensusState): void {
   const { fetching } = s;
   s.fetching = undefined;
-  s.askAt = s.now + s.options.heartbeatInterval * (1 << Math.min(s.failedFetches++, MAX_BACKOFF_EXPONENT));
+  delayNextRequest(s);
   if (fetching === undefined || s.leader === undefined) return;
   const { index } = fetching.record;
   if (s.leader === fetching.from)
@@ -142,7 +154,6 @@ export function onSnapshotFetched(s: ConsensusState, record: TaggedRecord): void
   }
   const write = s.replaceBySnapshot(record);
   s.installing = { record, write, begun: false };
-  s.failedFetches = 0;
   if (s.divergence !== undefined) s.divergence.isReplaced = true;
   s.verifiedIndex = Math.max(s.verifiedIndex, record.index);
   if (record.index > s.commitIndex) setCommit(s, record.index);
@@ -163,6 +174,7 @@ export function onSnapshotInstalled(s: ConsensusState, index = s.snapshot.index)
   if (index > s.commitIndex) setCommit(s, index);
   if (s.divergence !== undefined) s.divergence.needed = Math.max(s.divergence.needed, index);
   if (s.divergence?.isReplaced === true) s.endDivergence();
+  s.failedFetches = 0;
   s.unreadable = false;
   s.loading = false;
   s.installing = undefined;

@@ -82,7 +82,9 @@ export class GroupSnapshots {
         if (!isCheckpoint(record)) this.#exporter?.installed(record);
         this.#replaced(record);
       },
-      unreadable: () => {
+      unreadable: ({ tag }) => {
+        // The log begins at this snapshot now. Each further fetch would otherwise leave one more copy.
+        if (this.#retention.recorded(tag)) this.#retention.prune();
         this.#failWaiters(
           new UnavailableError('the app has lost its state: its snapshot cannot be read', 'not_applied'),
         );
@@ -310,7 +312,7 @@ export class GroupSnapshots {
   refused(index: number): void {
     const record = completeSnapshot(this.#deps.consensus.state);
     if (this.#stopped || record?.index !== index) return;
-    if (this.#isAtCheckpoint && this.#exports.mayHaveShrunk) this.#exports.withdraw(record.tag);
+    if (this.#isAtCheckpoint && this.#exports.hasShrunk) this.#exports.withdraw(record.tag);
     else void this.#reader.verify();
   }
 

@@ -27,7 +27,7 @@ export interface SnapshotInstallerHooks {
   /** The app has this state. */
   installed(record: TaggedRecord): void;
   /** The app has no state any more. */
-  unreadable(): void;
+  unreadable(record: TaggedRecord): void;
 }
 
 /** Installs recorded snapshots in the app: atomically, one at a time, and while no command or query runs. */
@@ -89,7 +89,7 @@ export class SnapshotInstaller {
     const failure = snapshot.failure ?? (isRepairable ? thrown : undefined);
     // A retry cannot read a snapshot from a newer build (rule 20).
     if (failure?.error instanceof UnknownEntryError) this.#deps.stop(failure.error);
-    else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
+    else if (failure !== undefined) this.#unreadable(record, failure.error, signal.aborted);
     else if (loaded === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));
     else this.#installed(record, loaded, clock.now() - startedAt);
   }
@@ -108,12 +108,12 @@ export class SnapshotInstaller {
   }
 
   /** The node keeps voting and appending, but has no state until the snapshot is readable or another one arrives. */
-  #unreadable(error: unknown, wasAborted: boolean): void {
+  #unreadable(record: TaggedRecord, error: unknown, wasAborted: boolean): void {
     const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
     if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error: withAdvice(error) });
     this.#rereadAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#rereads);
-    this.#hooks.unreadable();
+    this.#hooks.unreadable(record);
     this.#deps.step({ type: 'snapshotUnreadable', now: clock.now() });
     this.#deps.wake();
   }

@@ -12,6 +12,7 @@ interface Retained {
   /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
   readonly isExport?: boolean;
+  isWithdrawn?: boolean;
 }
 
 /** The name in the tag, if the tag belongs to `owner`. */
@@ -81,6 +82,12 @@ export class SnapshotRetention {
     this.pin(tag);
   }
 
+  /** The export is deleted when its pin ends, whatever `keep` is: its successor may need the space. */
+  withdrawn(tag: SnapshotTag): void {
+    const retained = this.#find(tag);
+    if (retained?.isExport === true) retained.isWithdrawn = true;
+  }
+
   holds(tag: SnapshotTag): boolean {
     return this.#find(tag) !== undefined;
   }
@@ -102,12 +109,13 @@ export class SnapshotRetention {
 
   /** When the next pin of a surplus snapshot expires. */
   get deadline(): number {
-    if (this.#retained.length <= this.#options().keep) return Infinity;
+    if (this.#retained.length <= 1) return Infinity;
     return this.#surplus().reduce((at, { pinnedUntil }) => Math.min(at, pinnedUntil), Infinity);
   }
 
   #surplus(): Retained[] {
-    return this.#retained.slice(0, Math.max(0, this.#retained.length - this.#options().keep));
+    const firstKept = this.#retained.length - this.#options().keep;
+    return this.#retained.filter(({ isWithdrawn }, position) => position < firstKept || isWithdrawn === true);
   }
 
   /** Deletes unpinned snapshots beyond the newest `keep`. */

@@ -117,17 +117,38 @@ describe('an app with a durable state (rule 25)', () => {
     expect([appOf(leader).views, late.group.status().snapshot.blocksReplica]).to.deep.equal([2, undefined]);
   });
 
-  it('replaces a refused snapshot of a state without a size only after a command and a pause', async () => {
+  it('keeps a refused snapshot of a state without a size, so that a fetch can resume', async () => {
     const { all, leader, late } = await behind({ compaction: { pinLimit: 30_000 } });
     late.storage.checkSpace = () => Promise.reject(new StorageFullError('add space'));
     await restart(all, late);
     all.heal();
     await all.until('it has refused an offer', () => late.group.status().snapshot.failure !== undefined);
     await all.write(leader, 'delete');
-    await all.clock.advance(20_000);
+    await all.clock.advance(100_000);
     expect(appOf(leader).views).to.equal(1);
-    await all.clock.advance(80_000);
-    expect(appOf(leader).views).to.equal(2);
+  }).timeout(60_000);
+
+  it('deletes a snapshot that it no longer offers, even if no other can be made', async () => {
+    const { all, leader, late } = await behind({ compaction: { keep: 2, pinLimit: 1_000 } });
+    appOf(leader).durableState.size = () => 30_000;
+    await result(all, leader.group.takeSnapshot());
+    for (const node of [leader, late]) fail(node, 'create', new StorageFullError('add space'));
+    appOf(leader).durableState.size = () => 10_000;
+    expect(leader.snapshots.committed.size).to.equal(2);
+    all.heal();
+    await all.clock.advance(70_000);
+    expect(leader.snapshots.committed.size).to.equal(1);
+  }).timeout(60_000);
+
+  it('keeps one of the fetched snapshots that it cannot read, and fetches them with a backoff', async () => {
+    const { all, leader, late } = await behind({ compaction: { keep: 1 } });
+    fail(late, 'open');
+    all.heal();
+    await all.clock.advance(20_000);
+    expect(late.snapshots.committed.size).to.equal(1);
+    expect(messages(all, 'snapshotChunk').length).to.be.within(3, 20);
+    late.snapshots.before = () => undefined;
+    await caughtUp({ all, leader, late });
   }).timeout(60_000);
 
   it('reports a follower that waits for space on the leader, and serves it soon after space returns', async () => {

@@ -14,8 +14,6 @@ import { SnapshotWaiters, type TakenSnapshot } from '../snapshot-waiters.js';
 const STALL_MINUTES = 10;
 /** A refused export is made anew once the state is below this fraction of its size in that export. */
 const SHRUNK_FRACTION = 0.9;
-/** If the size is unknown, that happens after `pinLimit`, and after this multiple of the export's duration. */
-const RENEWAL_FACTOR = 10;
 
 export interface SnapshotExporterHooks {
   /** Whether the app's state may be copied now. */
@@ -42,8 +40,8 @@ export class SnapshotExporter {
   /** Of the running export, or else of the last one. */
   #progress: CatchUp = { index: 0, size: 0, copied: 0 };
   #progressAt = 0;
-  /** The last export that has succeeded. `stateSize` is 0 if unknown. */
-  #last = { index: Infinity, stateSize: 0, renewAt: Infinity };
+  /** The size of the state in the last export that has succeeded; 0 if unknown. */
+  #stateSize = 0;
 
   constructor(
     deps: SnapshotDeps,
@@ -67,11 +65,8 @@ export class SnapshotExporter {
   }
 
   /** Whether a new export is worth a try, for a follower that may have no space for the last one. */
-  get mayHaveShrunk(): boolean {
-    const { app, applier, clock } = this.#deps;
-    const { index, stateSize, renewAt } = this.#last;
-    if (applier.applied <= index) return false;
-    return stateSize > 0 ? (app.durableState?.size?.() ?? 0) < SHRUNK_FRACTION * stateSize : clock.now() >= renewAt;
+  get hasShrunk(): boolean {
+    return (this.#deps.app.durableState?.size?.() ?? 0) < SHRUNK_FRACTION * this.#stateSize;
   }
 
   get deadline(): number {
@@ -147,8 +142,7 @@ export class SnapshotExporter {
       this.#publish(consensus.state.exported);
     } else {
       this.#retry = NO_RETRY;
-      const pause = Math.max(this.#options().pinLimit, RENEWAL_FACTOR * (clock.now() - begun));
-      this.#last = { index, stateSize: stateSize ?? 0, renewAt: clock.now() + pause };
+      this.#stateSize = stateSize ?? 0;
       this.#hooks.exported(record.tag, stateSize);
       this.#retention.exported(record.tag);
       this.#publish(record);
@@ -176,6 +170,7 @@ export class SnapshotExporter {
 
   /** Stops offering a snapshot that is deleted, damaged or needlessly large. */
   withdraw(tag: SnapshotTag): void {
+    this.#retention.withdrawn(tag);
     const { exported } = this.#deps.consensus.state;
     if (exported !== undefined && sameTag(exported.tag, tag)) this.#publish(undefined);
   }
