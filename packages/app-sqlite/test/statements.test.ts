@@ -1,6 +1,8 @@
 import path from 'node:path';
+import type { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
+import type { Database } from '../src/index.js';
 import { cached, Connection } from '../src/sql/binding.js';
 import { ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
@@ -80,19 +82,38 @@ describe('a statement', () => {
     expect(() => sqlApp('CREATE TABLE t (a UNIQUE ON CONFLICT REPLACE)')).to.throw('can damage an index');
   });
 
-  for (const [column, result] of [
-    ['k', 'SQL_REFUSED'],
-    ['e', 'SQL_REFUSED'],
-    ['v', []],
+  for (const [table, action, result] of [
+    ['main."U"', 'SET NULL', 'SQL_REFUSED'],
+    ['u', 'RESTRICT', []],
+    ['other', 'SET NULL', []],
   ] as const)
-    it(`with REPLACE gives ${JSON.stringify(result)} if a trigger updates the column ${column} of a parent`, async () => {
+    it(`with REPLACE into ${table} gives ${JSON.stringify(result)} beside ON DELETE ${action}`, async () => {
       await using test = new TestReplica(
-        sqlApp(`CREATE TABLE t (id INTEGER PRIMARY KEY, k UNIQUE, e, v, p REFERENCES t ON DELETE SET NULL);
-          CREATE UNIQUE INDEX i ON t (lower(e)); CREATE TABLE u (a);
-          CREATE TRIGGER x AFTER INSERT ON u BEGIN UPDATE t SET ${column} = (1) WHERE id = new.a; END`),
+        sqlApp(`CREATE TABLE t (id INTEGER PRIMARY KEY, k UNIQUE, p REFERENCES t ON DELETE ${action});
+          CREATE TABLE u (a); CREATE TABLE other (a);
+          CREATE TRIGGER x AFTER INSERT ON u BEGIN UPDATE t SET k = 1 WHERE id = new.a; END`),
       );
-      expect(await test.sql('INSERT OR REPLACE INTO u VALUES (2)')).to.deep.equal(result);
+      expect(await test.sql(`INSERT OR REPLACE INTO ${table} VALUES (2)`)).to.deep.equal(result);
     });
+
+  it('that is retried by an endless recursion fails only its command', async () => {
+    const retry = (db: Database): void => {
+      try {
+        db.prepare('INSERT INTO t VALUES (NULL)').run();
+      } catch (error) {
+        if ((error as AppError).appCode !== 'SQLITE_CONSTRAINT') throw error;
+        retry(db);
+      }
+    };
+    await using test = new TestReplica(defineApp({ ...sqlApp('CREATE TABLE t (a NOT NULL)'), commands: { retry } }));
+    // Mocha records whole stacks, which takes minutes here.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 10;
+    const results = test
+      .batch(['retry', null], ['retry', null])
+      .finally(() => (Error.stackTraceLimit = stackTraceLimit));
+    expect(await results).to.deep.equal(['COMMAND_FAILED', 'COMMAND_FAILED']);
+  }).timeout(60_000);
 
   it('of the schema may change its line ends and the case of its constraints', () => {
     const previous = sqlApp("CREATE TABLE t (a DEFAULT 'x\ny', UNIQUE (a))");

@@ -18,6 +18,7 @@ export interface Call {
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;
   hasWritten?: boolean;
+  hasFailedStatement?: boolean;
 }
 
 export type WorkerRead = (sql: string, values: SqlValue[], now: number, query: RunningQuery) => Promise<SqlValue[][]>;
@@ -178,14 +179,28 @@ export class AppDatabase implements Database {
       throw new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended');
     if (call.failure !== undefined) throw call.failure;
     try {
+      if (call.hasFailedStatement === true) checkStack();
       return run(call);
     } catch (thrown) {
+      call.hasFailedStatement = true;
       const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
       if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;
       throw error;
     }
   }
+}
+
+/** As arguments, these take 64 KiB of the stack. */
+const STACK_MARGIN = Array<number>(8 * 1024).fill(0);
+
+/**
+ * better-sqlite3 aborts the process if the stack is too full to create an error. An app gets there by retrying a failed
+ * statement recursively.
+ * @throws {RangeError} before that.
+ */
+function checkStack(): void {
+  Reflect.apply(Number, undefined, STACK_MARGIN);
 }
 
 function allRows({ native, columns }: Prepared, values: readonly SqlValue[]): SqlValue[][] {

@@ -62,7 +62,7 @@ export function checkStatement(text: string): StatementInfo {
   // The name of a new object is at most the seventh token: CREATE VIRTUAL TABLE IF NOT EXISTS temp.name
   if (kind === 'schema' && /^create temp(orary)? | '?temp'? \./.test(names.slice(0, 8).join(' ')))
     throw refused('a temporary object', ONE_FILE);
-  refuseReplacingUpdate(statement);
+  refuseReplacingUpdate(tokens);
   const parameters: string[] = [];
   let sql = '';
   let copied = 0;

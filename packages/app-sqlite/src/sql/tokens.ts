@@ -29,12 +29,23 @@ export function tokenize(sql: string): Token[] {
 
 /** A token without the quotes of an identifier, in lower case. */
 export function nameOf({ text }: Token): string {
-  return /^["`[]/.test(text) ? foldCase(text.slice(1, -1)) : text;
+  return /^["`[]/.test(text) ? withoutQuotes(text) : text;
 }
 
 /** Like `nameOf`, and also for a string. */
 export function unquote(token: Token): string {
-  return token.text.startsWith("'") ? foldCase(token.text.slice(1, -1)) : nameOf(token);
+  return token.text.startsWith("'") ? withoutQuotes(token.text) : nameOf(token);
+}
+
+function withoutQuotes(text: string): string {
+  const quote = text.slice(-1);
+  return foldCase(text.slice(1, -1).replaceAll(quote + quote, quote));
+}
+
+/** The name of the table that begins at `position`, without its database. */
+export function tableAt(tokens: readonly Token[], position: number): string {
+  const token = tokens[tokens[position + 1]?.text === '.' ? position + 2 : position];
+  return token === undefined ? '' : unquote(token);
 }
 
 export function quoteName(name: string): string {
