@@ -9,5 +9,5 @@ export async function checkSpace(fs: FileSystem, directory: string, reserve: num
   if (reserve === 0) return;
   const free = await fs.freeBytes(directory);
   if (free - next >= reserve) return;
-  throw reserveError(directory, free, reserve, 'free some space, or lower reserveBytes');
+  throw reserveError(directory, free, reserve, 'free some space, or in your own program lower reserveBytes');
 }

@@ -47,7 +47,7 @@ export class SpaceGuard {
 
   /** The error for bytes that were not admitted. */
   refusal(): StorageFullError {
-    const advice = 'free some space, or lower reserveBytes';
+    const advice = 'free some space, or in your own program lower reserveBytes';
     return reserveError(this.#path, this.#free, this.#reserve, advice);
   }
 

@@ -10,13 +10,27 @@ import type { SnapshotDeps } from './deps.js';
 import { openSnapshotBytes } from './parts/open-snapshot.js';
 import { checkMeasure, isDamage, measureResource } from './stored.js';
 
+/** A snapshot is verified again after this many milliseconds, and after this multiple of the last check's duration. */
+const VERIFY_INTERVAL = 60_000;
+const VERIFY_PAUSE_FACTOR = 10;
+/** A store reports a bad sector like an outage. So a snapshot counts as damaged after this many failed checks. */
+const MAX_FAILED_CHECKS = 3;
+
+interface Verification {
+  readonly tag: SnapshotTag;
+  /** No further check begins before this time. */
+  nextAt: number;
+  /** Consecutive checks that could not read it. */
+  failures: number;
+}
+
 /** Reads the recorded or exported snapshot for callers, and detects if it is damaged. */
 export class SnapshotReader {
   readonly #deps: SnapshotDeps;
   readonly #retention: Pick<SnapshotRetention, 'pin'>;
   readonly #onDamaged: (tag: SnapshotTag) => void;
   /** The last snapshot that was, or is being, verified after a peer rejected it. */
-  #verified: SnapshotTag | undefined;
+  #verified: Verification | undefined;
   readonly #stop = new AbortController();
 
   constructor(deps: SnapshotDeps, retention: Pick<SnapshotRetention, 'pin'>, onDamaged: (tag: SnapshotTag) => void) {
@@ -72,31 +86,39 @@ export class SnapshotReader {
 
   /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
   onReadError(tag: SnapshotTag, error: unknown): void {
-    if (!isDamage(error)) return;
+    if (isDamage(error)) this.#replace(tag);
+  }
+
+  #replace(tag: SnapshotTag): void {
     const recorded = completeSnapshot(this.#deps.consensus.state);
     if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged(tag);
   }
 
-  /** Verifies the recorded snapshot after a peer could not use it. Each snapshot is verified once. */
+  /** Verifies the recorded snapshot after a peer could not use it. */
   async verify(): Promise<void> {
     const { store, clock, consensus, events, group } = this.#deps;
     const recorded = completeSnapshot(consensus.state);
     if (recorded === undefined) return;
     const { tag } = recorded;
-    if (this.#verified !== undefined && sameTag(this.#verified, tag)) return;
-    this.#verified = tag;
+    const begun = clock.now();
+    if (this.#verified === undefined || !sameTag(this.#verified.tag, tag))
+      this.#verified = { tag, nextAt: begun, failures: 0 };
+    const check = this.#verified;
+    if (begun < check.nextAt) return;
+    check.nextAt = Infinity;
     const pin = (): void => {
       this.#retention.pin(tag);
     };
     pin();
     try {
       checkMeasure(await measureResource(store, clock, tag, this.#stop.signal, pin), recorded);
+      check.failures = 0;
+      check.nextAt = clock.now() + Math.max(VERIFY_INTERVAL, VERIFY_PAUSE_FACTOR * (clock.now() - begun));
     } catch (error) {
       if (this.#stop.signal.aborted) return;
-      // The check was inconclusive, so allow another.
-      if (!isDamage(error)) this.#verified = undefined;
       events.emit('snapshotFailed', { group, what: 'read', error });
-      this.onReadError(tag, error);
+      if (isDamage(error) || ++check.failures >= MAX_FAILED_CHECKS) this.#replace(tag);
+      else check.nextAt = begun;
     }
   }
 }

@@ -3,7 +3,7 @@ import { afterEach, describe, it } from 'mocha';
 import { DurableApp } from '../../support/durable-app.js';
 import { watch } from '../../support/snapshot-cluster.js';
 import { caughtUp } from '../../support/snapshot-story.js';
-import { cluster, endAll, NEVER, watchDone } from '../../support/snapshot-trial.js';
+import { cluster, endAll, fail, NEVER, watchDone } from '../../support/snapshot-trial.js';
 
 async function withBucket() {
   const all = cluster(['a', 'b', 'c'], { compaction: { ...NEVER, keep: 1 } });
@@ -43,4 +43,25 @@ describe('the install of a durable state', () => {
     endSync();
     await caughtUp({ all, leader, late });
   });
+
+  for (const fault of ['cannot be read', 'is damaged after its first check'])
+    it(`gets a new export if the first one ${fault}`, async () => {
+      const all = cluster(['a', 'b', 'c'], { compaction: NEVER });
+      for (const id of all.nodes.keys()) await all.start(id, { app: new DurableApp() });
+      const leader = await all.leader();
+      const late = all.node(leader.id === 'a' ? 'b' : 'a');
+      all.cut(late.id);
+      await all.write(leader, 'x'.repeat(10_000), 'two');
+      await watchDone(all.clock, leader.group.takeSnapshot());
+      fail(late, 'create');
+      all.heal();
+      await all.clock.advance(5_000);
+      late.snapshots.before = () => undefined;
+      if (fault === 'cannot be read')
+        leader.snapshots.before = (call) =>
+          call === 'open' && leader.app.views === 1 ? Promise.reject(new Error('EIO')) : undefined;
+      else for (const bytes of leader.snapshots.committed.values()) bytes.fill(0, 5_000);
+      for (let second = 0; second < 300 && late.app.state.length === 0; second++) await all.clock.advance(1_000);
+      expect([late.app.state.length, leader.app.views]).to.deep.equal([2, 2]);
+    }).timeout(120_000);
 });

@@ -138,7 +138,8 @@ export class SnapshotFetch {
       if (!(error instanceof StorageFullError)) throw error;
       const inMiB = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20)} MiB`;
       throw new StorageFullError(
-        `a snapshot of ${inMiB(record.size)} needs ${inMiB(stateSize)} more for its install. ${error.message}`,
+        `a snapshot of ${inMiB(record.size)} needs ${inMiB(stateSize)} more for its install, so ` +
+          `${inMiB(record.size + stateSize)} in all beside the reserve. ${error.message}`,
       );
     });
   }
