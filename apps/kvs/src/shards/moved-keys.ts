@@ -5,6 +5,7 @@ import { varintLength, writeVarint } from '../machine/tree/bytes.js';
 import type { Bounds, Key } from '../machine/tree/keys.js';
 import { keyBytes } from '../machine/tree/keys.js';
 import type { MovedLease, Store } from '../machine/state/store.js';
+import type { Version } from '../machine/tree/version.js';
 import { explicitHistoryBytes } from './retention.js';
 
 /**
@@ -32,7 +33,28 @@ export interface EncodedKeys {
  * Encodes the first keys within the bounds: as many as fit in `maxBytes`, but at least one if there is any.
  * @throws {FixedKeysError} if etcd auth is enabled. Protected keys must not move to a shard that lacks the users.
  */
-export function encodeKeys(store: Store, { from, to: last }: Bounds, maxBytes: number): EncodedKeys {
+export function encodeKeys(store: Store, bounds: Bounds, maxBytes: number): EncodedKeys {
+  const { head, versions, size, next } = selectKeys(store, bounds, maxBytes);
+  const bytes = Buffer.allocUnsafe(size);
+  let at = head.copy(bytes);
+  for (const version of versions) {
+    at = bytes.writeUInt32LE(version.recordLength, at);
+    version.copyRecord(bytes, at);
+    at += version.recordLength;
+  }
+  return { bytes, next };
+}
+
+interface SelectedKeys extends Pick<EncodedKeys, 'next'> {
+  readonly head: Buffer;
+  /** Valid until the store changes. */
+  readonly versions: readonly Version[];
+  /** The length of the encoding. */
+  readonly size: number;
+}
+
+/** Selects the keys for `encodeKeys`, and reads no value. @throws {FixedKeysError} */
+export function selectKeys(store: Store, { from, to: last }: Bounds, maxBytes: number): SelectedKeys {
   if (store.users.areEnabled) throw new FixedKeysError("etcd's users are enabled, and do not go with the keys");
   const leases: MovedLease[] = [];
   let to = last;
@@ -43,33 +65,30 @@ export function encodeKeys(store: Store, { from, to: last }: Bounds, maxBytes: n
     }
     leases.push({ id, ttl });
   }
-  const piece = encodeRecords(store, { from, to }, maxBytes, leases);
-  return to === last ? piece : { bytes: piece.bytes, next: piece.next ?? to };
+  const piece = selectRecords(store, { from, to }, maxBytes, leases);
+  return to === last ? piece : { ...piece, next: piece.next ?? to };
 }
 
-function encodeRecords(
+function selectRecords(
   store: Store,
   { from, to }: Bounds,
   maxBytes: number,
   leases: readonly MovedLease[],
-): EncodedKeys {
+): SelectedKeys {
   const head = encodeHead(store, leases);
-  const parts: Buffer[] = [head];
+  const versions: Version[] = [];
   let size = head.length;
   const end = to === undefined ? undefined : keyBytes(to);
   const walk = store.walk(from);
   for (let found = walk.next(); found !== undefined; found = walk.next()) {
     if (end !== undefined && found.compareKey(end) >= 0) break;
     const length = found.recordLength;
-    if (parts.length > 1 && size + LENGTH_BYTES + length > maxBytes)
-      return { bytes: Buffer.concat(parts), next: found.key };
-    const item = Buffer.allocUnsafe(LENGTH_BYTES + length);
-    item.writeUInt32LE(length);
-    found.copyRecord(item, LENGTH_BYTES);
-    parts.push(item);
-    size += item.length;
+    if (versions.length > 0 && size + LENGTH_BYTES + length > maxBytes)
+      return { head, versions, size, next: found.key };
+    versions.push(found);
+    size += LENGTH_BYTES + length;
   }
-  return { bytes: Buffer.concat(parts), next: undefined };
+  return { head, versions, size, next: undefined };
 }
 
 function encodeHead(store: Store, leases: readonly MovedLease[]): Buffer {

@@ -20,7 +20,7 @@ import { type Bounds, keyBytes } from '../machine/tree/keys.js';
 import { readNewRevisions } from '../machine/state/new-revisions.js';
 import { readCommand, readQuery } from '../machine/users/requests.js';
 import type { ShardCoverage } from '../service/watch/coverage.js';
-import { type DecodedKeys, decodeKeys, encodeKeys } from './moved-keys.js';
+import { type DecodedKeys, decodeKeys, encodeKeys, selectKeys } from './moved-keys.js';
 import { addGuards, encodeGuards } from './moved-guards.js';
 import { refuseOnShards } from './refuse.js';
 import { retentionAfter } from './retention.js';
@@ -115,6 +115,10 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys {
     const bounds = boundsOf(range);
     return bounds === undefined ? encodeKeys(this.store, NOTHING, maxBytes) : encodeKeys(this.store, bounds, maxBytes);
+  }
+
+  measureKeys(range: KeyRange, maxBytes: number): { readonly size: number; readonly next: string | undefined } {
+    return selectKeys(this.store, boundsOf(range) ?? NOTHING, maxBytes);
   }
 
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, { index }: Pick<ImportContext, 'index'>): void {

@@ -184,7 +184,12 @@ describe('the files of values', function () {
     const lengths: unknown[] = [];
     const watch = hub.begin(
       { bounds: ALL, from: 2 },
-      { encoder: ({ kv }) => lengths.push(kv?.value.length), take: () => 0, compacted: () => undefined },
+      {
+        encoder: ({ kv }) => lengths.push(kv?.value.length),
+        take: () => 0,
+        compacted: () => undefined,
+        failed: () => expect.fail(),
+      },
     );
     await setImmediate();
     expect(lengths).to.have.length(2);
@@ -245,6 +250,7 @@ describe('the files of values', function () {
           return changes.length;
         },
         compacted: () => undefined,
+        failed: () => expect.fail(),
       },
     );
     hub.compacting();

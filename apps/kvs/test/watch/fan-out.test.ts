@@ -28,7 +28,9 @@ describe('watch fan-out', () => {
       const hub = new WatchHub(() => store);
       let served = 0;
       const take = ({ changes }: WatchedRevision): number => (served++, changes.length);
-      const watches = Array.from({ length: 50 }, () => hub.begin({ bounds, from: 2 }, { take, compacted }));
+      const watches = Array.from({ length: 50 }, () =>
+        hub.begin({ bounds, from: 2 }, { take, compacted, failed: () => expect.fail() }),
+      );
       putAll(store, keys, value);
       hub.changed();
       while (served < watches.length) {
@@ -50,8 +52,12 @@ describe('watch fan-out', () => {
       return changes.length;
     };
     for (let i = 0; i < 2; i++)
-      hub.fence(hub.begin({ bounds, from: 2 }, { encoder, take, compacted: () => undefined }), 2, () => undefined);
-    const ended = hub.begin({ bounds, from: 2 }, { take, compacted });
+      hub.fence(
+        hub.begin({ bounds, from: 2 }, { encoder, take, compacted: () => undefined, failed: () => expect.fail() }),
+        2,
+        () => undefined,
+      );
+    const ended = hub.begin({ bounds, from: 2 }, { take, compacted, failed: () => expect.fail() });
     putAll(store, 10_000, 'old');
     hub.changed();
     await turn();

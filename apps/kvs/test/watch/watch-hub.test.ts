@@ -49,6 +49,10 @@ class Reader implements WatchSink {
     return taken.length;
   }
 
+  failed(error: Error): void {
+    throw error;
+  }
+
   compacted(oldest: number): void {
     expect(this.oldest).to.equal(undefined);
     this.oldest = oldest;

@@ -34,6 +34,7 @@ describe('a stream of watches', function () {
       {
         put: (_watch, _revision, _encoder, most) => ((taken += most), most),
         compacted: () => expect.fail('it ended'),
+        fail: () => expect.fail('it failed'),
         moved: () => expect.fail('it moved'),
       },
       { ...ALL, credit: 100 },

@@ -140,7 +140,9 @@ function errorResponse<R extends AppRequest, A>(
   const appFailure = failureOf?.(error);
   if (appFailure !== undefined) return json(appFailure.status, appFailure.body);
   if (!(error instanceof RaftError)) throw error;
-  const { code, message, outcome, retryable } = error;
+  const { code, message, outcome } = error;
+  // A closed object stays closed, but an HTTP client can reach another node, or this one after its restart.
+  const retryable = error.retryable || code === 'CLOSED';
   if (error instanceof NotLeaderError) {
     const { leader } = error;
     const url = leader === undefined ? undefined : leaderUrl?.(leader);

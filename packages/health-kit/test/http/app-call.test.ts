@@ -1,4 +1,10 @@
-import { NotLeaderError, OverloadedError, PermissionDeniedError, UnavailableError } from '@lolraft/raft-core';
+import {
+  NotLeaderError,
+  ClosedError,
+  OverloadedError,
+  PermissionDeniedError,
+  UnavailableError,
+} from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { handleAppCall, type AppCallOptions, type AppRequest, json, type JsonResponse } from '../../src/index.js';
@@ -60,5 +66,14 @@ describe('a call of an app over HTTP', () => {
     const bug = new TypeError('a bug');
     const thrown = await handleAppCall(REQUEST, 'read', {}, () => Promise.reject(bug)).catch((error: unknown) => error);
     expect(thrown).to.equal(bug);
+  });
+
+  it('asks for a retry while the node shuts down, and keeps the outcome', async () => {
+    for (const outcome of ['not_applied', 'unknown'] as const) {
+      const error = new ClosedError('the host', outcome);
+      const { status, body } = await handleAppCall(REQUEST, 'read', {}, () => Promise.reject(error));
+      expect(status).to.equal(503);
+      expect(JSON.parse(body)).to.deep.equal({ code: 'CLOSED', message: error.message, outcome, retryable: true });
+    }
   });
 });

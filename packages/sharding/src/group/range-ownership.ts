@@ -11,6 +11,7 @@ import {
 } from '../keys/key-range.js';
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
 import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
+import { measureKeys } from './measure-keys.js';
 import type { ImportContext, KeyTransfer } from './shardable-app.js';
 import {
   type CopiedPiece,
@@ -299,7 +300,7 @@ export class RangeOwnership {
     }
     if (this.#unswept === undefined) return;
     const { from, to } = this.#unswept;
-    const { next } = app.exportKeys(this.#unswept, SWEEP_BYTES);
+    const { next } = measureKeys(app, this.#unswept, SWEEP_BYTES);
     app.importKeys({ from, to: next ?? to }, undefined, { ...context, exportTime: context.time });
     this.#unswept = next === undefined ? undefined : { from: next, to };
   }

@@ -120,7 +120,7 @@ export class ShardApp implements RaftApp {
   }
 
   /** @internal For reports. */
-  get parts(): Pick<KeyTransfer, 'exportKeys' | 'sizeInBytes'> {
+  get parts(): Pick<KeyTransfer, 'exportKeys' | 'measureKeys' | 'sizeInBytes'> {
     return this.#app;
   }
 

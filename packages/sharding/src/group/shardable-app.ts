@@ -36,6 +36,8 @@ export interface KeyTransfer {
    * counter that must not decrease, such as a revision.
    */
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys;
+  /** @internal Exactly the length and `next` of `exportKeys`, without reading values. It refuses the same ranges. */
+  measureKeys?(range: KeyRange, maxBytes: number): { readonly size: number; readonly next?: Key | undefined };
   /** Replaces all state of the keys in a range, or deletes it if `bytes` is undefined. Must be deterministic. */
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, context: ImportContext): void;
   /**

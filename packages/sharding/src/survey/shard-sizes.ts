@@ -1,4 +1,5 @@
 import { type Clock, waitFor } from '@lolraft/raft-core';
+import { measureKeys } from '../group/measure-keys.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { Key } from '../keys/key-range.js';
 
@@ -12,8 +13,8 @@ export function* piecesOf(app: ShardApp, size: number): Generator<{ readonly key
   for (const { from, to } of app.holdings.standing().held)
     for (let key: Key | undefined = from; key !== undefined; ) {
       if (!app.holdings.serves({ from: key, to })) return;
-      const piece = app.parts.exportKeys({ from: key, to }, size);
-      yield { key, bytes: piece.bytes.length };
+      const piece = measureKeys(app.parts, { from: key, to }, size);
+      yield { key, bytes: piece.size };
       key = piece.next;
     }
 }

@@ -1,5 +1,6 @@
 import { type Clock, waitFor } from '@lolraft/raft-core';
 import { MAX_BOUNDARY } from '../directory/limits.js';
+import { measureKeys } from '../group/measure-keys.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { holdsKey, type Key } from '../keys/key-range.js';
 import { MAX_PIECE, piecesOf } from './shard-sizes.js';
@@ -27,7 +28,7 @@ export async function splitKey(
   if (key === undefined || key === held[0]?.from || key.startsWith('\uffff')) return undefined;
   if (!held.some((range) => holdsKey(range, key))) return undefined;
   // An app whose keys must not move throws here, before the map shows one of them.
-  app.parts.exportKeys({ from: key, to: `${key}\0` }, 1);
+  measureKeys(app.parts, { from: key, to: `${key}\0` }, 1);
   return key;
 }
 

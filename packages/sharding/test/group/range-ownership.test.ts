@@ -54,6 +54,15 @@ function begin(): [Group, Group] {
 }
 
 describe('a range that a group serves', () => {
+  it('is deleted without an export, if the app can measure its keys', () => {
+    const [source] = begin();
+    source.give({ type: 'round', move, round: 1, isLast: true });
+    source.app.exportKeys = () => expect.fail('it reads values');
+    source.app.measureKeys = () => ({ size: 1, next: 'z' });
+    expect(source.give({ type: 'sweep', move }).isUnswept).to.equal(true);
+    expect([...source.app.state.keys()]).to.have.members(['a', 'z']);
+  });
+
   it('moves to another group with all its writes, and is never served by both', () => {
     const [source, target] = begin();
     const { next } = copy(source, target, 0, 'm', 1);

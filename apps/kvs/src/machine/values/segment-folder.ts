@@ -10,6 +10,8 @@ import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.
 
 /** While this empty file exists, a start verifies every value. */
 export const DAMAGE_MARK = 'damaged';
+/** While this file exists, a damaged value fails only its read. An operator creates and deletes it. */
+export const SALVAGE_MARK = 'salvage';
 /** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
 const MIN_FREE_BYTES = 128 * 2 ** 20;
 const DESCRIPTOR_RETRY_MS = 100;
@@ -232,6 +234,8 @@ export class SegmentFolder implements SegmentOwner {
   damaged(what: string): Error {
     if (!this.isOpen) return new ClosedError('the store');
     if (this.isVerifying) return new CorruptionError(what);
+    if (existsSync(path.join(this.path, SALVAGE_MARK)))
+      return new CorruptionError(`${what}. Overwrite or delete its key: see "Damage" in docs/kvs-storage.md`);
     const error = new CorruptionError(`${what}. Check the disk, and start the node again: it then asks a peer`);
     try {
       writeFileSync(path.join(this.path, DAMAGE_MARK), '');

@@ -26,6 +26,8 @@ export interface EventStream {
   compacted(watch: StreamWatch, oldest: number): void;
   /** The watch has ended, because some of its keys have moved to another group. */
   moved(watch: StreamWatch, keys: MovedKeys): void;
+  /** Ends the stream, so that its client continues at another node. */
+  fail(error: Error): void;
 }
 
 /** A watch that a client has begun on a stream. */
@@ -119,6 +121,10 @@ export class StreamWatch implements WatchSink {
 
   compacted(oldest: number): void {
     this.#stream.compacted(this, oldest);
+  }
+
+  failed(error: Error): void {
+    this.#stream.fail(error);
   }
 
   end(): void {

@@ -291,7 +291,7 @@ export class WatchHub {
         this.#current = { cohort, step: this.#advance(cohort) };
         this.#stepPins.push(this.#store().pin());
       }
-      if (isAbandoned || runStep(this.#current.step)) {
+      if (isAbandoned || this.#current.step.next().done === true) {
         this.#current = undefined;
         for (const unpin of this.#stepPins.splice(0)) unpin();
       }
@@ -435,7 +435,8 @@ export class WatchHub {
       if (before > 0) wanted = this.#part(wanted, wanted.changes.slice(before));
       const { length } = wanted.changes;
       if (length === 0) continue;
-      const taken = watch.sink.take(wanted);
+      const taken = this.#offer(watch, wanted);
+      if (taken === undefined) continue;
       step.work += length + (wanted.bytes * taken) / length / UNIT_BYTES;
       if (taken === length) {
         // During a pause, the watch is ahead of its cohort. Its progress must not be behind its events.
@@ -447,6 +448,18 @@ export class WatchHub {
       watch.from = revision;
       watch.taken = before + taken;
       this.#countWaiting(watch, 1);
+    }
+  }
+
+  /** @returns how many changes the sink has taken, or undefined if a damaged value has ended the watch. */
+  #offer(watch: Watch, wanted: WatchedRevision): number | undefined {
+    try {
+      return watch.sink.take(wanted);
+    } catch (error) {
+      if (!(error instanceof CorruptionError)) throw error;
+      this.end(watch);
+      watch.sink.failed(error);
+      return undefined;
     }
   }
 
@@ -465,7 +478,12 @@ function* encode(
   step: Step,
 ): Stepwise<void> {
   for (const change of changes) {
-    change.once(encoder);
+    try {
+      change.once(encoder);
+    } catch (error) {
+      // Each watch that needs this value reads it again, and fails then.
+      if (!(error instanceof CorruptionError)) throw error;
+    }
     step.work += ENCODE_WORK + bytesOf(change) / UNIT_BYTES;
     if (step.pauses()) yield;
   }
@@ -478,15 +496,4 @@ function isWaiting({ hasEnded, startsCompacted, range }: Watch): boolean {
 
 function bytesOf({ keyLength, valueLength, previousLength }: WatchedChange): number {
   return EVENT_BYTES + keyLength + valueLength + previousLength;
-}
-
-/** @returns whether the work has ended. */
-function runStep(work: Stepwise<void>): boolean {
-  try {
-    return work.next().done === true;
-  } catch (error) {
-    // The read has reported the damage, so the node is stopping. The cohort stays behind until its streams end.
-    if (error instanceof CorruptionError) return true;
-    throw error;
-  }
 }

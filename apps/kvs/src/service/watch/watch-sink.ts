@@ -34,4 +34,6 @@ export interface WatchSink {
   take(revision: WatchedRevision): number;
   /** A compaction has ended the watch. @param oldest The oldest revision at which a watch can begin. */
   compacted(oldest: number): void;
+  /** A damaged value has ended the watch. Unlike the other methods, this one may end further watches. */
+  failed(error: Error): void;
 }

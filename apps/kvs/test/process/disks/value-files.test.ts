@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { encodeQuery, KvsClient } from '@lolraft/kvs-client';
@@ -128,7 +128,7 @@ describe('kvs serve and its files of values', function () {
     execFileSync(process.execPath, [RAFTCTL, 'log', 'skip', dataDir, failure.exec(fleet.log('n1'))![1]!, '--yes'], {
       stdio: 'pipe',
     });
-    rmSync(path.join(folder, 'damaged'));
+    renameSync(path.join(folder, 'damaged'), path.join(folder, 'salvage'));
     await fleet.start('n1');
     await client.put('large', 'new');
     expect(Buffer.from((await client.get('before'))?.value ?? []).toString()).to.equal('kept');

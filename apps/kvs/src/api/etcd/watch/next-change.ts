@@ -24,7 +24,7 @@ export async function nextChange(service: WatchService, filter: WatchFilter, gon
         resolve();
         return changes.length;
       };
-      watch = hub.begin(filter, { take, compacted: () => resolve() });
+      watch = hub.begin(filter, { take, compacted: () => resolve(), failed: reject });
     });
     await raceAbort(changed, gone);
   } finally {

@@ -74,6 +74,7 @@ export class EtcdWatches {
     take: (watch, revision) => this.#take(watch, revision),
     send: (watch, revision) => this.#sendEvents(watch, revision),
     compacted: (watch) => this.#compacted(watch),
+    fail: (error) => this.fail(asEtcdError(error)),
   };
 
   constructor(deps: WatchDeps, sink: WatchResponseSink) {
@@ -307,6 +308,7 @@ interface WatchOutput {
   /** Sends the events despite backpressure. */
   send(watch: EtcdWatch, revision: WatchedRevision): void;
   compacted(watch: EtcdWatch): void;
+  fail(error: Error): void;
 }
 
 class EtcdWatch implements WatchSink {
@@ -381,6 +383,10 @@ class EtcdWatch implements WatchSink {
 
   compacted(): void {
     this.#output.compacted(this);
+  }
+
+  failed(error: Error): void {
+    this.#output.fail(error);
   }
 
   resume(): void {
