@@ -28,6 +28,11 @@ describe('a migration', () => {
   for (const [actual, declared, message] of [
     ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "y int" instead of "y int default 2000"'],
     ["(a DEFAULT 'x')", "(a DEFAULT 'X')", "default 'X'"],
+    [
+      '(a); CREATE VIRTUAL TABLE f USING fts5(a)',
+      '(a); CREATE VIRTUAL TABLE f USING fts5(a, tokenize=porter)',
+      'tokenize = porter',
+    ],
     ['(a INT)', '(a TEXT)', 'instead of "a text"'],
     ['(userid)', '(userId)', 'has "userid" instead of "userId"'],
     ['(a)', '(a NOT NULL)', 'not null'],

@@ -1,11 +1,9 @@
-import path from 'node:path';
 import type { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
-import { cached, Connection } from '../src/sql/binding.js';
+import { cached } from '../src/sql/binding.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { BINDING } from './support/binding.js';
 import { TestReplica } from './support/test-replica.js';
 
 const TEXTS = "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c'), ('spam d e'), ('spam z')";
@@ -58,6 +56,12 @@ describe('a statement', () => {
       'SQLITE_CONSTRAINT',
       'CREATE TABLE t (a PRIMARY KEY, b, c) WITHOUT ROWID',
       'INSERT INTO t VALUES (1, NULL, zeroblob(7e7))',
+    ],
+    [
+      'SQLITE_CORRUPT_VTAB',
+      `CREATE TABLE t (a); CREATE VIRTUAL TABLE f USING fts5(a, content=t);
+       INSERT INTO f (rowid, a) VALUES (1, 'x y'), (2, 'x z'); INSERT INTO f (f, rowid, a) VALUES ('delete', 1, 'q')`,
+      ['SELECT rowid FROM f(?) ORDER BY rank', 'x'],
     ],
     ['INVALID_VALUE', ROWS, ['SELECT ?', '😀'.slice(0, 1)]],
     ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],
@@ -137,19 +141,4 @@ describe('a statement', () => {
     const previous = sqlApp('CREATE TABLE t (id, userid)');
     expect(() => defineApp({ ...sqlApp('CREATE TABLE t (id, userId)'), version: 2, previous })).to.throw('migrate');
   });
-});
-
-describe('a damaged FTS5 index', () => {
-  for (const block of ["x'ffffffffff'", "unhex(replace(hex(block), hex('spam'), hex('span')))"])
-    it(`differs in the comparison, until a command rebuilds it: ${block}`, async () => {
-      await using test = new TestReplica(sqlApp(TEXTS));
-      await test.sql('SELECT 1');
-      const intact = await test.state();
-      const other = new Connection(BINDING, path.join(test.folder, 'app.db'), 'load');
-      other.exec(`UPDATE f_data SET block = ${block} WHERE id > 10`);
-      other.close();
-      expect(await test.state()).to.not.equal(intact);
-      await test.sql("INSERT INTO f (f) VALUES ('rebuild')");
-      expect(await test.state()).to.equal(intact);
-    });
 });

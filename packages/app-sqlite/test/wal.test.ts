@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Tasks } from '@lolraft/app/internal';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { Connection } from '../src/sql/binding.js';
 import { OpenFile } from '../src/store/open-file.js';
@@ -85,4 +86,14 @@ describe("SQLite's WAL", () => {
       expect(reports.at(-1)).to.include('another program keeps a read transaction open');
     }
   });
+
+  for (const end of ['COMMIT', 'ROLLBACK'])
+    it(`is emptied after the ${end} of a large transaction, even if no other follows`, async () => {
+      file.connection.exec(`PRAGMA cache_size = 10; BEGIN; INSERT INTO t VALUES (0, randomblob(2000000)); ${end}`);
+      expect(statSync(`${name}-wal`).size).to.be.above(3e6);
+      await until(() => statSync(`${name}-wal`).size === 0, 'the WAL is empty');
+      await write();
+      expect(file.connection.all('SELECT count(*) FROM t')).to.deep.equal([[end === 'COMMIT' ? 20_001n : 20_000n]]);
+      expect(reports).to.deep.equal([]);
+    }).timeout(60_000);
 });

@@ -169,7 +169,7 @@ export class AppDatabase implements Database {
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
-      return run(prepared, values, call);
+      return this.#current.#connection.withExactErrors(prepared.sql, () => run(prepared, values, call));
     });
   }
 

@@ -45,6 +45,8 @@ function indexDefinition(sql: string): string {
 }
 
 function optionsOf(connection: Connection, table: string, sql: string): string {
+  const module = /^create virtual table .*? (using .*)/s.exec(normalize(sql))?.[1];
+  if (module !== undefined) return module;
   const [[withoutRowid, strict] = []] = connection.all('SELECT wr, strict FROM pragma_table_list(?)', table);
   return join(
     hasWord(sql, 'autoincrement') && 'autoincrement',

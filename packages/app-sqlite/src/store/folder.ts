@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
@@ -7,6 +7,8 @@ import { syncDirectory } from '@lolraft/storage-kit';
 /** Beside the database: damage was found in it, which the next start would not notice. */
 const DAMAGED = '-damaged';
 const SUFFIXES = ['', '-wal', '-shm', '-journal', DAMAGED];
+/** A field in the header of a database. */
+const WRITE_VERSION = { offset: 18, max: 2 };
 
 /** The files of one replica. The database must be closed while they are moved. */
 export class Folder {
@@ -21,11 +23,14 @@ export class Folder {
     this.#draft = path.join(this.#path, 'draft.db');
   }
 
-  /** @throws {CorruptionError} */
+  /** The database must be closed. @throws {CorruptionError} */
   check(): void {
     if (!existsSync(this.database)) throw new CorruptionError('it is missing');
     if (existsSync(this.database + DAMAGED))
       throw new CorruptionError(`damage was found earlier, see app.db${DAMAGED}`);
+    // SQLite would open the file read-only, as if its permissions were wrong.
+    if (byteAt(this.database, WRITE_VERSION.offset) > WRITE_VERSION.max)
+      throw new CorruptionError('its header is damaged');
   }
 
   get files(): CheckpointFiles {
@@ -68,5 +73,16 @@ export class Folder {
     await syncDirectory(target);
     await syncDirectory(this.#path);
     return target;
+  }
+}
+
+function byteAt(file: string, offset: number): number {
+  const byte = Buffer.alloc(1);
+  const descriptor = openSync(file, 'r');
+  try {
+    readSync(descriptor, byte, 0, 1, offset);
+    return byte.readUInt8();
+  } finally {
+    closeSync(descriptor);
   }
 }

@@ -23,6 +23,8 @@ const MIB = 1024 * 1024;
 const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
 /** Milliseconds for which views are spilled in one turn of the event loop. */
 const SPILL_SLICE = 8;
+/** Milliseconds without a transaction after which a large WAL is emptied. */
+const IDLE_INTERVAL = 1_000;
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
@@ -37,6 +39,9 @@ export class OpenFile {
   readonly #limits: WalLimits;
   readonly #views = new Set<View>();
   readonly #copier: Thread;
+  readonly #idleTimer: NodeJS.Timeout;
+  /** Whether no transaction has begun since that timer last fired. */
+  #isIdle = false;
   #copying: Promise<void> | undefined;
   /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
   #lastPass: Promise<unknown[][]> | undefined;
@@ -73,6 +78,7 @@ export class OpenFile {
       throw error;
     }
     this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+    this.#idleTimer = setInterval(() => void this.#shrinkIfIdle().catch(failed), IDLE_INTERVAL).unref();
     this.reads = new WorkerReads(module, file, {
       // Slow statements must not follow each other without a gap in which the WAL is emptied.
       pause: () => (this.#lastPass === undefined ? undefined : this.#copying),
@@ -98,9 +104,14 @@ export class OpenFile {
 
   /** Begins a transaction, unless another program holds the write lock. It never waits. */
   tryBegin(): boolean {
+    return this.#withoutWaiting(() => this.connection.run('BEGIN IMMEDIATE'));
+  }
+
+  /** @returns false if a lock is held. */
+  #withoutWaiting(run: () => void): boolean {
     this.connection.exec('PRAGMA busy_timeout = 0');
     try {
-      this.connection.run('BEGIN IMMEDIATE');
+      run();
       return true;
     } catch (error) {
       if (isBusy(error)) return false;
@@ -155,6 +166,7 @@ export class OpenFile {
 
   /** Call it before each transaction, and await the promise, if any. It never rejects. */
   backpressure(): Promise<void> | undefined {
+    this.#isIdle = false;
     const { copy, spill, max } = this.#limits;
     const { size } = statSync(`${this.#file}-wal`);
     if (size < this.#copiedSize) {
@@ -166,6 +178,16 @@ export class OpenFile {
     return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
   }
 
+  /** Otherwise only the next transaction shrinks the WAL, and a disk that the WAL has filled accepts no command. */
+  async #shrinkIfIdle(): Promise<void> {
+    const wasIdle = this.#isIdle;
+    this.#isIdle = true;
+    if (!wasIdle || this.#copying !== undefined || this.#views.size > 0) return;
+    if ((statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0) <= this.#limits.copy) return;
+    this.#copying = this.#copy(false, true);
+    await this.#copying;
+  }
+
   async #spill(completely: boolean): Promise<void> {
     do {
       const end = performance.now() + SPILL_SLICE;
@@ -174,13 +196,15 @@ export class OpenFile {
     } while (completely && this.#views.size > 0);
   }
 
-  async #copy(waitsForReader: boolean): Promise<void> {
+  async #copy(waitsForReader: boolean, truncates = false): Promise<void> {
     const pass = (): Promise<unknown[][]> =>
       this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
     try {
       await pass();
       this.#lastPass = Promise.resolve(waitsForReader ? this.reads.idle : undefined).then(pass);
       const [[, frames, copied] = []] = await this.#lastPass;
+      if (truncates && copied === frames)
+        this.#withoutWaiting(() => this.connection.exec('PRAGMA wal_checkpoint(TRUNCATE)'));
       this.#copiedSize = statSync(`${this.#file}-wal`).size;
       // This node's own readers have ended, or began during this copy and hold back only the newest frames.
       if (waitsForReader && Number(copied) < Number(frames) / 2) this.#logReader();
@@ -203,6 +227,7 @@ export class OpenFile {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    clearInterval(this.#idleTimer);
     for (const view of this.#views) view.release();
     await Promise.all([this.#copying, this.#syncing, this.reads.close()]);
     await this.#copier.close();

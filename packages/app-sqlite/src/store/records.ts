@@ -4,10 +4,16 @@ import { crc32 } from 'node:zlib';
 import { type Meta, type Task, Tasks } from '@lolraft/app/internal';
 import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntryError } from '@lolraft/raft-core';
 import type { Connection } from '../sql/binding.js';
+import { hasTable } from '../sql/schema.js';
 
 const FORMAT = 1;
 /** Before each response: its index as a double, and its length. */
 const HEAD_BYTES = 12;
+const TABLES = [
+  'CREATE TABLE _lol_state (id INTEGER PRIMARY KEY, json TEXT NOT NULL, checksum INTEGER NOT NULL)',
+  'CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL)',
+  'CREATE TABLE _lol_responses (last_index INTEGER PRIMARY KEY, bytes BLOB NOT NULL, checksum INTEGER NOT NULL)',
+];
 
 export interface Records {
   readonly position: AppliedPosition;
@@ -22,11 +28,7 @@ export function newPosition(): AppliedPosition {
 }
 
 export function createRecords(connection: Connection, tasks: Tasks): void {
-  connection.exec(
-    `CREATE TABLE _lol_state (id INTEGER PRIMARY KEY, json TEXT NOT NULL, checksum INTEGER NOT NULL);
-     CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL);
-     CREATE TABLE _lol_responses (last_index INTEGER PRIMARY KEY, bytes BLOB NOT NULL, checksum INTEGER NOT NULL)`,
-  );
+  connection.exec(TABLES.join(';'));
   saveTasks(connection, tasks, tasks.byId.keys());
 }
 
@@ -57,6 +59,14 @@ export function readRecords(connection: Connection): Records {
   for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks')) tasks.put(JSON.parse(text) as Task);
   if (tasks.digest !== taskDigest) throw new CorruptionError('its timers and effects are damaged');
   return { position, installed, meta, tasks };
+}
+
+/** The comparison of replicas covers only the app's part of the schema. @throws {CorruptionError} */
+export function checkInternalTables(connection: Connection): void {
+  const texts = connection.all<[string]>("SELECT sql FROM sqlite_schema WHERE type = 'table'").flat();
+  const sequences = hasTable(connection, 'sqlite_sequence') ? ['CREATE TABLE sqlite_sequence(name,seq)'] : [];
+  if (![...TABLES, ...sequences].every((sql) => texts.includes(sql)))
+    throw new CorruptionError('its schema is damaged');
 }
 
 /** Stores the responses of one transaction in one row. */

@@ -9,7 +9,7 @@ import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
 import { Folder } from './folder.js';
 import { OpenFile } from './open-file.js';
-import { createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
+import { checkInternalTables, createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
 
 /** Creates, opens, replaces and closes the database of a replica. */
 export class Store {
@@ -70,6 +70,7 @@ export class Store {
       this.#folder?.deleteDraft();
       this.#openFile(this.#folder as Folder);
       const records = readRecords(this.writer.connection);
+      checkInternalTables(this.writer.connection);
       this.position = records.position;
       return records;
     });

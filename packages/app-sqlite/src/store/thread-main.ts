@@ -18,7 +18,7 @@ async function run({ sql, values, now }: ThreadRequest): Promise<ThreadResponse>
     connection = new Connection(module, file, access);
     connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
     new Functions(module, connection).use({ now });
-    return { rows: connection.all(sql, ...values) };
+    return { rows: connection.withExactErrors(sql, connection.all.bind(connection, sql, ...values)) };
   } catch (error) {
     const { message, code, errcode } = error as Error & { readonly code?: unknown; readonly errcode?: unknown };
     return { message, code, errcode, appCode: asAppError(error)?.appCode };

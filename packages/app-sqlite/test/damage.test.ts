@@ -1,0 +1,41 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'chai';
+import { Connection } from '../src/sql/binding.js';
+import { sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { failure } from './support/cluster.js';
+import { stored, TestReplica } from './support/test-replica.js';
+
+describe('a damaged FTS5 index', () => {
+  for (const block of ["x'ffffffffff'", "unhex(replace(hex(block), hex('spam'), hex('span')))"])
+    it(`differs in the comparison, until a command rebuilds it: ${block}`, async () => {
+      await using test = new TestReplica(
+        sqlApp("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c')"),
+      );
+      await test.sql('SELECT 1');
+      const intact = await test.state();
+      const other = new Connection(BINDING, path.join(test.folder, 'app.db'), 'load');
+      other.exec(`UPDATE f_data SET block = ${block} WHERE id > 10`);
+      other.close();
+      expect(await test.state()).to.not.equal(intact);
+      await test.sql("INSERT INTO f (f) VALUES ('rebuild')");
+      expect(await test.state()).to.equal(intact);
+    });
+});
+
+describe('damage that SQLite does not notice', () => {
+  for (const at of [18, 'last_index', 'seq)'])
+    it(`is found by a start, at ${at}`, async () => {
+      await using test = new TestReplica(sqlApp('CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)'));
+      const open = async () => await test.replica.app.durableState!.open(stored(new Uint8Array()));
+      await test.sql('SELECT 1');
+      await open();
+      await test.replica.machine.engine?.close();
+      const file = path.join(test.folder, 'app.db');
+      const bytes = readFileSync(file);
+      bytes[typeof at === 'number' ? at : bytes.indexOf(at)]! ^= 1;
+      writeFileSync(file, bytes);
+      expect(await failure(open())).to.match(/CorruptionError.*is damaged/);
+    });
+});
