@@ -39,3 +39,22 @@ describe('damage that SQLite does not notice', () => {
       expect(await failure(open())).to.match(/CorruptionError.*is damaged/);
     });
 });
+
+describe('a damaged index', () => {
+  for (const sql of [
+    "INSERT INTO t SELECT value FROM json_each('[1]')",
+    "SELECT a FROM f('x') CROSS JOIN t INDEXED BY i WHERE v = f.rowid + 0 ORDER BY rank",
+  ])
+    it(`stops the node, also beside a virtual table: ${sql}`, async () => {
+      await using test = new TestReplica(
+        sqlApp('CREATE TABLE t (v); CREATE INDEX i ON t (v); CREATE VIRTUAL TABLE f USING fts5(a)'),
+      );
+      await test.batch(['exec', "INSERT INTO t VALUES (1); INSERT INTO f VALUES ('x')"]);
+      await test.replica.machine.engine?.close();
+      const file = path.join(test.folder, 'app.db');
+      // The index is the third page.
+      writeFileSync(file, readFileSync(file).fill(0xff, 2 * 4096, 3 * 4096));
+      await test.replica.app.durableState!.open(stored(new Uint8Array()));
+      expect(await failure(test.sql(sql))).to.include('is damaged');
+    });
+});

@@ -61,7 +61,7 @@ describe('a statement', () => {
       'SQLITE_CORRUPT_VTAB',
       `CREATE TABLE t (a); CREATE VIRTUAL TABLE f USING fts5(a, content=t);
        INSERT INTO f (rowid, a) VALUES (1, 'x y'), (2, 'x z'); INSERT INTO f (f, rowid, a) VALUES ('delete', 1, 'q')`,
-      ['SELECT rowid FROM f(?) ORDER BY rank', 'x'],
+      ['SELECT t.a FROM f(?) LEFT JOIN t ON t.rowid = f.rowid ORDER BY rank', 'x'],
     ],
     ['INVALID_VALUE', ROWS, ['SELECT ?', '😀'.slice(0, 1)]],
     ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],

@@ -96,4 +96,13 @@ describe("SQLite's WAL", () => {
       expect(file.connection.all('SELECT count(*) FROM t')).to.deep.equal([[end === 'COMMIT' ? 20_001n : 20_000n]]);
       expect(reports).to.deep.equal([]);
     }).timeout(60_000);
+
+  it('is emptied while no command arrives and slow queries follow each other', async () => {
+    const query = { name: 'q', timeLeft: () => Infinity, abort: () => undefined };
+    for (let i = 0; i < 1_000; i++)
+      void file.reads.add(`${numbers(5e5)} SELECT count(*) FROM n, t WHERE id = 1`, [], 0, query);
+    file.connection.exec('INSERT INTO t VALUES (0, randomblob(2000000))');
+    await until(() => statSync(`${name}-wal`).size === 0, 'the WAL is empty');
+    expect(reports).to.deep.equal([]);
+  }).timeout(120_000);
 });

@@ -3,6 +3,7 @@ import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, refused } from './errors.js';
+import { withExactErrors } from './exact-errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
@@ -169,7 +170,7 @@ export class AppDatabase implements Database {
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
-      return this.#current.#connection.withExactErrors(prepared.sql, () => run(prepared, values, call));
+      return withExactErrors(this.#current.#connection, prepared.sql, () => run(prepared, values, call));
     });
   }
 

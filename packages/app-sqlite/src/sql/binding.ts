@@ -39,8 +39,6 @@ type NativeClass = new (file: string, options: object) => NativeDatabase;
 
 /** Milliseconds for which a statement waits for a lock. */
 export const BUSY_TIMEOUT = 5_000;
-const CORRUPT = 11;
-const CORRUPT_VTAB = 267;
 const MAX_STATEMENTS = 500;
 /** Characters of all cached statements. A compiled statement takes about 50 bytes for each. */
 const MAX_CACHED_LENGTH = 512 * 1024;
@@ -104,25 +102,6 @@ export class Connection {
 
   all<Row extends SqlValue[]>(sql: string, ...values: SqlValue[]): Row[] {
     return cached(this.#statements, sql, this.prepare).all(...values) as Row[];
-  }
-
-  /**
-   * Runs a statement of the app. node:sqlite loses the extended code of an error within a virtual table. A wrong use of
-   * FTS5 would then look like a damaged file, and stop all nodes.
-   */
-  withExactErrors<T>(sql: string, run: () => T): T {
-    try {
-      return run();
-    } catch (thrown) {
-      const error = thrown as Error & { errcode?: number };
-      const program = error.errcode === CORRUPT ? this.prepare(`EXPLAIN ${sql}`).all() : [];
-      if (program.some(([, opcode]) => opcode === 'VOpen')) {
-        error.errcode = CORRUPT_VTAB;
-        // After the plain code, SQLite refuses all further writes of the transaction.
-        if (this.inTransaction) this.run('ROLLBACK');
-      }
-      throw error;
-    }
   }
 
   exec(sql: string): void {

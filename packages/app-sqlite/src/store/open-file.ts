@@ -183,8 +183,9 @@ export class OpenFile {
     const wasIdle = this.#isIdle;
     this.#isIdle = true;
     if (!wasIdle || this.#copying !== undefined || this.#views.size > 0) return;
-    if ((statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0) <= this.#limits.copy) return;
-    this.#copying = this.#copy(false, true);
+    const size = statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+    if (size <= this.#limits.copy) return;
+    this.#copying = this.#copy(size > this.#limits.max, true);
     await this.#copying;
   }
 

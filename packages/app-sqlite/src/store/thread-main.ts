@@ -13,12 +13,13 @@ async function run({ sql, values, now }: ThreadRequest): Promise<ThreadResponse>
   const { Connection } = await import('../sql/binding.js');
   const { Functions } = await import('../sql/functions.js');
   const { asAppError } = await import('../sql/errors.js');
+  const { withExactErrors } = await import('../sql/exact-errors.js');
   let connection: InstanceType<typeof Connection> | undefined;
   try {
     connection = new Connection(module, file, access);
     connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
     new Functions(module, connection).use({ now });
-    return { rows: connection.withExactErrors(sql, connection.all.bind(connection, sql, ...values)) };
+    return { rows: withExactErrors(connection, sql, connection.all.bind(connection, sql, ...values)) };
   } catch (error) {
     const { message, code, errcode } = error as Error & { readonly code?: unknown; readonly errcode?: unknown };
     return { message, code, errcode, appCode: asAppError(error)?.appCode };
