@@ -27,6 +27,7 @@ export interface SkipFlags {
 
 const WARNING = [
   'A skipped command is lost, even if a client was told that it is committed.',
+  'Later commands can then get other results, so their acknowledged writes can be lost too.',
   'Do the same, with the same index, on EVERY member before you start the first of them again. ' +
     'A member that applies the',
   'command while another one skips it has another state from then on: see docs/comparison.md.',
