@@ -218,6 +218,7 @@ describe('nodes with SQLite', function () {
       client.commands.attempt([`${numbers(500)} INSERT INTO t SELECT i, zeroblob(1e5) FROM n`]),
     ]);
     await cluster.prints(/disk I\/O error/);
+    await cluster.prints(/not live/);
     expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[500]]);
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
   });

@@ -143,7 +143,9 @@ export class SqliteEngine implements Engine {
         const { file } = store;
         store.needsCheckpoint = false;
         this.#bytesSinceCheckpoint = 0;
-        return { sync: () => file?.sync(), read: () => [], files: store.files };
+        const sync = (): Promise<void> | undefined =>
+          file?.sync().catch((error: unknown) => Promise.reject(store.fail(error)));
+        return { sync, read: () => [], files: store.files };
       },
       size: () => store.file?.size ?? 0,
       checkpointRecorded: (index) => void (this.#recordedIndex = index),

@@ -2,5 +2,8 @@
 import { type NodeOptions, start } from 'lolraft';
 import { ROWS, sqlApp } from './app.js';
 
-await start({ ...(JSON.parse(process.argv[2] ?? '') as NodeOptions), app: sqlApp(ROWS) });
+const node = await start({ ...(JSON.parse(process.argv[2] ?? '') as NodeOptions), app: sqlApp(ROWS) });
 console.log('started');
+setInterval(() => {
+  if (!node.health().live) console.log('not live');
+}, 100).unref();

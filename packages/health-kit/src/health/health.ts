@@ -1,4 +1,12 @@
-import { ClosedError, type GroupId, type RaftGroup, type RaftHost, StorageFailedError } from '@lolraft/raft-core';
+import {
+  AppFailedError,
+  ClosedError,
+  CorruptionError,
+  type GroupId,
+  type RaftGroup,
+  type RaftHost,
+  StorageFailedError,
+} from '@lolraft/raft-core';
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import type { Check, CheckResult } from './check.js';
@@ -73,7 +81,7 @@ export class Health implements Disposable {
   /** The liveness checks. If one fails, the process needs a restart. */
   live(): CheckResult[] {
     const failures = [...this.#watched.values()].map(({ group }) => group.failure);
-    const storage = failures.find((failure) => failure instanceof StorageFailedError);
+    const storage = failures.find(isStorageFailure);
     return [
       // A response proves that the event loop runs.
       ok('event-loop'),
@@ -107,6 +115,12 @@ export class Health implements Disposable {
     this.#unwatch?.();
     for (const { catchUp } of this.#watched.values()) catchUp.stop();
   }
+}
+
+/** Also of the app's own files: a restart repeats a failed write, and gets damaged files from a peer. */
+function isStorageFailure(failure: Error | undefined): boolean {
+  if (!(failure instanceof AppFailedError)) return failure instanceof StorageFailedError;
+  return failure.cause instanceof StorageFailedError || failure.cause instanceof CorruptionError;
 }
 
 function runChecks(checks: readonly Check[] = []): CheckResult[] {
