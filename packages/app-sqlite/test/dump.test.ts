@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
@@ -121,6 +121,15 @@ describe('a snapshot of a database', () => {
     }
     expect(hadDatabase).to.deep.equal([false, true, false, true]);
     expect(await one.sql('SELECT a FROM t')).to.have.length(1);
+  });
+
+  it('reports a file that cannot be written as a failure of the storage', async () => {
+    await using one = new TestReplica(sqlApp('CREATE TABLE t (a)'));
+    await one.sql('SELECT 1');
+    const snapshot = stored(await textOf(one.replica.machine.snapshot()));
+    await using other = new TestReplica(sqlApp('CREATE TABLE t (a)'));
+    mkdirSync(path.join(other.folder, 'app.db-shm'));
+    expect(await failure(other.replica.machine.install(snapshot))).to.include('StorageFailedError');
   });
 
   it('keeps the database if the snapshot of a repeated install is damaged', async () => {

@@ -59,7 +59,9 @@ describe('a statement', () => {
     ],
     [
       'SQLITE_CORRUPT_VTAB',
-      `CREATE TABLE t (a); CREATE VIRTUAL TABLE f USING fts5(a, content=t);
+      // Stands for a constraint that depends on the date: it holds only during the insert.
+      `CREATE TABLE t (a CHECK (last_insert_rowid() = 7 OR a = 7)); INSERT INTO t (rowid, a) VALUES (7, 7), (8, 8);
+       CREATE VIRTUAL TABLE f USING fts5(a, content=t);
        INSERT INTO f (rowid, a) VALUES (1, 'x y'), (2, 'x z'); INSERT INTO f (f, rowid, a) VALUES ('delete', 1, 'q')`,
       ['SELECT t.a FROM f(?) LEFT JOIN t ON t.rowid = f.rowid ORDER BY rank', 'x'],
     ],

@@ -1,6 +1,7 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { Tasks } from '@lolraft/app/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -105,4 +106,18 @@ describe("SQLite's WAL", () => {
     await until(() => statSync(`${name}-wal`).size === 0, 'the WAL is empty');
     expect(reports).to.deep.equal([]);
   }).timeout(120_000);
+
+  it('is synced and copied after its files could not be opened for a moment', async () => {
+    file.connection.exec('INSERT INTO t VALUES (0, randomblob(2000000))');
+    const copied = file.backpressure();
+    const folder = path.dirname(name);
+    renameSync(folder, `${folder}-away`);
+    const synced = file.sync();
+    // The length of the fault. Both calls wait for its end.
+    await setTimeout(500);
+    renameSync(`${folder}-away`, folder);
+    await Promise.all([copied, synced]);
+    expect(await write()).to.be.below(3e6);
+    expect(reports).to.deep.equal([]);
+  }).timeout(60_000);
 });

@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError, StorageFailedError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** The names of result codes, which node:sqlite gives as numbers. */
@@ -70,6 +70,19 @@ export function isBusy(error: unknown): boolean {
 export function isDiskError(error: unknown): boolean {
   const isOfNode = error instanceof Error && 'syscall' in error;
   return isOfNode || ['READONLY', 'IOERR', 'FULL', 'CANTOPEN'].includes(resultCodeOf(error));
+}
+
+/** Gives an error of the disk the class by which the liveness check knows that a restart helps. */
+export function asStorageError(error: unknown): Error {
+  if (!isDiskError(error)) return error as Error;
+  const advice = 'check the disk, its free space and the limit on open files, and restart this node';
+  return new StorageFailedError(`${errorMessage(error)}: ${advice}`, error);
+}
+
+/** Whether a statement or a sync has not begun, because a file, a module or a thread could not be opened. */
+export function isOpenError(error: unknown): boolean {
+  const { syscall = 'open' } = error as { readonly syscall?: string };
+  return syscall === 'open' && ['', 'CANTOPEN'].includes(resultCodeOf(error));
 }
 
 export function isDamage(error: unknown): boolean {

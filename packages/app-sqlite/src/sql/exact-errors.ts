@@ -36,7 +36,13 @@ function isCausedByRank(connection: Connection, sql: string): boolean {
     // A check reads the whole table. A query can leave the rows to the comparison of replicas, which reads no index.
     .filter(([, type]) => type === 'index' || connection.inTransaction)
     .map(([table]) => table);
-  return [...new Set(tables)].every(
-    (table) => connection.all('SELECT * FROM pragma_quick_check(?)', table)[0]?.[0] === 'ok',
-  );
+  // An old row may violate a constraint that depends on the date.
+  connection.exec('PRAGMA ignore_check_constraints = ON');
+  try {
+    return [...new Set(tables)].every(
+      (table) => connection.all('SELECT * FROM pragma_quick_check(?)', table)[0]?.[0] === 'ok',
+    );
+  } finally {
+    connection.exec('PRAGMA ignore_check_constraints = OFF');
+  }
 }

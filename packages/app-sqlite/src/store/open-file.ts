@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
-import { isBusy, isDamage } from '../sql/errors.js';
+import { isBusy, isDamage, isOpenError } from '../sql/errors.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WorkerReads } from './worker-reads.js';
@@ -25,6 +25,8 @@ const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB
 const SPILL_SLICE = 8;
 /** Milliseconds without a transaction after which a large WAL is emptied. */
 const IDLE_INTERVAL = 1_000;
+/** Milliseconds between two attempts to open a file, and until the last one. */
+const OPEN_RETRY = { interval: 200, timeout: 10_000 };
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
@@ -38,7 +40,7 @@ export class OpenFile {
   readonly #log: (line: string) => void;
   readonly #limits: WalLimits;
   readonly #views = new Set<View>();
-  readonly #copier: Thread;
+  #copier: Thread;
   readonly #idleTimer: NodeJS.Timeout;
   /** Whether no transaction has begun since that timer last fired. */
   #isIdle = false;
@@ -77,7 +79,7 @@ export class OpenFile {
       this.connection.close();
       throw error;
     }
-    this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+    this.#copier = this.#newCopier();
     this.#idleTimer = setInterval(() => void this.#shrinkIfIdle().catch(failed), IDLE_INTERVAL).unref();
     this.reads = new WorkerReads(module, file, {
       // Slow statements must not follow each other without a gap in which the WAL is emptied.
@@ -141,7 +143,7 @@ export class OpenFile {
 
   /** Makes all commits so far durable. Pages that have left the WAL were synced when they were copied. */
   sync(): Promise<void> {
-    const syncing = this.#sync();
+    const syncing = this.#retryOpen(() => this.#sync());
     this.#syncing = Promise.allSettled([syncing]);
     return syncing;
   }
@@ -198,8 +200,7 @@ export class OpenFile {
   }
 
   async #copy(waitsForReader: boolean, truncates = false): Promise<void> {
-    const pass = (): Promise<unknown[][]> =>
-      this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
+    const pass = (): Promise<unknown[][]> => this.#retryOpen(() => this.#copyOnce());
     try {
       await pass();
       this.#lastPass = Promise.resolve(waitsForReader ? this.reads.idle : undefined).then(pass);
@@ -214,6 +215,34 @@ export class OpenFile {
     } finally {
       this.#lastPass = undefined;
       this.#copying = undefined;
+    }
+  }
+
+  async #copyOnce(): Promise<unknown[][]> {
+    try {
+      return await this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
+    } catch (error) {
+      if (!isOpenError(error)) throw error;
+      // A thread remembers a module that it could not load.
+      const failed = this.#copier;
+      this.#copier = this.#newCopier();
+      await failed.close();
+      throw error;
+    }
+  }
+
+  #newCopier(): Thread {
+    return new Thread({ module: this.#module, file: this.#file, access: 'write', applying: this.applying });
+  }
+
+  /** A burst of connections can take all descriptors. A failed open has changed nothing, unlike a failed sync. */
+  async #retryOpen<T>(run: () => Promise<T>): Promise<T> {
+    for (const deadline = performance.now() + OPEN_RETRY.timeout; ; await setTimeout(OPEN_RETRY.interval)) {
+      try {
+        return await run();
+      } catch (error) {
+        if (!isOpenError(error) || this.#isClosed || performance.now() >= deadline) throw error;
+      }
     }
   }
 

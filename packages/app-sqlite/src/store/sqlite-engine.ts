@@ -24,7 +24,7 @@ import {
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
-import { asAppError, isDamage, isDiskError } from '../sql/errors.js';
+import { asAppError, asStorageError, isDamage, isDiskError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
@@ -356,17 +356,32 @@ export class SqliteEngine implements Engine {
     return this.#store.view(purpose);
   }
 
-  load(snapshot: StoredSnapshot): Promise<DatabaseLoader> {
-    return this.#store.load(snapshot);
+  async load(snapshot: StoredSnapshot): Promise<DatabaseLoader> {
+    const loader = await this.#store.load(snapshot).catch(throwStorageError);
+    return {
+      add: (items) => {
+        try {
+          loader.add(items);
+        } catch (error) {
+          throwStorageError(error);
+        }
+      },
+      finish: (meta, tasks) => loader.finish(meta, tasks).catch(throwStorageError),
+      close: () => loader.close(),
+    };
   }
 
   clear(): Promise<void> {
-    return this.#store.clear();
+    return this.#store.clear().catch(throwStorageError);
   }
 
   close(): Promise<void> {
     return this.#store.close();
   }
+}
+
+function throwStorageError(error: unknown): never {
+  throw asStorageError(error);
 }
 
 /** A transaction whose command fails before it runs. */

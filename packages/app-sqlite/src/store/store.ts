@@ -1,16 +1,10 @@
 import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
-import {
-  ClosedError,
-  CorruptionError,
-  type SnapshotSource,
-  StorageFailedError,
-  type StoredSnapshot,
-} from '@lolraft/raft-core';
+import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
-import { asAppError, isBusy, isDamage, isDiskError } from '../sql/errors.js';
+import { asAppError, asStorageError, isBusy, isDamage } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
 import { Folder } from './folder.js';
@@ -52,12 +46,7 @@ export class Store {
   /** Refuses all further use of this database. Returns the error to throw. */
   fail(error: unknown): Error {
     if (this.#failure !== undefined) return this.#failure;
-    this.#failure = isDiskError(error)
-      ? new StorageFailedError(
-          `${errorMessage(error)}: check the disk and its free space, and restart this node`,
-          error,
-        )
-      : (error as Error);
+    this.#failure = asStorageError(error);
     // Deferred, so that a failing batch names its entry first.
     setImmediate(() => this.#failure && this.stop?.(this.#failure));
     if (!isDamage(error) || this.#folder === undefined) return this.#failure;
@@ -99,7 +88,7 @@ export class Store {
         asAppError(error) !== undefined
       )
         throw new CorruptionError(`${this.#folder?.database ?? ''} cannot be used: ${errorMessage(error)}`, error);
-      throw error;
+      throw asStorageError(error);
     }
   }
 
