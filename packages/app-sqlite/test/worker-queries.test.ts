@@ -1,3 +1,5 @@
+import { readdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
 import type { RaftError } from '@lolraft/raft-core';
@@ -42,6 +44,14 @@ describe('statements in the worker thread', function () {
     await results[0];
     await replica.replica.machine.engine?.close();
     expect(await Promise.all(results)).to.deep.equal([[[1]], 'UNAVAILABLE', 'UNAVAILABLE']);
+  });
+
+  it('fail with a retryable error if the files are gone, and a command then reports the storage', async () => {
+    await using replica = new TestReplica(app);
+    await replica.sql('SELECT 1');
+    for (const name of readdirSync(replica.folder)) rmSync(path.join(replica.folder, name));
+    expect(await twice(replica, 'SELECT 1')).to.equal('UNAVAILABLE');
+    expect(await failure(replica.sql('SELECT 1'))).to.include('StorageFailedError');
   });
 
   it('cause no unhandled rejection if their query has failed already', async () => {

@@ -176,7 +176,15 @@ export class SqliteEngine implements Engine {
   }
 
   #continue(batch: Batch): MaybePromise<Uint8Array[]> {
-    return this.#store.file?.backpressure()?.then(() => this.#slice(batch)) ?? this.#slice(batch);
+    return this.#backpressure()?.then(() => this.#slice(batch)) ?? this.#slice(batch);
+  }
+
+  #backpressure(): Promise<void> | undefined {
+    try {
+      return this.#store.file?.backpressure();
+    } catch (error) {
+      throw this.#store.fail(error);
+    }
   }
 
   #slice(batch: Batch): MaybePromise<Uint8Array[]> {

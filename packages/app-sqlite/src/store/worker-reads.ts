@@ -1,7 +1,8 @@
-import type { RunningQuery } from '@lolraft/app/internal';
+import { errorMessage, type RunningQuery } from '@lolraft/app/internal';
 import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { WorkerRead } from '../sql/app-database.js';
+import { isDamage, isDiskError } from '../sql/errors.js';
 import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 
 const MAX_WAITING = 1_000;
@@ -96,7 +97,12 @@ export class WorkerReads {
       if (this.#running === read) read.resolve(rows);
     } catch (error) {
       this.#deps.failed(error);
-      if (this.#running === read) read.reject(error);
+      // Another node can respond.
+      if (isDamage(error) || isDiskError(error))
+        read.query.abort(
+          new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
+        );
+      else if (this.#running === read) read.reject(error);
     } finally {
       clearTimeout(timer);
     }
