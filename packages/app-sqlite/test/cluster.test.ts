@@ -1,4 +1,5 @@
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredNode, defineApp, openStorage } from 'lolraft';
@@ -7,7 +8,7 @@ import { backUpDatabase } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
 import { numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
-import { Cluster, failure, raftctl } from './support/cluster.js';
+import { Cluster, failure, raftctl, run } from './support/cluster.js';
 
 const ADD = 'INSERT INTO t (v) VALUES (1) RETURNING id';
 const COUNT = 'SELECT count(*) FROM t';
@@ -221,6 +222,13 @@ describe('nodes with SQLite', function () {
     await cluster.prints(/not live/);
     expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[500]]);
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
+  });
+
+  it('repeat a command that has found no free descriptor', async function () {
+    if (process.platform !== 'linux') this.skip();
+    const program = path.join(import.meta.dirname, 'support', 'without-descriptors.js');
+    const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);
+    expect(JSON.parse(stdout)).to.deep.equal([2, [[101]]]);
   });
 
   it('serve while another program holds the write lock of their leader', async () => {

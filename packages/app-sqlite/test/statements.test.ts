@@ -63,7 +63,7 @@ describe('a statement', () => {
       `CREATE TABLE t (a CHECK (last_insert_rowid() = 7 OR a = 7)); INSERT INTO t (rowid, a) VALUES (7, 7), (8, 8);
        CREATE VIRTUAL TABLE f USING fts5(a, content=t);
        INSERT INTO f (rowid, a) VALUES (1, 'x y'), (2, 'x z'); INSERT INTO f (f, rowid, a) VALUES ('delete', 1, 'q')`,
-      ['SELECT t.a FROM f(?) LEFT JOIN t ON t.rowid = f.rowid ORDER BY rank', 'x'],
+      ["SELECT t.a FROM f(?) LEFT JOIN t ON t.rowid = f.rowid ORDER BY f.'rank'", 'x'],
     ],
     ['INVALID_VALUE', ROWS, ['SELECT ?', '😀'.slice(0, 1)]],
     ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],

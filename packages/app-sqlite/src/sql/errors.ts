@@ -74,7 +74,10 @@ export function isDiskError(error: unknown): boolean {
 
 /** Gives an error of the disk the class by which the liveness check knows that a restart helps. */
 export function asStorageError(error: unknown): Error {
-  if (!isDiskError(error)) return error as Error;
+  return isDiskError(error) ? storageFailed(error) : (error as Error);
+}
+
+export function storageFailed(error: unknown): StorageFailedError {
   const advice = 'check the disk, its free space and the limit on open files, and restart this node';
   return new StorageFailedError(`${errorMessage(error)}: ${advice}`, error);
 }

@@ -1,6 +1,6 @@
 import type { Connection } from './binding.js';
 import { allObjectsOf } from './schema.js';
-import { nameOf, tokenize } from './tokens.js';
+import { tokenize, unquote } from './tokens.js';
 
 const CORRUPT = 11;
 const CORRUPT_VTAB = 267;
@@ -26,7 +26,7 @@ export function withExactErrors<T>(connection: Connection, sql: string, run: () 
 /** Whether the statement may sort by rank, and the ordinary tables that it uses are not the cause. */
 function isCausedByRank(connection: Connection, sql: string): boolean {
   const texts = [sql, ...allObjectsOf(connection).flatMap(([type, , text]) => (type === 'table' ? [] : text))];
-  if (!texts.some((text) => tokenize(text).map(nameOf).includes('rank'))) return false;
+  if (!texts.some((text) => tokenize(text).map(unquote).includes('rank'))) return false;
   const program = connection.prepare(`EXPLAIN ${sql}`).all();
   if (!program.some(([, opcode]) => opcode === 'VOpen')) return false;
   const opens = program.filter(([, opcode]) => ['OpenRead', 'OpenWrite', 'ReopenIdx'].includes(opcode as string));

@@ -4,7 +4,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
-import { isBusy, isDamage, isOpenError } from '../sql/errors.js';
+import { isBusy, isDamage, isOpenError, storageFailed } from '../sql/errors.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WorkerReads } from './worker-reads.js';
@@ -26,7 +26,7 @@ const SPILL_SLICE = 8;
 /** Milliseconds without a transaction after which a large WAL is emptied. */
 const IDLE_INTERVAL = 1_000;
 /** Milliseconds between two attempts to open a file, and until the last one. */
-const OPEN_RETRY = { interval: 200, timeout: 10_000 };
+export const OPEN_RETRY = { interval: 200, timeout: 10_000 };
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
@@ -241,7 +241,8 @@ export class OpenFile {
       try {
         return await run();
       } catch (error) {
-        if (!isOpenError(error) || this.#isClosed || performance.now() >= deadline) throw error;
+        if (!isOpenError(error) || this.#isClosed) throw error;
+        if (performance.now() >= deadline) throw storageFailed(error);
       }
     }
   }

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { DeclaredApp } from '@lolraft/app';
 import type {
   DatabaseLoader,
@@ -24,9 +24,10 @@ import {
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
-import { asAppError, asStorageError, isDamage, isDiskError } from '../sql/errors.js';
+import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
+import { OPEN_RETRY } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
 import { checkThreadProgram } from './thread.js';
@@ -45,6 +46,8 @@ interface Batch {
   readonly responses: Uint8Array[];
   /** Set after a lost transaction: each remaining command gets its own. */
   isOneByOne: boolean;
+  /** Set once SQLite could not open a temporary file: the time of the last attempt, by `performance.now`. */
+  openDeadline?: number;
 }
 
 /** Applies batches in transactions whose borders do not affect any result. */
@@ -193,7 +196,7 @@ export class SqliteEngine implements Engine {
     while (responses.length < commands.length) {
       if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
       if (!this.#tryLock()) return this.#lockWait.failed().then(() => this.#continue(batch));
-      this.#transact(batch, deadline);
+      if (!this.#transact(batch, deadline)) return setTimeout(OPEN_RETRY.interval).then(() => this.#continue(batch));
     }
     return responses;
   }
@@ -214,8 +217,11 @@ export class SqliteEngine implements Engine {
     return true;
   }
 
-  /** Applies commands in one transaction. If that is lost, it rewinds the machine and prepares another attempt. */
-  #transact(batch: Batch, deadline: number): void {
+  /**
+   * Applies commands in one transaction. If that is lost, it rewinds the machine and prepares another attempt.
+   * @returns false if that attempt must wait for a free descriptor.
+   */
+  #transact(batch: Batch, deadline: number): boolean {
     const machine = this.#machine;
     const store = this.#store;
     const { meta, tasks } = machine;
@@ -224,6 +230,8 @@ export class SqliteEngine implements Engine {
     const responses: Uint8Array[] = [];
     const isAlone =
       batch.isOneByOne || !machine.usesEngine || store.writer.hasDeferredKeys || meta.pausedFor !== undefined;
+    // The machine cannot be rewound to before a migration.
+    const mayWait = store.file !== undefined && machine.usesEngine && meta.pausedFor === undefined;
     tasks.journal = journal;
     try {
       for (let next = batch.responses.length; next < batch.commands.length; next++) {
@@ -241,7 +249,8 @@ export class SqliteEngine implements Engine {
       this.#knownFailure = undefined;
     } catch (error) {
       const cause = error instanceof AppFailedError ? error.cause : error;
-      if (!(cause instanceof TransactionLost) || this.#knownFailure !== undefined)
+      const isLost = cause instanceof TransactionLost && this.#knownFailure === undefined;
+      if (!isLost && !(mayWait && waitsForDescriptor(batch, cause)))
         throw new AppFailedError(commands.at(-1)?.index ?? 0, store.fail(cause));
       store.writer.rollBack();
       for (const [id, old] of journal) {
@@ -251,12 +260,14 @@ export class SqliteEngine implements Engine {
       }
       // If this entry has created the database, that is committed already.
       machine.resume({ ...meta, manifest: meta.manifest ?? machine.meta.manifest }, tasks);
+      if (!isLost) return false;
       batch.isOneByOne = true;
       if (commands.length === 1) this.#knownFailure = cause.response;
     } finally {
       tasks.journal = undefined;
       store.file?.applying.fill(0);
     }
+    return true;
   }
 
   #commit(commands: readonly AppliedCommand[], responses: readonly Uint8Array[], changedTasks: Iterable<string>): void {
@@ -386,6 +397,13 @@ export class SqliteEngine implements Engine {
   close(): Promise<void> {
     return this.#store.close();
   }
+}
+
+/** A statement that changes many pages needs a temporary file, and a burst of connections can take all descriptors. */
+function waitsForDescriptor(batch: Batch, error: unknown): boolean {
+  if (!isDiskError(error) || !isOpenError(error)) return false;
+  batch.openDeadline ??= performance.now() + OPEN_RETRY.timeout;
+  return performance.now() < batch.openDeadline;
 }
 
 function throwStorageError(error: unknown): never {

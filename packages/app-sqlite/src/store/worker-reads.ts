@@ -1,8 +1,7 @@
 import { errorMessage, type RunningQuery } from '@lolraft/app/internal';
-import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
+import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { WorkerRead } from '../sql/app-database.js';
-import { isDamage, isDiskError } from '../sql/errors.js';
 import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 
 const MAX_WAITING = 1_000;
@@ -97,8 +96,8 @@ export class WorkerReads {
       if (this.#running === read) read.resolve(rows);
     } catch (error) {
       this.#deps.failed(error);
-      // Another node can respond.
-      if (isDamage(error) || isDiskError(error))
+      // Only an `AppError` follows from the statement. After any other, another node can respond.
+      if (!(error instanceof AppError))
         read.query.abort(
           new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
         );
