@@ -1,4 +1,4 @@
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
@@ -6,7 +6,10 @@ import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { connect, defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
+import { loadBinding } from '../src/sql/binding.js';
+import { WorkerReads } from '../src/store/worker-reads.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
 import { Cluster, failure } from './support/cluster.js';
 import { TestReplica } from './support/test-replica.js';
 
@@ -52,6 +55,27 @@ describe('statements in the worker thread', function () {
     for (const name of readdirSync(replica.folder)) rmSync(path.join(replica.folder, name));
     expect(await twice(replica, 'SELECT 1')).to.equal('UNAVAILABLE');
     expect(await failure(replica.sql('SELECT 1'))).to.include('StorageFailedError');
+  });
+
+  it('get a new thread after one could not load the binding', async () => {
+    await using replica = new TestReplica(app);
+    await replica.sql('SELECT 1');
+    const module = path.join(replica.folder, 'binding.cjs');
+    const none = () => undefined;
+    const reads = new WorkerReads(module, path.join(replica.folder, 'app.db'), {
+      pause: none,
+      failed: none,
+      log: none,
+    });
+    const readWith = (binding: string) => {
+      writeFileSync(module, `module.exports = ${binding}`);
+      return new Promise(
+        (end) => void reads.add("SELECT 'a'", [], 0, { name: 'q', timeLeft: () => 1, abort: end }).then(end, end),
+      );
+    };
+    expect(await readWith('{}')).to.include({ code: 'UNAVAILABLE' });
+    expect(await readWith(`require(${JSON.stringify(loadBinding(BINDING).module)})`)).to.deep.equal([['a']]);
+    await reads.close();
   });
 
   it('cause no unhandled rejection if their query has failed already', async () => {

@@ -211,7 +211,8 @@ export class OpenFile {
       // This node's own readers have ended, or began during this copy and hold back only the newest frames.
       if (waitsForReader && Number(copied) < Number(frames) / 2) this.#logReader();
     } catch (error) {
-      this.#failed(error);
+      // Closing copies the WAL too, so a copy that could not begin is no longer needed.
+      if (!this.#isClosed || !isOpenError(error)) this.#failed(error);
     } finally {
       this.#lastPass = undefined;
       this.#copying = undefined;
@@ -237,13 +238,15 @@ export class OpenFile {
 
   /** A burst of connections can take all descriptors. A failed open has changed nothing, unlike a failed sync. */
   async #retryOpen<T>(run: () => Promise<T>): Promise<T> {
-    for (const deadline = performance.now() + OPEN_RETRY.timeout; ; await setTimeout(OPEN_RETRY.interval)) {
+    const deadline = performance.now() + OPEN_RETRY.timeout;
+    for (;;) {
       try {
         return await run();
       } catch (error) {
         if (!isOpenError(error) || this.#isClosed) throw error;
         if (performance.now() >= deadline) throw storageFailed(error);
       }
+      await setTimeout(OPEN_RETRY.interval);
     }
   }
 

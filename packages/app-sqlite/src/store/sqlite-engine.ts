@@ -21,6 +21,7 @@ import {
   type SnapshotSource,
   StorageFailedError,
   type StoredSnapshot,
+  UnavailableError,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
@@ -47,7 +48,7 @@ interface Batch {
   /** Set after a lost transaction: each remaining command gets its own. */
   isOneByOne: boolean;
   /** Set once SQLite could not open a temporary file: the time of the last attempt, by `performance.now`. */
-  openDeadline?: number;
+  openDeadline?: number | undefined;
 }
 
 /** Applies batches in transactions whose borders do not affect any result. */
@@ -246,6 +247,7 @@ export class SqliteEngine implements Engine {
       store.file?.applying.fill(0);
       if (machine.usesEngine) this.#commit(commands, responses, journal.keys());
       batch.responses.push(...responses);
+      batch.openDeadline = undefined;
       this.#knownFailure = undefined;
     } catch (error) {
       const cause = error instanceof AppFailedError ? error.cause : error;
@@ -304,6 +306,8 @@ export class SqliteEngine implements Engine {
         try {
           transaction.end();
         } catch (error) {
+          if (mode === 'read' && isDiskError(error))
+            throw new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied');
           throw isDamage(error) ? this.#store.fail(error) : error;
         }
         this.#logIfSlow(name, environment.index, startedAt);

@@ -96,12 +96,17 @@ export class WorkerReads {
       if (this.#running === read) read.resolve(rows);
     } catch (error) {
       this.#deps.failed(error);
-      // Only an `AppError` follows from the statement. After any other, another node can respond.
-      if (!(error instanceof AppError))
-        read.query.abort(
-          new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
-        );
-      else if (this.#running === read) read.reject(error);
+      if (error instanceof AppError) {
+        if (this.#running === read) read.reject(error);
+        return;
+      }
+      // The statement is not at fault, so another node can respond.
+      read.query.abort(
+        new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
+      );
+      // A thread remembers a module that it could not load.
+      await this.#thread?.close();
+      this.#thread = undefined;
     } finally {
       clearTimeout(timer);
     }

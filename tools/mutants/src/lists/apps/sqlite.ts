@@ -67,13 +67,7 @@ export const SQLITE: readonly Mutant[] = [
     "? 'schema' : info.kind",
     "? 'write' : info.kind",
   ),
-  one(
-    'sqlite-a-full-disk-is-a-response',
-    'replicas apply alike',
-    'sql/errors',
-    "new Set(['ERROR', ",
-    "new Set(['FULL', 'ERROR', ",
-  ),
+  one('sqlite-a-full-disk-is-a-response', 'replicas apply alike', 'sql/errors', 'new Set([', "new Set(['FULL',"),
   one(
     'sqlite-a-lost-transaction-keeps-its-timers',
     'a command is atomic',
