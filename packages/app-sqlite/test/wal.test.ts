@@ -17,11 +17,15 @@ describe("SQLite's WAL", () => {
   let file: OpenFile;
   let reports: unknown[];
 
+  function open(checkInterval?: number): void {
+    const report = (each: unknown): void => void reports.push(each);
+    file = new OpenFile(BINDING, name, report, report, { copy: 1e6, spill: 2e6, max: 3e6 }, checkInterval);
+  }
+
   beforeEach(() => {
     name = path.join(mkdtempSync(path.join(tmpdir(), 'lol-sqlite-')), 'app.db');
     reports = [];
-    const report = (each: unknown): void => void reports.push(each);
-    file = new OpenFile(BINDING, name, report, report, { copy: 1e6, spill: 2e6, max: 3e6 });
+    open();
     createRecords(file.connection, new Tasks());
     file.connection.exec(`${ROWS}; ${numbers(20_000)} INSERT INTO t SELECT i, i FROM n`);
   });
@@ -107,7 +111,16 @@ describe("SQLite's WAL", () => {
     expect(reports).to.deep.equal([]);
   }).timeout(120_000);
 
+  it('is not used further without its database', async () => {
+    rmSync(name);
+    await until(() => reports.length > 0, 'the failure is reported');
+    expect(String(reports[0])).to.match(/StorageFailedError.*app.db was deleted or replaced/);
+  }).timeout(60_000);
+
   it('is synced and copied after its files could not be opened for a moment', async () => {
+    // A moved folder stands for a lack of descriptors, so the periodic check must not see it.
+    await file.close();
+    open(1e9);
     file.connection.exec('INSERT INTO t VALUES (0, randomblob(2000000))');
     const copied = file.backpressure();
     const folder = path.dirname(name);

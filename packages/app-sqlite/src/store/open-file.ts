@@ -23,8 +23,8 @@ const MIB = 1024 * 1024;
 const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
 /** Milliseconds for which views are spilled in one turn of the event loop. */
 const SPILL_SLICE = 8;
-/** Milliseconds without a transaction after which a large WAL is emptied. */
-const IDLE_INTERVAL = 1_000;
+/** Milliseconds between two checks of the files. A large WAL is emptied if no transaction has begun in between. */
+const CHECK_INTERVAL = 1_000;
 /** Milliseconds between two attempts to open a file, and until the last one. */
 export const OPEN_RETRY = { interval: 200, timeout: 10_000 };
 
@@ -41,7 +41,7 @@ export class OpenFile {
   readonly #limits: WalLimits;
   readonly #views = new Set<View>();
   #copier: Thread;
-  readonly #idleTimer: NodeJS.Timeout;
+  readonly #checkTimer: NodeJS.Timeout;
   /** Whether no transaction has begun since that timer last fired. */
   #isIdle = false;
   #copying: Promise<void> | undefined;
@@ -62,6 +62,7 @@ export class OpenFile {
     failed: (error: unknown) => void,
     log: (line: string) => void,
     limits = WAL_LIMITS,
+    checkInterval = CHECK_INTERVAL,
   ) {
     this.#module = module;
     this.#file = file;
@@ -80,7 +81,8 @@ export class OpenFile {
       throw error;
     }
     this.#copier = this.#newCopier();
-    this.#idleTimer = setInterval(() => void this.#shrinkIfIdle().catch(failed), IDLE_INTERVAL).unref();
+    const { ino } = statSync(file);
+    this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
     this.reads = new WorkerReads(module, file, {
       // Slow statements must not follow each other without a gap in which the WAL is emptied.
       pause: () => (this.#lastPass === undefined ? undefined : this.#copying),
@@ -180,6 +182,16 @@ export class OpenFile {
     return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
   }
 
+  async #check(inode: number): Promise<void> {
+    // The writer would continue with its descriptor, but no snapshot or worker query could read that file.
+    if (statSync(this.#file, { throwIfNoEntry: false })?.ino !== inode)
+      throw new StorageFailedError(
+        `${this.#file} was deleted or replaced: restart this node, and a peer repairs it`,
+        undefined,
+      );
+    await this.#shrinkIfIdle();
+  }
+
   /** Otherwise only the next transaction shrinks the WAL, and a disk that the WAL has filled accepts no command. */
   async #shrinkIfIdle(): Promise<void> {
     const wasIdle = this.#isIdle;
@@ -261,7 +273,7 @@ export class OpenFile {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    clearInterval(this.#idleTimer);
+    clearInterval(this.#checkTimer);
     for (const view of this.#views) view.release();
     await Promise.all([this.#copying, this.#syncing, this.reads.close()]);
     await this.#copier.close();

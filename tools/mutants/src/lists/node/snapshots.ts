@@ -156,7 +156,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'a-node-whose-snapshot-cannot-be-read-starts-empty',
     'rule 14',
     'node/snapshots/snapshot-installer',
-    'else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);',
+    'else if (failure !== undefined) this.#unreadable(record, failure.error, signal.aborted);',
     'else if (failure !== undefined) this.#installed(record, { ...record, sessions: this.#deps.applier.sessions, results: undefined }, clock.now() - startedAt);',
   ),
   one(
