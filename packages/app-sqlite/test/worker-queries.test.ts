@@ -1,4 +1,4 @@
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
@@ -11,7 +11,7 @@ import { WorkerReads } from '../src/store/worker-reads.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure } from './support/cluster.js';
-import { TestReplica } from './support/test-replica.js';
+import { stored, TestReplica } from './support/test-replica.js';
 
 const app = defineApp({
   ...sqlApp(ROWS),
@@ -76,6 +76,18 @@ describe('statements in the worker thread', function () {
     expect(await readWith('{}')).to.include({ code: 'UNAVAILABLE' });
     expect(await readWith(`require(${JSON.stringify(loadBinding(BINDING).module)})`)).to.deep.equal([['a']]);
     await reads.close();
+  });
+
+  it('cause no unhandled rejection if an async function meets damage before them', async () => {
+    const read = async (db: Database, sql: string) => [db.prepare(sql).get(), await db.prepare(sql).allInWorker()];
+    await using test = new TestReplica(defineApp({ ...app, queries: { twice: (db, sql: string) => read(db, sql) } }));
+    await test.sql('SELECT 1');
+    await test.replica.machine.engine?.close();
+    const file = path.join(test.folder, 'app.db');
+    // The pages of the table and its index.
+    writeFileSync(file, readFileSync(file).fill(0xff, 4096, 3 * 4096));
+    await test.replica.app.durableState!.open(stored(new Uint8Array()));
+    expect(() => twice(test, 'SELECT * FROM t')).to.throw('is damaged');
   });
 
   it('cause no unhandled rejection if their query has failed already', async () => {

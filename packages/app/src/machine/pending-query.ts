@@ -26,11 +26,14 @@ export class PendingQuery implements RunningQuery {
 
   /** Settles as `result` does, or with the error of an earlier abort. */
   settleWith(result: Promise<string>): Promise<string> {
-    return new Promise<string>((resolve, reject) => {
+    const settled = new Promise<string>((resolve, reject) => {
       this.#reject = reject;
       if (this.#error !== undefined) reject(this.#error);
       result.then(resolve, reject);
     }).finally(() => (this.#hasEnded = true));
+    // If the end of the transaction throws, the caller gets that error, and never this promise.
+    void Promise.allSettled([settled]);
+    return settled;
   }
 
   /** The app's function has returned or thrown. That ends the call, unless `settleWith` has got its promise. */
