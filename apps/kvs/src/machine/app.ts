@@ -14,6 +14,7 @@ import {
   type AppHost,
   type AppliedCommand,
   ClosedError,
+  encodeError,
   type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
@@ -49,8 +50,11 @@ import {
 } from './users/requests.js';
 import { openEnvelope } from './users/envelope.js';
 import { comparedState } from './values/compared-state.js';
+import { ResponseLostError } from './values/salvage.js';
 import { type FolderOptions, SegmentFolder } from './values/segment-folder.js';
 import { StateFiles } from './values/state-files.js';
+
+const LOST_RESPONSE = encodeError(new ResponseLostError());
 
 export interface KvsAppOptions {
   /**
@@ -103,6 +107,7 @@ export class KvsApp implements RaftApp {
   readonly comparison: AppComparison = {
     format: 'kvs 2',
     repair: true,
+    lostResponse: LOST_RESPONSE,
     state: () => {
       const view = this.#store.clone();
       return { read: () => comparedState(view) };
@@ -236,7 +241,9 @@ export class KvsApp implements RaftApp {
         );
       } catch (error) {
         // The node would name the first entry of the batch, but an operator may have to skip this one.
-        throw error instanceof CorruptionError ? new AppFailedError(index, error) : error;
+        if (error instanceof CorruptionError) throw new AppFailedError(index, error);
+        if (!(error instanceof ResponseLostError)) throw error;
+        responses.push(LOST_RESPONSE);
       }
       if (command !== undefined) {
         this.#quota.applied(command);

@@ -24,6 +24,7 @@ import {
   InvalidArgumentError,
   type RaftGroup,
   type ReadLevel,
+  unwrapResponse,
   type WriteOptions,
   type WriteResult,
 } from '@lolraft/raft-core';
@@ -153,7 +154,10 @@ export class LocalStore {
     // command has its own memory, and the group copies it in a later turn.
     const payload = lendCommand(command, (bytes) => (bytes.length > MAX_UNSLICED_BYTES ? bytes : Buffer.from(bytes)));
     if (payload.length > MAX_UNSLICED_BYTES) await new Turns().next();
-    return (await retryUntilVersionRaised(() => group.write(payload, { ...this.#options, ...sessionOptions }))).value;
+    const { value } = await retryUntilVersionRaised(() =>
+      group.write(payload, { ...this.#options, ...sessionOptions }),
+    );
+    return unwrapResponse(value);
   }
 
   /** @throws {RaftError | KvsError} */

@@ -4,7 +4,7 @@ import type { Settings } from '@lolraft/node-kit';
 import type { RaftError, StoredState } from '@lolraft/raft-core';
 import { errorMessage, parseStoredGroupName } from '@lolraft/raft-core/internal';
 import { SEGMENT_SUFFIX } from '../machine/values/segment.js';
-import { DAMAGE_MARK, type FolderOptions, SALVAGE_MARK } from '../machine/values/segment-folder.js';
+import { type FolderOptions, MARKS } from '../machine/values/segment-folder.js';
 
 /** The folders in which the groups of a node keep their values. */
 export class StateFolders {
@@ -51,9 +51,7 @@ export class StateFolders {
 
   #hasOnlySegments(folder: string): boolean {
     try {
-      return readdirSync(folder).every(
-        (name) => name === DAMAGE_MARK || name === SALVAGE_MARK || name.endsWith(SEGMENT_SUFFIX),
-      );
+      return readdirSync(folder).every((name) => MARKS.includes(name) || name.endsWith(SEGMENT_SUFFIX));
     } catch (error) {
       this.#warn(`${folder} belongs to no group, and stays: ${errorMessage(error)}`);
       return false;

@@ -1,4 +1,5 @@
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { describeKey } from '../machine/values/salvage.js';
 import type { StateFiles } from '../machine/values/state-files.js';
 
 const STEP_PAUSE_MS = 100;
@@ -50,8 +51,7 @@ export class ValueScrubber {
     for (const files of this.#groups.values()) {
       const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }) => {
         if (found.size >= MAX_NAMED_VALUES) return;
-        const key = Buffer.from(keyBytes);
-        const name = `${JSON.stringify(key.toString())} (hex ${key.toString('hex')})`;
+        const name = describeKey(keyBytes);
         if (!this.#reported.has(name))
           this.#warn(`the key ${name} has a damaged value at revision ${modRevision}: ${message}. ${ADVICE}`);
         found.add(name);

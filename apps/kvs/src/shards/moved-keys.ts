@@ -6,6 +6,7 @@ import type { Bounds, Key } from '../machine/tree/keys.js';
 import { keyBytes } from '../machine/tree/keys.js';
 import type { MovedLease, Store } from '../machine/state/store.js';
 import type { Version } from '../machine/tree/version.js';
+import { DamagedValueError } from '../machine/values/salvage.js';
 import { explicitHistoryBytes } from './retention.js';
 
 /**
@@ -38,11 +39,15 @@ export function encodeKeys(store: Store, bounds: Bounds, maxBytes: number): Enco
   const bytes = Buffer.allocUnsafe(size);
   let at = head.copy(bytes);
   for (const version of versions) {
-    at = bytes.writeUInt32LE(version.recordLength, at);
-    version.copyRecord(bytes, at);
-    at += version.recordLength;
+    try {
+      version.copyRecord(bytes, at + LENGTH_BYTES);
+    } catch (error) {
+      if (error instanceof DamagedValueError && store.history.values?.dropsFromMove(version) === true) continue;
+      throw error;
+    }
+    at = bytes.writeUInt32LE(version.recordLength, at) + version.recordLength;
   }
-  return { bytes, next };
+  return { bytes: bytes.subarray(0, at), next };
 }
 
 interface SelectedKeys extends Pick<EncodedKeys, 'next'> {

@@ -1,16 +1,19 @@
 import { rejects } from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { encodeQuery } from '@lolraft/kvs-client';
+import { type Command, encodeCommand, encodeQuery, type Relation } from '@lolraft/kvs-client';
 import { AppFailedError, CorruptionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { asEtcdError } from '../../src/api/etcd/failures.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { DamagedValueError, ResponseLostError } from '../../src/machine/values/salvage.js';
 import { WatchHub } from '../../src/service/watch/watch-hub.js';
 import type { WatchedChange } from '../../src/service/watch/watched-change.js';
 import { encodeKeys, selectKeys } from '../../src/shards/moved-keys.js';
 import { until } from '../process/support/processes.js';
-import { put, range } from '../support/requests.js';
-import { bytesOf, Replica } from './support.js';
+import { bytes, del, put, range, txn, when } from '../support/requests.js';
+import { applyTo, bytesOf, Replica } from './support.js';
 
 const ALL = { from: '', to: undefined };
 
@@ -31,6 +34,7 @@ describe('a damaged value, with the file "salvage"', function () {
     using replica = await salvaging();
     const read = (): unknown => replica.app.query(encodeQuery(range('bad')));
     expect(read).to.throw(CorruptionError);
+    expect(() => replica.app.query(encodeQuery(range('a', 'z')))).to.throw(CorruptionError);
     expect(() => encodeKeys(replica.app.store, ALL, 1)).to.throw(CorruptionError);
     expect(selectKeys(replica.app.store, ALL, 1).next).to.equal('good');
     await rejects(bytesOf(replica.app.snapshot()), CorruptionError);
@@ -40,9 +44,55 @@ describe('a damaged value, with the file "salvage"', function () {
     expect(replica.damage).to.have.length(1);
   });
 
-  it('still stops the group at a command that reads it, because peers may apply that', async () => {
+  const ifValue = (relation: Relation, letter: string): Command =>
+    txn([when('bad', relation, { field: 'value', value: bytes(letter.repeat(2000)) })], [put('then')], [put('else')]);
+  const commands: [string, Command, isLost: boolean][] = [
+    ['a put with prevKv', put('bad', 'v', true), true],
+    ['a delete with prevKv', del('a', 'z', true), true],
+    ['a transaction that reads it', txn([], [put('a'), range('bad'), put('z')]), true],
+    ['a guarded put', { type: 'guarded', guard: { name: 'g', token: 7 }, change: put('bad', 'v', true) }, true],
+    ['a rejected put', { ...put('bad', 'v', true), lease: 9 }, false],
+    ['a put that keeps it', { ...put('bad', ''), keepValue: true }, false],
+    ['= with the same value', ifValue('=', 'v'), false],
+    ['= with another value', ifValue('=', 'w'), false],
+    ['!= with the same value', ifValue('!=', 'v'), false],
+    ['!= with another value', ifValue('!=', 'w'), false],
+    ['< with the same value', ifValue('<', 'v'), false],
+  ];
+  for (const [name, command, isLost] of commands)
+    it(`has the state of an intact replica after ${name}`, async () => {
+      using replica = await salvaging();
+      const intact = new KvsApp();
+      for (const each of [put('bad', 'v'.repeat(2000)), put('good', 'v')]) applyTo(intact, each);
+      const [response, expected] = [replica.app, intact].map(
+        (app) => app.apply([{ index: 9, term: 1, time: 0, payload: encodeCommand(command) }])[0],
+      );
+      expect(response).to.deep.equal(isLost ? replica.app.comparison.lostResponse : expected);
+      await replica.restart(await replica.checkpoint());
+      expect(await bytesOf(replica.app.comparison.state!())).to.deep.equal(await bytesOf(intact.comparison.state!()));
+    });
+
+  it('stops the group at a command that needs its order, and at any reading command without the file', async () => {
     using replica = await salvaging();
-    expect(() => replica.apply(put('bad', 'v', true))).to.throw(AppFailedError);
+    expect(() => replica.apply(ifValue('<', 'w'))).to.throw(AppFailedError);
+    rmSync(path.join(replica.folder, 'salvage'));
+    for (const command of [put('bad', 'v', true), ifValue('=', 'v')])
+      expect(() => replica.apply(command)).to.throw(AppFailedError);
+  });
+
+  it('is left out of a move with the file "drop-damaged"', async () => {
+    using replica = await salvaging();
+    writeFileSync(path.join(replica.folder, 'drop-damaged'), '');
+    const { store } = replica.app;
+    expect(encodeKeys(store, ALL, 10_000)).to.deep.equal(encodeKeys(store, { ...ALL, from: 'good' }, 10_000));
+    expect(replica.warnings.join()).to.include('a move drops the key "bad"');
+  });
+
+  it("has errors of its own in etcd's API", () => {
+    expect(asEtcdError(new ResponseLostError()).message).to.include('the command was applied');
+    expect(asEtcdError(new DamagedValueError('/a/path')).message)
+      .to.include('is damaged')
+      .and.not.include('/a/path');
   });
 
   for (const size of [2000, 200_000])
@@ -68,6 +118,6 @@ describe('a damaged value, with the file "salvage"', function () {
         return events;
       });
       await until(() => seen.every(({ length }) => length > 0), 'each watch has a result');
-      expect(seen).to.deep.equal([['CorruptionError'], ['CorruptionError'], [3]]);
+      expect(seen).to.deep.equal([['DamagedValueError'], ['DamagedValueError'], [3]]);
     });
 });

@@ -31,6 +31,12 @@ export interface AppComparison {
   /** The part of a response that is compared, if correct replicas may differ in the rest. It gets no `AppError`. */
   readonly comparedPart?: (response: Uint8Array) => Uint8Array;
   /**
+   * The array that `apply` returns for a command that has changed the state as on all replicas, but whose response
+   * this replica cannot build. The results since the last check are then not compared.
+   * @internal
+   */
+  readonly lostResponse?: Uint8Array;
+  /**
    * For an app whose `state` leaves out the order of keys: a digest of 32 bits that has it. It is taken with `state`.
    * Another order is harmless for most code, so it raises no alarm: the node only calls `differs`. Neither may throw.
    * @internal

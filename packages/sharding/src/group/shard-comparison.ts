@@ -10,6 +10,7 @@ export function shardComparison(app: AppComparison, ownership: () => StoredOwner
       return `shard 1 ${app.format ?? ''}`;
     },
     ...(app.comparedPart !== undefined && { comparedPart: app.comparedPart }),
+    ...(app.lostResponse !== undefined && { lostResponse: app.lostResponse }),
     ...(app.keyOrder !== undefined && { keyOrder: app.keyOrder }),
     ...(app.repair !== undefined && { repair: app.repair }),
     ...(state !== undefined && { state: () => withOwnership(ownership(), state()) }),

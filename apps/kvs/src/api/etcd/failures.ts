@@ -1,6 +1,7 @@
 import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
-import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
+import { AppError, type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
+import { DamagedValueError, RESPONSE_LOST } from '../../machine/values/salvage.js';
 import { EtcdError, etcdError, type EtcdErrorName } from './errors.js';
 
 const STORE_ERRORS: Partial<Readonly<Record<KvsErrorCode, EtcdErrorName>>> = {
@@ -45,6 +46,12 @@ export function asEtcdError(error: unknown): EtcdError {
     const text = isLimit ? `request is too large: ${known.message}` : known.message;
     return new EtcdError(GrpcStatus.INVALID_ARGUMENT, text, { cause: error });
   }
+  if (error instanceof AppError && error.appCode === RESPONSE_LOST)
+    return new EtcdError(GrpcStatus.DATA_LOSS, error.message, { cause: error });
+  if (error instanceof DamagedValueError)
+    return new EtcdError(GrpcStatus.UNAVAILABLE, 'a stored value is damaged: see the log of the node', {
+      cause: error,
+    });
   if (error instanceof NotLeaderError)
     return etcdError(error.leader === undefined ? 'noLeader' : 'leaderChanged', error);
   if (error instanceof RaftError) {

@@ -1,8 +1,10 @@
 import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import type { Compare, Relation } from '@lolraft/kvs-client';
+import { crc32c } from '@lolraft/raft-core';
 import { boundsOf } from '../tree/keys.js';
 import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
+import { DamagedValueError } from '../values/salvage.js';
 
 /** Whether the comparison holds for every key of its range. Calls `onKey` for each key that it examines. */
 export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey: () => void): Stepwise<boolean> {
@@ -30,9 +32,22 @@ function holdsFor({ target, relation }: Compare, found: Version | undefined): bo
     if (found === undefined) return false;
     // The length is in memory, and the value may be in a file.
     if ((relation === '=' || relation === '!=') && found.valueLength !== target.value.length) return relation === '!=';
-    return inRelation(found.compareValue(target.value), relation);
+    return holdsForValue(found, target.value, relation);
   }
   return inRelation((found?.[target.field] ?? 0) - target.number, relation);
+}
+
+/** @throws {DamagedValueError} only if the order of a damaged value and a different one is needed. */
+function holdsForValue(found: Version, value: Uint8Array, relation: Relation): boolean {
+  try {
+    return inRelation(found.compareValue(value), relation);
+  } catch (error) {
+    if (!(error instanceof DamagedValueError)) throw error;
+    // The reference still has the length and checksum of the intact value.
+    if (found.valueLength === value.length && found.valueChecksum === crc32c(value)) return inRelation(0, relation);
+    if (relation === '=' || relation === '!=') return relation === '!=';
+    throw error;
+  }
 }
 
 /** `order` is negative, 0 or positive if the key's field is below, equal to or above the target. */

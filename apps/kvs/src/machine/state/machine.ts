@@ -11,7 +11,7 @@ import {
   type Response,
   type Result,
 } from '@lolraft/kvs-client';
-import { ResponseSize } from './response-size.js';
+import { ResponseKeys } from './response-keys.js';
 import { applyCheckpoints } from '../leases/apply-checkpoints.js';
 import { findFault, writes } from './check.js';
 import { boundsOf } from '../tree/keys.js';
@@ -20,6 +20,7 @@ import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
 import { noLease, putKey, Transaction } from './transaction.js';
 import { readLease, readLeases } from '../leases/read-leases.js';
+import { ResponseLostError } from '../values/salvage.js';
 
 /** The position of a command in the log. */
 export interface EntryPosition {
@@ -28,8 +29,9 @@ export interface EntryPosition {
 }
 
 /**
- * Applies a command atomically and deterministically. It never throws: a rejected command changes nothing, and its
- * result is a failure.
+ * Applies a command atomically and deterministically. A rejected command changes nothing, and its result is a failure.
+ * @throws {ResponseLostError} after the command was applied.
+ * @throws as `Segment.read`; nothing has changed then.
  */
 export function execute(store: Store, command: Command, position: EntryPosition = { index: 1, term: 1 }): Response {
   const budget = new WorkBudget();
@@ -47,33 +49,39 @@ export function* executeInSteps(
 ): Stepwise<Response> {
   if (command.type === 'put') return executePut(store, command);
   const fault = findFault(command);
-  const result = fault === undefined ? yield* attempt(perform(store, command, position, budget)) : invalid(fault);
-  return { revision: store.revision, result };
+  const keys = new ResponseKeys();
+  const result = fault === undefined ? yield* attempt(perform(store, command, position, keys, budget)) : invalid(fault);
+  return commandResponse(store, result, keys);
+}
+
+function commandResponse({ revision }: Store, result: Result | Failure, keys: ResponseKeys): Response {
+  if (keys.damage !== undefined && result.type !== 'failure') throw new ResponseLostError();
+  return { revision, result };
 }
 
 /** Applies a put without steps. Most commands are puts, and they are quick however large the store is. */
 export function executePut(store: Store, request: PutRequest): Response {
   const fault = findFault(request);
-  const result = fault === undefined ? tryPut(store, request) : invalid(fault);
-  return { revision: store.revision, result };
+  const keys = new ResponseKeys();
+  return commandResponse(store, fault === undefined ? tryPut(store, request, keys) : invalid(fault), keys);
 }
 
-function tryPut(store: Store, request: PutRequest): Result | Failure {
+function tryPut(store: Store, request: PutRequest, keys: ResponseKeys): Result | Failure {
   try {
-    return put(store, request);
+    return put(store, request, keys);
   } catch (error) {
     return failureOf(error);
   }
 }
 
 /** @throws {Refusal} before it changes anything. */
-function put(store: Store, request: PutRequest): Result {
-  const result = putKey(store, request, new ResponseSize());
+function put(store: Store, request: PutRequest, keys: ResponseKeys): Result {
+  const result = putKey(store, request, keys);
   store.commit();
   return result;
 }
 
-/** Runs a query. Never throws. */
+/** Runs a query. @throws only as `Segment.read`. */
 export function runQuery(store: Store, query: Query): Response {
   return complete(runQueryInSteps(store, query, new WorkBudget()));
 }
@@ -91,22 +99,30 @@ export function runKeyQuery(store: Store, query: Query): Response | undefined {
 /** Runs a query in steps, between which the store must not change. */
 export function* runQueryInSteps(store: Store, query: Query, budget: WorkBudget): Stepwise<Response> {
   const fault = findFault(query) ?? (query.type === 'txn' && writes(query) ? 'a query changes nothing' : undefined);
-  const result = fault === undefined ? yield* attempt(read(store, query, budget)) : invalid(fault);
+  const keys = new ResponseKeys();
+  const result = fault === undefined ? yield* attempt(read(store, query, keys, budget)) : invalid(fault);
+  if (keys.damage !== undefined) throw keys.damage;
   return { revision: store.revision, result };
 }
 
-function* perform(store: Store, command: Command, position: EntryPosition, budget: WorkBudget): Stepwise<Result> {
+function* perform(
+  store: Store,
+  command: Command,
+  position: EntryPosition,
+  keys: ResponseKeys,
+  budget: WorkBudget,
+): Stepwise<Result> {
   switch (command.type) {
     case 'put':
-      return put(store, command);
+      return put(store, command, keys);
     case 'deleteRange':
-      return yield* transaction(store, (txn) => txn.deleteRange(command), budget);
+      return yield* transaction(store, (txn) => txn.deleteRange(command), keys, budget);
     case 'txn':
       // The transaction may read the history.
       yield* store.tidy(budget);
-      return yield* transaction(store, (txn) => txn.txn(command), budget);
+      return yield* transaction(store, (txn) => txn.txn(command), keys, budget);
     case 'guarded':
-      return yield* guarded(store, command, position, budget);
+      return yield* guarded(store, command, position, keys, budget);
     case 'compact':
       yield* store.tidy(budget);
       checkCompaction(store, command.revision);
@@ -168,12 +184,12 @@ function* expire(
   return expired;
 }
 
-function* read(store: Store, query: Query, budget: WorkBudget): Stepwise<Result> {
+function* read(store: Store, query: Query, keys: ResponseKeys, budget: WorkBudget): Stepwise<Result> {
   switch (query.type) {
     case 'range':
-      return yield* readRange(store, query, new ResponseSize(), budget);
+      return yield* readRange(store, query, keys, budget);
     case 'txn':
-      return yield* new Transaction(store, budget).txn(query);
+      return yield* new Transaction(store, keys, budget).txn(query);
     case 'stats':
       return {
         type: 'stats',
@@ -195,10 +211,11 @@ function* read(store: Store, query: Query, budget: WorkBudget): Stepwise<Result>
 function* transaction(
   store: Store,
   change: (txn: Transaction) => Stepwise<Result>,
+  keys: ResponseKeys,
   budget: WorkBudget,
 ): Stepwise<Result> {
   try {
-    const result = yield* change(new Transaction(store, budget));
+    const result = yield* change(new Transaction(store, keys, budget));
     store.commit();
     return result;
   } catch (error) {
@@ -212,6 +229,7 @@ function* guarded(
   store: Store,
   { guard, change }: GuardedRequest,
   position: EntryPosition,
+  keys: ResponseKeys,
   budget: WorkBudget,
 ): Stepwise<Result> {
   const { name, token } = guard;
@@ -224,7 +242,7 @@ function* guarded(
   }
   if (newest === 0 && store.guards.size >= MAX_GUARDS)
     throw new Refusal('TOO_MANY_GUARDS', `there are ${MAX_GUARDS} names of guards, which is the limit`);
-  const result = yield* perform(store, change, position, budget);
+  const result = yield* perform(store, change, position, keys, budget);
   store.setNewestToken(name, token);
   return result;
 }

@@ -1,9 +1,9 @@
 import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import { type KeyValue, PAGE_BYTES, PAGE_KEYS, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { ResponseSize } from './response-size.js';
+import type { ResponseKeys } from './response-keys.js';
 import { boundsOf } from '../tree/keys.js';
 import { RevisionView } from '../history/revision-view.js';
-import { toKeyValue, viewOf } from './key-value.js';
+import { viewOf } from './key-value.js';
 import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
@@ -15,13 +15,13 @@ import type { Version } from '../tree/version.js';
 export function* readRange(
   store: Store,
   request: RangeRequest,
-  size: ResponseSize,
+  response: ResponseKeys,
   budget: WorkBudget,
 ): Stepwise<RangeResult> {
   const revision = request.shardRevision ?? request.revision;
   checkRevision(store, revision);
   const bounds = boundsOf(request);
-  const page = new Page(request, size);
+  const page = new Page(request, response);
   const isHistorical = revision !== 0 && revision < store.visibleRevision;
   const source = isHistorical ? yield* RevisionView.at(store, revision, budget) : store;
   if (request.countOnly) return page.result(source.count(bounds));
@@ -67,13 +67,13 @@ class Page {
   readonly #kvs: KeyValue[] = [];
   readonly #limit: number;
   readonly #keysOnly: boolean;
-  readonly #size: ResponseSize;
+  readonly #response: ResponseKeys;
   #more = false;
 
-  constructor({ limit, keysOnly }: RangeRequest, size: ResponseSize) {
+  constructor({ limit, keysOnly }: RangeRequest, response: ResponseKeys) {
     this.#limit = limit === 0 ? PAGE_KEYS : Math.min(limit, PAGE_KEYS);
     this.#keysOnly = keysOnly;
-    this.#size = size;
+    this.#response = response;
   }
 
   get length(): number {
@@ -87,12 +87,11 @@ class Page {
 
   /** @returns false if the key does not fit. */
   add(found: Version): boolean {
-    if (this.#kvs.length >= this.#limit || (this.#kvs.length > 0 && this.#size.pageIsFull)) {
+    if (this.#kvs.length >= this.#limit || (this.#kvs.length > 0 && this.#response.pageIsFull)) {
       this.#more = true;
       return false;
     }
-    this.#size.add(found, this.#keysOnly);
-    this.#kvs.push(toKeyValue(found, this.#keysOnly));
+    this.#kvs.push(this.#response.add(found, this.#keysOnly));
     return true;
   }
 

@@ -327,20 +327,30 @@ export class Store {
 
   /**
    * Writes a key at the next revision. The write is visible at once; `commit` or `undo` must follow.
+   * @param value The key's current version stands for its value, which must be in a segment. It is not read.
    * @param lease A lease that the caller has checked, or 0 for none.
    */
-  put(key: Uint8Array, value: Uint8Array, lease = 0): void {
+  put(key: Uint8Array, value: Uint8Array | Version, lease = 0): void {
     const revision = this.#revision + 1;
     const current = this.#live.seek(key);
     this.#leases.move(key, current?.lease ?? 0, lease);
     const change = this.#history.put(key, revision, current);
     const created = current?.createRevision ?? revision;
-    this.#bytes += key.length + value.length - (current?.size ?? 0);
     const version = (current?.version ?? 0) + 1;
-    const reference = value.length > MAX_SMALL_VALUE_BYTES ? this.#history.values?.add(value) : undefined;
-    const isReference = reference !== undefined;
-    this.#live.put(encodeVersion(change, key, created, revision, version, lease, reference ?? value, isReference));
+    if (!(value instanceof Version)) this.#bytes += key.length + value.length - (current?.size ?? 0);
+    const stored = this.#storeValue(value);
+    this.#live.put(encodeVersion(change, key, created, revision, version, lease, stored, stored !== value));
     this.#uncommitted++;
+  }
+
+  /** @returns a reference to the value, or the value itself if it stays in memory. */
+  #storeValue(value: Uint8Array | Version): Uint8Array {
+    const { values } = this.#history;
+    if (value instanceof Version) {
+      invariant(values !== undefined, 'a reference in a store without segments');
+      return values.share(value);
+    }
+    return value.length > MAX_SMALL_VALUE_BYTES ? (values?.add(value) ?? value) : value;
   }
 
   /** Deletes an existing key, like `put`. @returns its last version, valid until the next change. */

@@ -11,11 +11,10 @@ import {
   type TxnRequest,
   type TxnResult,
 } from '@lolraft/kvs-client';
-import { ResponseSize } from './response-size.js';
+import type { ResponseKeys } from './response-keys.js';
 import { holds } from './compare.js';
 import { type Bounds, boundsOf, toKey } from '../tree/keys.js';
 import { readRange } from './read-range.js';
-import { toKeyValue } from './key-value.js';
 import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
@@ -36,18 +35,19 @@ interface DecidedTxn {
 export class Transaction {
   readonly #store: Store;
   readonly #budget: WorkBudget;
-  readonly #size = new ResponseSize();
+  readonly #response: ResponseKeys;
   #changed = 0;
   #compared = 0;
 
-  constructor(store: Store, budget: WorkBudget) {
+  constructor(store: Store, response: ResponseKeys, budget: WorkBudget) {
+    this.#response = response;
     this.#store = store;
     this.#budget = budget;
   }
 
   /** @throws {Refusal} */
   put(request: PutRequest): PutResult {
-    const result = putKey(this.#store, request, this.#size);
+    const result = putKey(this.#store, request, this.#response);
     this.#changed++;
     return result;
   }
@@ -62,10 +62,7 @@ export class Transaction {
       const keys = yield* this.#firstKeys(request, bounds);
       for (const key of keys) {
         const found = this.#store.delete(key);
-        if (request.prevKv) {
-          this.#size.add(found);
-          prevKvs.push(toKeyValue(found));
-        }
+        if (request.prevKv) prevKvs.push(this.#response.add(found));
         this.#changed++;
         if (this.#budget.spend(request.prevKv ? found.size : key.length)) yield;
       }
@@ -117,29 +114,33 @@ export class Transaction {
       case 'deleteRange':
         return yield* this.deleteRange(operation);
       case 'range':
-        return yield* readRange(this.#store, operation, this.#size, this.#budget);
+        return yield* readRange(this.#store, operation, this.#response, this.#budget);
       case 'txn':
         return yield* this.#perform(operation);
     }
   }
 }
 
-/** Changes nothing if it throws. @param size Counts the response that includes the result. @throws {Refusal} */
-export function putKey(store: Store, request: PutRequest, size: ResponseSize): PutResult {
+/** Changes nothing if it throws. @throws {Refusal} */
+export function putKey(store: Store, request: PutRequest, response: ResponseKeys): PutResult {
   const { key, prevKv, keepValue = false, keepLease = false } = request;
   const previous = prevKv || keepValue || keepLease ? store.get(toKey(key)) : undefined;
-  if (prevKv && previous !== undefined) size.add(previous);
-  const kv = prevKv ? previous && toKeyValue(previous) : undefined;
-  const value = keepValue ? present(previous).value : request.value;
+  const kv = prevKv ? previous && response.add(previous) : undefined;
+  const value = keepValue ? keptValue(present(previous)) : request.value;
   const lease = keepLease ? present(previous).lease : (request.lease ?? 0);
   if (lease !== 0 && !store.takesLease(lease)) throw noLease(lease);
   store.put(key, value, lease);
   return { type: 'put', prevKv: kv };
 }
 
-/** The size of the current value if the put reads it. It may be in a file, and far larger than the request. */
+/** The size of the current value if the put may read it. It may be in a file, and far larger than the request. */
 export function bytesReadBy(store: Store, { key, prevKv, keepValue = false }: PutRequest): number {
   return prevKv || keepValue ? (store.live.get(key)?.valueLength ?? 0) : 0;
+}
+
+/** A value in a segment is shared without a read, so the put does not depend on this replica's disk. */
+function keptValue(previous: Version): Uint8Array | Version {
+  return previous.isReference ? previous : previous.value;
 }
 
 function present(previous: Version | undefined): Version {

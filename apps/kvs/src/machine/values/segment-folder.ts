@@ -6,12 +6,16 @@ import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
+import { DamagedValueError } from './salvage.js';
 import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.js';
 
 /** While this empty file exists, a start verifies every value. */
-export const DAMAGE_MARK = 'damaged';
+const DAMAGE_MARK = 'damaged';
 /** While this file exists, a damaged value fails only its read. An operator creates and deletes it. */
-export const SALVAGE_MARK = 'salvage';
+const SALVAGE_MARK = 'salvage';
+/** While this file exists too, a shard move drops the keys whose values are damaged. */
+const DROP_MARK = 'drop-damaged';
+export const MARKS: readonly string[] = [DAMAGE_MARK, SALVAGE_MARK, DROP_MARK];
 /** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
 const MIN_FREE_BYTES = 128 * 2 ** 20;
 const DESCRIPTOR_RETRY_MS = 100;
@@ -231,11 +235,15 @@ export class SegmentFolder implements SegmentOwner {
     return existsSync(path.join(this.path, DAMAGE_MARK));
   }
 
+  get dropsDamagedKeys(): boolean {
+    return existsSync(path.join(this.path, DROP_MARK));
+  }
+
   damaged(what: string): Error {
     if (!this.isOpen) return new ClosedError('the store');
     if (this.isVerifying) return new CorruptionError(what);
     if (existsSync(path.join(this.path, SALVAGE_MARK)))
-      return new CorruptionError(`${what}. Overwrite or delete its key: see "Damage" in docs/kvs-storage.md`);
+      return new DamagedValueError(`${what}. Overwrite or delete its key: see "Damage" in docs/kvs-storage.md`);
     const error = new CorruptionError(`${what}. Check the disk, and start the node again: it then asks a peer`);
     try {
       writeFileSync(path.join(this.path, DAMAGE_MARK), '');

@@ -3,6 +3,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { encodeWithReference } from '../tree/encode-version.js';
 import { Version } from '../tree/version.js';
 import { Reference, REFERENCE_BYTES, writeLocation } from './reference.js';
+import { describeKey } from './salvage.js';
 import type { Segment } from './segment.js';
 import type { SegmentFolder } from './segment-folder.js';
 
@@ -13,8 +14,8 @@ const SEGMENT_FRACTION = 1 / 8;
 const reference = Buffer.alloc(REFERENCE_BYTES);
 
 /**
- * The values of one state that are in segments. The state has exactly one reference to each, and releases it when it
- * drops the version. If a write fails, the value stays in memory: a command never fails because of it.
+ * The values of one state that are in segments. Each reference counts as a use, also if versions share a value, until
+ * the state drops its version. If a write fails, the value stays in memory: a command never fails because of it.
  */
 export class ValueLog {
   readonly #folder: SegmentFolder;
@@ -68,6 +69,20 @@ export class ValueLog {
   /** Counts a reference that a checkpoint has. */
   retain(version: Version): void {
     this.#count(this.segmentOf(version), version.valueLength);
+  }
+
+  /** Counts another reference to the value of a version. @returns as `add`. */
+  share(version: Version): Buffer {
+    this.retain(version);
+    version.bytes.copy(reference, 0, version.valueAt, version.recordEnd);
+    return reference;
+  }
+
+  /** Whether an operator lets a shard move drop this key, whose value is damaged. If so, it is logged. */
+  dropsFromMove({ keyBytes }: Version): boolean {
+    if (!this.#folder.dropsDamagedKeys) return false;
+    this.#folder.warn(`a move drops the key ${describeKey(keyBytes)}, because its value is damaged`);
+    return true;
   }
 
   /** The state has dropped this version. */

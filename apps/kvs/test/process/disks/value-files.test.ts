@@ -1,8 +1,9 @@
+import { rejects } from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { encodeQuery, KvsClient } from '@lolraft/kvs-client';
+import { compareKey, encodeQuery, getKey, KvsClient, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
 import { changedProgram } from '@lolraft/tool-process-kit';
@@ -32,6 +33,7 @@ function refused(error: unknown): false {
   if (error instanceof RaftError) return false;
   throw error;
 }
+const on = (each: Fleet): string[] => ['--endpoints', each.node('n1').address, '--timeout', '60000'];
 
 describe('kvs serve and its files of values', function () {
   this.timeout(300_000);
@@ -88,7 +90,6 @@ describe('kvs serve and its files of values', function () {
     it(`restores to version 6, and reports damage that nobody reads ${flags.join(' ')}`, async () => {
       await using old = await Fleet.bootstrap(['n1'], 1);
       const file = path.join(old.folder, 'backup.kvs');
-      const on = (each: Fleet): string[] => ['--endpoints', each.node('n1').address, '--timeout', '60000'];
       await output(['put', 'large', VALUE, ...on(old)]);
       await output(['snapshot', 'save', file, ...on(old)]);
       await using fleet = await Fleet.bootstrap(['n1'], 1, [...flags, '--restore', file]);
@@ -110,7 +111,35 @@ describe('kvs serve and its files of values', function () {
       await output(['snapshot', 'save', file, '--force', ...on(fleet)]);
     });
 
-  it('names the command that reads a damaged value, and serves after that is skipped', async () => {
+  for (const flags of [[], ['--shards', '1']])
+    it(`replays a command that returns a damaged value, and keeps later writes [${flags.join(' ')}]`, async () => {
+      await using fleet = await Fleet.bootstrap(['n1'], 1, flags);
+      const { address, dataDir } = fleet.node('n1');
+      const folder = path.join(dataDir, 'state', 'main');
+      await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
+      await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
+      await client.put('large', VALUE);
+      await fleet.client('n1').takeSnapshot(address);
+      await client.txn([], [getKey('large'), putKey('count', '0')]);
+      await client.cas('count', { modRevision: (await client.get('count'))!.modRevision }, '1');
+      const expected = await client.get('count');
+      // A shutdown records the digest of the responses, and the replay is compared with it.
+      await fleet.terminate('n1');
+      for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
+      writeFileSync(path.join(folder, 'salvage'), '');
+      await fleet.start('n1');
+      expect(await client.get('count')).to.deep.equal(expected);
+      await rejects(client.put('large', 'new', { prevKv: true }), { appCode: 'RESPONSE_LOST', outcome: 'unknown' });
+      await output(['compact', ...on(fleet)]);
+      await output(['defrag', ...on(fleet)]);
+      rmSync(path.join(folder, 'salvage'));
+      await fleet.kill('n1');
+      await fleet.start('n1');
+      expect(await output(['get', 'large', ...on(fleet)])).to.include('new');
+      expect(fleet.log('n1')).to.not.include('other results');
+    });
+
+  it('names the command that needs the order of a damaged value, and serves after that is skipped', async () => {
     await using fleet = await Fleet.bootstrap(['n1'], 1);
     const { address, dataDir } = fleet.node('n1');
     const folder = path.join(dataDir, 'state', 'main');
@@ -119,7 +148,7 @@ describe('kvs serve and its files of values', function () {
     await client.put('large', VALUE);
     await fleet.client('n1').takeSnapshot(address);
     await client.put('before', 'kept');
-    await client.put('large', 'skipped', { prevKv: true });
+    await client.txn([compareKey('large', '>', { field: 'value', value: Uint8Array.of(0) })], [putKey('skipped', '')]);
     await fleet.kill('n1');
     for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
     const failing = await fleet.launch('n1');

@@ -99,7 +99,8 @@ export class ReplicaDigests {
       if (commands[next]?.index === index) {
         const response = responses[next++] as Uint8Array;
         const hash = hashes?.get(response);
-        if (hash === undefined) this.#results.add(index, response, comparison);
+        if (response === comparison?.lostResponse) this.#results = new ResultDigest(index);
+        else if (hash === undefined) this.#results.add(index, response, comparison);
         else this.#results.addHash(index, hash);
         continue;
       }

@@ -339,12 +339,11 @@ export class GroupSnapshots {
       received: fetching?.received ?? 0,
       total: fetching?.record.size ?? 0,
       failure: this.#receiver.failure ?? this.#creator.failure ?? this.#exporter?.failure,
-      ...((this.#receiver.failure !== undefined || this.#failsFollower) && { blocksReplica: true }),
+      ...((this.#receiver.failure !== undefined || this.#followerAwaitsFailedExport) && { blocksReplica: true }),
     };
   }
 
-  /** Whether a follower waits for an export that has failed. */
-  get #failsFollower(): boolean {
+  get #followerAwaitsFailedExport(): boolean {
     const { state } = this.#deps.consensus;
     if (this.#exporter?.failure === undefined) return false;
     return Array.from(state.leadership?.peers.values() ?? []).some((p) => awaitsExport(state, p));

@@ -81,6 +81,22 @@ describe('the comparison of replicas', () => {
     expect(alarms).to.deep.equal([]);
   });
 
+  it('does not compare a lost response, but compares the results after the next check', async () => {
+    const [leader, odd] = await three({ repair: false, withState: false });
+    const app = appOf(odd);
+    const lostResponse = bytes('lost');
+    Object.assign(app.comparison, { lostResponse });
+    const apply = app.apply.bind(app);
+    app.apply = async (commands) => (await apply(commands)).map((each) => (app.sum === 1 ? lostResponse : each));
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(2000);
+    expect(alarmed()).to.deep.equal([]);
+    app.sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(2000);
+    expect(alarmed()).to.deep.equal([odd.id]);
+  });
+
   it('reports other results once, with their first index, and overwrites nothing by default', async () => {
     const [leader, odd] = await three({ repair: false, withState: false });
     await cluster.write(leader, '1');

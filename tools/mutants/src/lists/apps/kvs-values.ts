@@ -1,6 +1,8 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const values = mutantsOf('apps/kvs/src/machine/values');
+const state = mutantsOf('apps/kvs/src/machine/state');
+const SALVAGE = 'kvs: a salvage gives up only the damaged values';
 const DURABLE = 'rule 25';
 const DAMAGE = 'kvs: a damaged value is never served';
 const SCRUB = 'kvs: the background check reports all damage, and stops nothing';
@@ -25,4 +27,8 @@ export const KVS_VALUES: readonly Mutant[] = [
   values('the-scrubber-stops-the-node', SCRUB, 'state-files', 'true;\n      try {', 'false;\n      try {'),
   values('the-scrubber-skips-the-history', SCRUB, 'check-values', 'firstAfter(Infinity)', 'firstAfter(0)'),
   values('the-scrubber-follows-new-keys', SCRUB, 'check-values', '> revision)', '> revision + Infinity)'),
+  values('a-shared-value-is-not-counted', DURABLE, 'value-log', '    this.retain(version);\n', ''),
+  values('a-move-always-drops-damaged-keys', SALVAGE, 'value-log', '!this.#folder.dropsDamagedKeys', 'false'),
+  state('a-damaged-value-is-returned-as-empty', DAMAGE, 'response-keys', '      this.damage = error;\n', ''),
+  state('a-damaged-value-equals-any-of-its-length', SALVAGE, 'compare', '=== crc32c(value)', '!== crc32c(value) + 0.5'),
 ];

@@ -12,8 +12,8 @@ export const KVS: readonly Mutant[] = [
     'a-guard-remembers-the-token-of-a-change-that-was-refused',
     FENCED,
     'machine/state/machine',
-    'const result = yield* perform(store, change, position, budget);\n  store.setNewestToken(name, token);\n  return result;',
-    'store.setNewestToken(name, token);\n  return yield* perform(store, change, position, budget);',
+    'const result = yield* perform(store, change, position, keys, budget);\n  store.setNewestToken(name, token);\n  return result;',
+    'store.setNewestToken(name, token);\n  return yield* perform(store, change, position, keys, budget);',
   ),
   kvs(
     'a-guard-is-of-the-key-and-not-of-its-name',

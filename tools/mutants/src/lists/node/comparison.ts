@@ -163,4 +163,11 @@ export const COMPARISON: readonly Mutant[] = [
     'undefined',
   ),
   core('a-copy-is-never-confirmed', RULE, 'consensus/snapshots/divergence', 's.copiedAt = undefined;', ''),
+  core(
+    'a-lost-response-is-compared',
+    RULE,
+    'node/comparison/replica-digests',
+    '=== comparison?.lostResponse',
+    '=== comparison?.lostResponse?.slice()',
+  ),
 ];
