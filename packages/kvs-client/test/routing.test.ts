@@ -40,6 +40,21 @@ describe('routing', () => {
     expect(routed).to.eql(['a', 'b', 'c', 'd'].map((key) => [...encodeCommand(putKey(key, '1'))]));
   });
 
+  it('compacts and limits the history by shard if only the command shows that there are shards', async () => {
+    const sizes = { compactRevision: 0, keys: 0, bytes: 0, historyChanges: 0, historyBytes: 0, leases: 0 };
+    const result = { type: 'stats', ...sizes, retention: { revisions: 1, bytes: 1 } } as const;
+    store.respond = ({ request }) => {
+      if (request.type !== 'stats') throw new AppError(NOT_ON_SHARDS, 'no common revision');
+      return { result };
+    };
+    const called: string[] = [];
+    client.calls.compactPart = async () => void called.push('compact');
+    client.calls.retainPart = async () => void called.push('retain');
+    await client.compact();
+    await client.setRetention({ bytes: 5 });
+    expect(called).to.eql(['compact', 'retain']);
+  });
+
   it('lists keys without a shard map while the first shard has them all', async () => {
     store.respond = ({ request }) => {
       if (request.type === 'stats') throw new AppError(NOT_ON_SHARDS, 'no common revision');

@@ -117,10 +117,14 @@ export class SingleGroupRouting implements Routing {
     const { idempotent: _, ...readOptions } = options ?? {};
     const stats = await this.#statsUnlessSharded(readOptions);
     if (stats === undefined) return this.#fallback.sharded.compactAll(options);
-    await this.#client.calls.write({ type: 'compact', revision: stats.revision }, options).catch((error: unknown) => {
-      // There is no history before that revision, which is what the caller wants.
-      if (!(error instanceof KvsError && error.code === 'COMPACTED')) throw error;
-    });
+    await this.#client.calls
+      .write({ type: 'compact', revision: stats.revision }, options)
+      .catch(async (error: unknown) => {
+        // A shard gives the statistics of a whole store until its node has read the map.
+        if (error instanceof NotOnShardsError) await this.#fallback.sharded.compactAll(options);
+        // There is no history before that revision, which is what the caller wants.
+        else if (!(error instanceof KvsError && error.code === 'COMPACTED')) throw error;
+      });
   }
 
   async updateRetention(update: RetentionUpdate, options: WriteOptions | undefined): Promise<void> {
@@ -129,7 +133,10 @@ export class SingleGroupRouting implements Routing {
     if (stats === undefined) return this.#fallback.sharded.updateRetention(update, options);
     const revisions = update.revisions ?? stats.retention.revisions;
     const bytes = update.bytes ?? stats.retention.bytes;
-    await this.#client.calls.write({ type: 'setRetention', revisions, bytes }, options);
+    await this.#client.calls.write({ type: 'setRetention', revisions, bytes }, options).catch((error: unknown) => {
+      if (!(error instanceof NotOnShardsError)) throw error;
+      return this.#fallback.sharded.updateRetention(update, options);
+    });
   }
 
   async *shardStats(options: ReadOptions | undefined): AsyncGenerator<ShardStats, void, undefined> {
