@@ -13,7 +13,8 @@ import {
   REQUIRED,
 } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
-import { Connection, loadBinding } from './sql/binding.js';
+import { Connection } from './sql/binding.js';
+import { loadBinding } from './sql/load-binding.js';
 import { isDamage } from './sql/errors.js';
 import { dump } from './store/dump.js';
 import { readRecords } from './store/records.js';

@@ -6,7 +6,7 @@ import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { connect, defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
-import { loadBinding } from '../src/sql/binding.js';
+import { loadBinding } from '../src/sql/load-binding.js';
 import { WorkerReads } from '../src/store/worker-reads.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';

@@ -1,7 +1,6 @@
 import { StorageFailedError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { isDiskFull } from '@lolraft/storage-kit';
-import { isOutOfDescriptors } from './files/descriptors.js';
+import { isDiskFull, isOutOfDescriptors } from '@lolraft/storage-kit';
 import { LockRemovedError } from './files/directory-lock.js';
 
 /**

@@ -17,10 +17,9 @@ import {
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
-import { SpaceGuard } from '@lolraft/storage-kit';
+import { SpaceGuard, isOutOfDescriptors } from '@lolraft/storage-kit';
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
-import { isOutOfDescriptors } from './files/descriptors.js';
 import { LockRemovedError } from './files/directory-lock.js';
 import { writeIdentityFile } from './files/identity-file.js';
 import { readNotesFile, writeNotesFile } from './files/notes-file.js';

@@ -3,13 +3,13 @@ import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, refused } from './errors.js';
-import { withExactErrors } from './exact-errors.js';
+import { withRankErrorCode } from './rank-errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
 import { checkStatement, type StatementInfo } from './statement-rules.js';
-import { splitStatements } from './tokens.js';
+import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
 
 /** A running command, query or migration. */
@@ -142,10 +142,11 @@ export class AppDatabase implements Database {
   }
 
   readonly #compile = (text: string): Prepared => {
-    const info = checkStatement(text);
-    refuseInheritedReplace(this.#connection, text);
+    const tokens = tokenize(text);
+    const info = checkStatement(text, tokens);
+    refuseInheritedReplace(this.#connection, tokens);
     const native = this.#connection.prepare(info.sql);
-    const kind = info.kind === 'write' && setsFullTextOption(this.#connection, text) ? 'schema' : info.kind;
+    const kind = info.kind === 'write' && setsFullTextOption(this.#connection, tokens) ? 'schema' : info.kind;
     return { ...info, kind, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
   };
 
@@ -170,7 +171,7 @@ export class AppDatabase implements Database {
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
-      return withExactErrors(this.#current.#connection, prepared.sql, () => run(prepared, values, call));
+      return withRankErrorCode(this.#current.#connection, prepared.sql, () => run(prepared, values, call));
     });
   }
 

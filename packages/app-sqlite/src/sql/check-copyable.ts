@@ -5,7 +5,7 @@ import { setsFullTextOption } from './full-text-options.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { isTooLarge, ROW_SIZE_ERROR } from './row-limits.js';
 import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
-import { quoteName } from './tokens.js';
+import { quoteName, tokenize } from './tokens.js';
 
 /**
  * These functions treat the result of `json()` differently from the same text. SQLite keeps that subtype while it
@@ -21,9 +21,10 @@ const READS_SUBTYPE = /^jsonb?_(array|array_insert|insert|object|quote|replace|s
 export function checkCopyable(module: string, connection: Connection): void {
   const objects = allObjectsOf(connection);
   for (const [type, name, sql] of objects) {
-    if (type === 'trigger' && setsFullTextOption(connection, sql))
+    const tokens = tokenize(sql);
+    if (type === 'trigger' && setsFullTextOption(connection, tokens))
       throw refused(`an option of FTS5 in the trigger ${name}`, 'set it in migrate');
-    refuseInheritedReplace(connection, sql);
+    refuseInheritedReplace(connection, tokens);
     const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
     if (called !== undefined)
       throw refused(

@@ -1,5 +1,5 @@
 import type { Connection } from './binding.js';
-import { foldCase, tableAt, tokenize, unquote } from './tokens.js';
+import { foldCase, tableAt, type Token, unquote } from './tokens.js';
 
 /** After the columns: one row that starts an action, and sets no option. */
 const ACTION = /^values \( '(merge|integrity-check)' , ([^()']|\([^()']*\))* \)( ;|$)/;
@@ -8,8 +8,7 @@ const ACTION = /^values \( '(merge|integrity-check)' , ([^()']|\([^()']*\))* \)(
  * Whether a statement or a trigger may set an option of FTS5. The connection keeps some options after a rollback, and
  * a restart drops them. An option needs an insert into two hidden columns: `rank`, and the one with the table's name.
  */
-export function setsFullTextOption(connection: Connection, sql: string): boolean {
-  const tokens = tokenize(sql);
+export function setsFullTextOption(connection: Connection, tokens: readonly Token[]): boolean {
   const words = tokens.map(({ text }) => text);
   return words.some((word, start) => {
     if (word !== 'into') return false;

@@ -2,7 +2,6 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { Environment } from '@lolraft/app/internal';
 import type { SqlValue } from '../database.js';
 import { Connection } from './binding.js';
-import { refused } from './errors.js';
 
 /** For each time function: the positions of its time values. Modifiers follow them. */
 const TIME_VALUES = {
@@ -38,10 +37,13 @@ export class Functions {
   /** The functions that an index or a generated column calls. The present date would damage such an index. */
   indexed = new Set<string>();
   readonly #original: Connection;
+  readonly #refused: (what: string, reason: string) => Error;
   #environment: Environment = { now: 0 };
   #draws = 0;
 
-  constructor(module: string, connection: Connection) {
+  /** @param refused makes the error for a call that is not allowed. */
+  constructor(module: string, connection: Connection, refused: (what: string, reason: string) => Error) {
+    this.#refused = refused;
     this.#original = originals.get(module) ?? new Connection(module, ':memory:');
     originals.set(module, this.#original);
     connection.exec('PRAGMA trusted_schema = ON');
@@ -55,7 +57,7 @@ export class Functions {
     );
     for (const name of LOCAL)
       connection.define(name, false, () => {
-        throw refused(`${name}()`, 'it differs between nodes');
+        throw this.#refused(`${name}()`, 'it differs between nodes');
       });
   }
 
@@ -72,13 +74,16 @@ export class Functions {
     if (positions.length === 1 && values.length === positions[0]) values.push('now');
     for (const [position, keyword] of values.map(keywordOf).entries()) {
       if (position > Math.max(...positions) && (keyword === 'localtime' || keyword === 'utc'))
-        throw refused(
+        throw this.#refused(
           `the modifier ${keyword}`,
           "it depends on the node's time zone. Use an offset, such as '+2 hours'",
         );
       if (!positions.includes(position) || !['now', 'subsec', 'subsecond'].includes(keyword)) continue;
       if (this.indexed.has(name))
-        throw refused(`${name}('now')`, `an index or generated column calls ${name}. Pass CURRENT_TIMESTAMP instead`);
+        throw this.#refused(
+          `${name}('now')`,
+          `an index or generated column calls ${name}. Pass CURRENT_TIMESTAMP instead`,
+        );
       values[position] = this.#now;
       if (keyword !== 'now' && positions.length === 1) values.push('subsec');
     }
@@ -90,7 +95,7 @@ export class Functions {
   }
 
   #random(length: number): Buffer {
-    if (length > MAX_RANDOM_BYTES) throw refused(`randomblob(${length})`, 'the limit is 4 MiB');
+    if (length > MAX_RANDOM_BYTES) throw this.#refused(`randomblob(${length})`, 'the limit is 4 MiB');
     const { seed, index = 0 } = this.#environment;
     if (seed === undefined) return randomBytes(length);
     return createHash('shake256', { outputLength: length })

@@ -2,7 +2,7 @@
 // is being updated. That would happen on every replica, so no peer could repair it.
 import type { Connection } from './binding.js';
 import { refused } from './errors.js';
-import { tableAt, type Token, tokenize } from './tokens.js';
+import { tableAt, type Token } from './tokens.js';
 
 const ADVICE = 'with foreign keys, it can damage an index. Delete the other row first, or use an upsert';
 const TRIGGER_OF_TABLE = "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE";
@@ -16,8 +16,7 @@ export function refuseReplacingUpdate(tokens: readonly Token[]): void {
 }
 
 /** An insert passes its OR REPLACE on to the updates in its triggers. @throws {AppError} `SQL_REFUSED` */
-export function refuseInheritedReplace(connection: Connection, sql: string): void {
-  const tokens = tokenize(sql);
+export function refuseInheritedReplace(connection: Connection, tokens: readonly Token[]): void {
   for (const position of positionsAfter(tokens, 'REPLACE INTO')) {
     const [trigger] = connection.all<[string]>(TRIGGER_OF_TABLE, tableAt(tokens, position)).flat();
     if (trigger !== undefined && connection.all(DELETE_ACTION).length > 0)

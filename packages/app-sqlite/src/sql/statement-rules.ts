@@ -1,6 +1,6 @@
 import { refused } from './errors.js';
 import { refuseReplacingUpdate } from './replacing-updates.js';
-import { nameOf, splitStatements, tokenize, unquote } from './tokens.js';
+import { nameOf, splitTokens, tokenize, unquote } from './tokens.js';
 
 export interface StatementInfo {
   readonly kind: 'read' | 'write' | 'schema';
@@ -44,12 +44,11 @@ const BEFORE_TABLE = new Set(['from', 'join', 'into', 'update', 'table', '.']);
  * barrier against hostile SQL.
  * @throws {AppError} `SQL_REFUSED`
  */
-export function checkStatement(text: string): StatementInfo {
+export function checkStatement(text: string, allTokens = tokenize(text)): StatementInfo {
   if (text.includes('\0')) throw refused('the character NUL', 'SQLite would ignore the rest of the statement');
-  const [statement, second] = splitStatements(text);
-  if (statement === undefined || second !== undefined)
+  const [tokens, second] = splitTokens(allTokens);
+  if (tokens === undefined || second !== undefined)
     throw refused('this text', 'prepare takes one statement. Use exec for several');
-  const tokens = tokenize(statement);
   const words = tokens.map((token) => token.text);
   const names = tokens.map((token, position) =>
     BEFORE_TABLE.has(words[position - 1] ?? '') ? unquote(token) : nameOf(token),
@@ -65,16 +64,16 @@ export function checkStatement(text: string): StatementInfo {
   refuseReplacingUpdate(tokens);
   const parameters: string[] = [];
   let sql = '';
-  let copied = 0;
+  let copied = tokens[0]?.start;
   for (const token of tokens.filter((each) => /^[?:@$#]/.test(each.text))) {
     if (/^(\?\d|#)/.test(token.text)) throw refused(token.text, 'use ? or :name');
     parameters.push(token.text.slice(1));
-    sql += `${statement.slice(copied, token.start)}?`;
+    sql += `${text.slice(copied, token.start)}?`;
     copied = token.end;
   }
   if (new Set(parameters.map((name) => name === '')).size > 1) throw refused('a mix of ? and names', 'use one of them');
   const queryOnly = words[0] === 'explain' ? 'EXPLAIN' : names.find((name) => SYSTEM_TABLE.test(name));
-  return { kind, sql: sql + statement.slice(copied), parameters, queryOnly };
+  return { kind, sql: sql + text.slice(copied, tokens.at(-1)?.end), parameters, queryOnly };
 }
 
 function kindOf(words: readonly string[]): StatementInfo['kind'] {

@@ -56,15 +56,20 @@ export function hasWord(sql: string, word: string): boolean {
   return tokenize(sql).some(({ text }) => text === word);
 }
 
-/** The statements of a text, without their semicolons. A trigger ends only after `; END`. */
+/** The statements of a text, without their semicolons. */
 export function splitStatements(sql: string): string[] {
+  return splitTokens(tokenize(sql)).map((tokens) => sql.slice(tokens[0]?.start, tokens.at(-1)?.end));
+}
+
+/** The tokens of each statement. A trigger ends only after `; END`. */
+export function splitTokens(tokens: readonly Token[]): Token[][] {
   const statements: Token[][] = [];
   let current: Token[] = [];
-  for (const token of tokenize(sql)) {
+  for (const token of tokens) {
     const isTrigger = current[0]?.text === 'create' && current[1]?.text === 'trigger';
     if (token.text === ';' && (!isTrigger || (current.at(-1)?.text === 'end' && current.at(-2)?.text === ';')))
       current = [];
     else if (current.push(token) === 1) statements.push(current);
   }
-  return statements.map((tokens) => sql.slice(tokens[0]?.start, tokens.at(-1)?.end));
+  return statements;
 }

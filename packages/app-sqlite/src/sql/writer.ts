@@ -4,7 +4,7 @@ import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
 import { Connection } from './binding.js';
 import { checkCopyable } from './check-copyable.js';
-import { asAppError } from './errors.js';
+import { asAppError, refused } from './errors.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
 import { enforceLimits, MAX_ROWID, ROWID_ERROR } from './row-limits.js';
@@ -47,7 +47,7 @@ export class Writer {
     this.#file = file;
     this.#module = module;
     this.connection = connection;
-    this.#functions = new Functions(module, connection);
+    this.#functions = new Functions(module, connection, refused);
     this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
     connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
     this.#adoptSchema();
@@ -183,7 +183,7 @@ export class Writer {
   #checkOutline(app: DeclaredApp, environment: Environment): void {
     const fresh = new Connection(this.#module, ':memory:');
     try {
-      new Functions(this.#module, fresh).use(environment);
+      new Functions(this.#module, fresh, refused).use(environment);
       fresh.exec(`PRAGMA foreign_keys = OFF; ${declarationOf(app).schema}`);
       const problems = schemaDifferences(this.connection, fresh);
       if (problems.length > 0)

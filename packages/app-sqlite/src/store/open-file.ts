@@ -1,32 +1,18 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { setImmediate, setTimeout } from 'node:timers/promises';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
-import { syncDirectory, syncFile } from '@lolraft/storage-kit';
+import { retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage, isOpenError, storageFailed } from '../sql/errors.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
+import { WAL_LIMITS, WalBound } from './wal-bound.js';
 import { WorkerReads } from './worker-reads.js';
 
-/** Sizes of SQLite's WAL, in bytes. */
-export interface WalLimits {
-  /** Above this, its pages are copied into the database. A start after a kill reads the whole WAL. */
-  readonly copy: number;
-  /** Above this, views get as much time as commands, so that they end. */
-  readonly spill: number;
-  /** Above this, commands wait until it is empty. */
-  readonly max: number;
-}
-
-const MIB = 1024 * 1024;
-const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
-/** Milliseconds for which views are spilled in one turn of the event loop. */
-const SPILL_SLICE = 8;
 /** Milliseconds between two checks of the files. A large WAL is emptied if no transaction has begun in between. */
 const CHECK_INTERVAL = 1_000;
-/** Milliseconds between two attempts to open a file, and until the last one. */
-export const OPEN_RETRY = { interval: 200, timeout: 10_000 };
+/** Milliseconds between two attempts to open a file. */
+export const OPEN_RETRY_INTERVAL = 200;
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
@@ -37,20 +23,10 @@ export class OpenFile {
   readonly #module: string;
   readonly #file: string;
   readonly #failed: (error: unknown) => void;
-  readonly #log: (line: string) => void;
-  readonly #limits: WalLimits;
+  readonly #wal: WalBound;
   readonly #views = new Set<View>();
-  #copier: Thread;
+  readonly #copier: Thread;
   readonly #checkTimer: NodeJS.Timeout;
-  /** Whether no transaction has begun since that timer last fired. */
-  #isIdle = false;
-  #copying: Promise<void> | undefined;
-  /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
-  #lastPass: Promise<unknown[][]> | undefined;
-  /** The size of the WAL after a copy, until it shrinks. A reader can prevent that. */
-  #copiedSize = 0;
-  /** Whether the reader that keeps the WAL from shrinking has been logged. */
-  #hasLoggedReader = false;
   #syncing: Promise<unknown> | undefined;
   #hasSyncedNames = false;
   #isClosed = false;
@@ -67,8 +43,6 @@ export class OpenFile {
     this.#module = module;
     this.#file = file;
     this.#failed = failed;
-    this.#log = log;
-    this.#limits = limits;
     this.connection = new Connection(module, file);
     try {
       this.connection.exec(
@@ -80,12 +54,23 @@ export class OpenFile {
       this.connection.close();
       throw error;
     }
-    this.#copier = this.#newCopier();
+    this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+    this.#wal = new WalBound(file, limits, {
+      views: this.#views,
+      copyPages: () =>
+        this.#retryOpen(() => this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 })),
+      truncate: () => void this.#withoutWaiting(() => this.connection.exec('PRAGMA wal_checkpoint(TRUNCATE)')),
+      readEnded: () => this.reads.idle,
+      failed: (error) => {
+        // Closing copies the WAL too, so a copy that could not begin is no longer needed.
+        if (!this.#isClosed || !isOpenError(error)) failed(error);
+      },
+      log,
+    });
     const { ino } = statSync(file);
     this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
     this.reads = new WorkerReads(module, file, {
-      // Slow statements must not follow each other without a gap in which the WAL is emptied.
-      pause: () => (this.#lastPass === undefined ? undefined : this.#copying),
+      pause: () => this.#wal.readPause,
       log,
       failed: (error) => {
         if (isDamage(error)) failed(error);
@@ -168,18 +153,9 @@ export class OpenFile {
     return view;
   }
 
-  /** Call it before each transaction, and await the promise, if any. It never rejects. */
+  /** See `WalBound.backpressure`. */
   backpressure(): Promise<void> | undefined {
-    this.#isIdle = false;
-    const { copy, spill, max } = this.#limits;
-    const { size } = statSync(`${this.#file}-wal`);
-    if (size < this.#copiedSize) {
-      this.#copiedSize = 0;
-      this.#hasLoggedReader = false;
-    }
-    if (this.#views.size > 0) return size > spill ? this.#spill(size > max) : undefined;
-    if (size > this.#copiedSize + copy) this.#copying ??= this.#copy(size > max);
-    return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
+    return this.#wal.backpressure();
   }
 
   async #check(inode: number): Promise<void> {
@@ -189,93 +165,24 @@ export class OpenFile {
         `${this.#file} was deleted or replaced: restart this node, and a peer repairs it`,
         undefined,
       );
-    await this.#shrinkIfIdle();
-  }
-
-  /** Otherwise only the next transaction shrinks the WAL, and a disk that the WAL has filled accepts no command. */
-  async #shrinkIfIdle(): Promise<void> {
-    const wasIdle = this.#isIdle;
-    this.#isIdle = true;
-    if (!wasIdle || this.#copying !== undefined || this.#views.size > 0) return;
-    const size = statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
-    if (size <= this.#limits.copy) return;
-    this.#copying = this.#copy(size > this.#limits.max, true);
-    await this.#copying;
-  }
-
-  async #spill(completely: boolean): Promise<void> {
-    do {
-      const end = performance.now() + SPILL_SLICE;
-      while (this.#views.size > 0 && performance.now() < end) for (const view of this.#views) view.spill();
-      await setImmediate();
-    } while (completely && this.#views.size > 0);
-  }
-
-  async #copy(waitsForReader: boolean, truncates = false): Promise<void> {
-    const pass = (): Promise<unknown[][]> => this.#retryOpen(() => this.#copyOnce());
-    try {
-      await pass();
-      this.#lastPass = Promise.resolve(waitsForReader ? this.reads.idle : undefined).then(pass);
-      const [[, frames, copied] = []] = await this.#lastPass;
-      if (truncates && copied === frames)
-        this.#withoutWaiting(() => this.connection.exec('PRAGMA wal_checkpoint(TRUNCATE)'));
-      this.#copiedSize = statSync(`${this.#file}-wal`).size;
-      // This node's own readers have ended, or began during this copy and hold back only the newest frames.
-      if (waitsForReader && Number(copied) < Number(frames) / 2) this.#logReader();
-    } catch (error) {
-      // Closing copies the WAL too, so a copy that could not begin is no longer needed.
-      if (!this.#isClosed || !isOpenError(error)) this.#failed(error);
-    } finally {
-      this.#lastPass = undefined;
-      this.#copying = undefined;
-    }
-  }
-
-  async #copyOnce(): Promise<unknown[][]> {
-    try {
-      return await this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
-    } catch (error) {
-      if (!isOpenError(error)) throw error;
-      // A thread remembers a module that it could not load.
-      const failed = this.#copier;
-      this.#copier = this.#newCopier();
-      await failed.close();
-      throw error;
-    }
-  }
-
-  #newCopier(): Thread {
-    return new Thread({ module: this.#module, file: this.#file, access: 'write', applying: this.applying });
+    await this.#wal.shrinkIfIdle();
   }
 
   /** A burst of connections can take all descriptors. A failed open has changed nothing, unlike a failed sync. */
   async #retryOpen<T>(run: () => Promise<T>): Promise<T> {
-    const deadline = performance.now() + OPEN_RETRY.timeout;
-    for (;;) {
-      try {
-        return await run();
-      } catch (error) {
-        if (!isOpenError(error) || this.#isClosed) throw error;
-        if (performance.now() >= deadline) throw storageFailed(error);
-      }
-      await setTimeout(OPEN_RETRY.interval);
+    const isRetryable = (error: unknown): boolean => isOpenError(error) && !this.#isClosed;
+    try {
+      return await retryOpen(run, isRetryable, OPEN_RETRY_INTERVAL);
+    } catch (error) {
+      throw isRetryable(error) ? storageFailed(error) : error;
     }
-  }
-
-  #logReader(): void {
-    if (this.#hasLoggedReader) return;
-    this.#hasLoggedReader = true;
-    this.#log(
-      `another program keeps a read transaction open on ${this.#file}: end it, or the WAL grows until the disk is ` +
-        `full. It has ${Math.round(this.#copiedSize / MIB)} MiB now`,
-    );
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     clearInterval(this.#checkTimer);
     for (const view of this.#views) view.release();
-    await Promise.all([this.#copying, this.#syncing, this.reads.close()]);
+    await Promise.all([this.#wal.copying, this.#syncing, this.reads.close()]);
     await this.#copier.close();
     this.connection.close();
   }

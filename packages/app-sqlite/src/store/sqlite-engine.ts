@@ -24,11 +24,12 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { Connection, loadBinding } from '../sql/binding.js';
+import { Connection } from '../sql/binding.js';
+import { loadBinding } from '../sql/load-binding.js';
 import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
-import { OPEN_RETRY } from './open-file.js';
+import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
 import { checkThreadProgram } from './thread.js';
@@ -40,6 +41,8 @@ const CHECKPOINT_BYTES = 4 * 1024 * 1024;
 /** Milliseconds from which a call is logged as slow, and between two such lines for one function. */
 const SLOW_CALL = 100;
 const SLOW_LOG_INTERVAL = 10_000;
+/** Milliseconds for which a transaction waits for a free descriptor. */
+const DESCRIPTOR_TIMEOUT = 10_000;
 
 interface Batch {
   readonly commands: readonly AppliedCommand[];
@@ -47,7 +50,7 @@ interface Batch {
   readonly responses: Uint8Array[];
   /** Set after a lost transaction: each remaining command gets its own. */
   isOneByOne: boolean;
-  /** Set once SQLite could not open a temporary file: the time of the last attempt, by `performance.now`. */
+  /** Set while SQLite cannot open a temporary file: the node stops retrying at this time of `performance.now`. */
   openDeadline?: number | undefined;
 }
 
@@ -197,7 +200,7 @@ export class SqliteEngine implements Engine {
     while (responses.length < commands.length) {
       if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
       if (!this.#tryLock()) return this.#lockWait.failed().then(() => this.#continue(batch));
-      if (!this.#transact(batch, deadline)) return setTimeout(OPEN_RETRY.interval).then(() => this.#continue(batch));
+      if (!this.#transact(batch, deadline)) return setTimeout(OPEN_RETRY_INTERVAL).then(() => this.#continue(batch));
     }
     return responses;
   }
@@ -406,7 +409,7 @@ export class SqliteEngine implements Engine {
 /** A statement that changes many pages needs a temporary file, and a burst of connections can take all descriptors. */
 function waitsForDescriptor(batch: Batch, error: unknown): boolean {
   if (!isDiskError(error) || !isOpenError(error)) return false;
-  batch.openDeadline ??= performance.now() + OPEN_RETRY.timeout;
+  batch.openDeadline ??= performance.now() + DESCRIPTOR_TIMEOUT;
   return performance.now() < batch.openDeadline;
 }
 

@@ -1,37 +1,36 @@
-// The program of a `Thread`.
+// The program of a `Thread`. It imports no other package: Node 20 opens all modules of one at the same time.
 import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ThreadData, ThreadRequest, ThreadResponse } from './thread.js';
+import { Connection } from '../sql/binding.js';
+import { Functions } from '../sql/functions.js';
+import { withRankErrorCode } from '../sql/rank-errors.js';
+import type { ThreadData, ThreadError, ThreadRequest, ThreadResponse } from './thread.js';
 
 /** Milliseconds between two checks of the main thread. */
 const WATCH_INTERVAL = 2_000;
 
 const { module, file, access, applying } = workerData as ThreadData;
 
-/** Imports late, so that the thread costs a start of the node little. */
-async function run({ sql, values, now }: ThreadRequest): Promise<ThreadResponse> {
-  const { Connection } = await import('../sql/binding.js');
-  const { Functions } = await import('../sql/functions.js');
-  const { asAppError } = await import('../sql/errors.js');
-  const { withExactErrors } = await import('../sql/exact-errors.js');
-  let connection: InstanceType<typeof Connection> | undefined;
+function refused(what: string, reason: string): Error {
+  return Object.assign(new Error(reason), { refused: what });
+}
+
+function run({ sql, values, now }: ThreadRequest): ThreadResponse {
+  let connection: Connection | undefined;
   try {
     connection = new Connection(module, file, access);
     connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
-    new Functions(module, connection).use({ now });
-    return { rows: withExactErrors(connection, sql, connection.all.bind(connection, sql, ...values)) };
+    new Functions(module, connection, refused).use({ now });
+    return { rows: withRankErrorCode(connection, sql, connection.all.bind(connection, sql, ...values)) };
   } catch (error) {
-    const { message, code, errcode } = error as Error & { readonly code?: unknown; readonly errcode?: unknown };
-    return { message, code, errcode, appCode: asAppError(error)?.appCode };
+    const { message, code, errcode, refused } = error as ThreadError;
+    return { message, code, errcode, refused };
   } finally {
     connection?.close();
   }
 }
 
-let queue = Promise.resolve();
-parentPort?.on('message', (request: ThreadRequest) => {
-  queue = queue.then(async () => parentPort?.postMessage(await run(request)));
-});
+parentPort?.on('message', (request: ThreadRequest) => parentPort?.postMessage(run(request)));
 
 // A blocked main thread cannot log, and an operator needs the index to skip the entry.
 let seen = 0;

@@ -1,8 +1,10 @@
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
+import { asAppError, refused } from '../sql/errors.js';
 
 export interface ThreadData {
   readonly module: string;
@@ -19,14 +21,15 @@ export interface ThreadRequest {
   readonly now: number;
 }
 
-export type ThreadResponse =
-  | { readonly rows: SqlValue[][] }
-  | {
-      readonly message: string;
-      readonly appCode: string | undefined;
-      readonly code: unknown;
-      readonly errcode: unknown;
-    };
+export interface ThreadError {
+  readonly message: string;
+  readonly code: unknown;
+  readonly errcode: unknown;
+  /** The call that is not allowed, if that is the error. The message is the reason. */
+  readonly refused: string | undefined;
+}
+
+export type ThreadResponse = { readonly rows: SqlValue[][] } | ThreadError;
 
 const programPath = (): string => fileURLToPath(new URL('./thread-main.js', import.meta.url));
 
@@ -36,50 +39,56 @@ export function checkThreadProgram(): void {
     throw new InvalidArgumentError(`${programPath()} is missing: see "Bundle the server" in docs/sqlite.md`);
 }
 
-/** A worker thread that runs statements on the database, one at a time. */
+/** A worker thread that runs statements on the database. After a failure, the next statement gets a new worker. */
 export class Thread {
-  readonly #worker: Worker;
-  readonly #pending: { resolve(rows: SqlValue[][]): void; reject(error: Error): void }[] = [];
-  #failure: Error | undefined;
-  /** Resolves when the statements so far have ended. */
+  readonly #data: ThreadData;
+  #worker: Worker | undefined;
+  /** Resolves when the running statement has ended. */
   idle: Promise<unknown> = Promise.resolve();
 
-  constructor(workerData: ThreadData) {
-    // The main thread has already warned that node:sqlite is experimental.
-    this.#worker = new Worker(programPath(), {
-      workerData,
-      execArgv: ['--no-warnings'],
-    });
-    this.#worker.on('message', (response: ThreadResponse) => {
-      const caller = this.#pending.shift();
-      if (this.#pending.length === 0) this.#worker.unref();
-      if ('rows' in response) caller?.resolve(response.rows);
-      else if (response.appCode !== undefined) caller?.reject(new AppError(response.appCode, response.message));
-      else caller?.reject(Object.assign(new Error(response.message), response));
-    });
-    this.#worker.on('error', (error) => {
-      this.#failure = error;
-      for (const caller of this.#pending.splice(0)) caller.reject(error);
-    });
-    this.#worker.unref();
+  constructor(data: ThreadData) {
+    this.#data = data;
+    this.#worker = this.#start();
   }
 
-  get hasFailed(): boolean {
-    return this.#failure !== undefined;
-  }
-
-  async run(request: ThreadRequest): Promise<SqlValue[][]> {
-    if (this.#failure !== undefined) throw this.#failure;
-    this.#worker.ref();
-    this.#worker.postMessage(request);
-    const rows = new Promise<SqlValue[][]>((resolve, reject) => this.#pending.push({ resolve, reject }));
+  /** The previous statement must have ended. @throws {AppError} if the statement is at fault. */
+  run(request: ThreadRequest): Promise<SqlValue[][]> {
+    const rows = this.#run(request);
     this.idle = Promise.allSettled([rows]);
-    return await rows;
+    return rows;
   }
 
-  /** Waits for the statements, because no binding can interrupt one. */
+  /** Waits for the statement, because no binding can interrupt one. */
   async close(): Promise<void> {
     await this.idle;
-    await this.#worker.terminate();
+    await this.#worker?.terminate();
+  }
+
+  #start(): Worker {
+    // The main thread has already warned that node:sqlite is experimental.
+    const worker = new Worker(programPath(), { workerData: this.#data, execArgv: ['--no-warnings'] });
+    // A running statement gets the error. Otherwise the next one does, if the cause lasts.
+    worker.on('error', () => {
+      if (this.#worker === worker) this.#worker = undefined;
+    });
+    worker.unref();
+    return worker;
+  }
+
+  async #run(request: ThreadRequest): Promise<SqlValue[][]> {
+    const worker = (this.#worker ??= this.#start());
+    worker.postMessage(request);
+    worker.ref();
+    const [response] = (await once(worker, 'message')) as [ThreadResponse];
+    worker.unref();
+    if ('rows' in response) return response.rows;
+    if (response.refused !== undefined) throw refused(response.refused, response.message);
+    const error = Object.assign(new Error(response.message), response);
+    const appError = asAppError(error);
+    if (appError !== undefined) throw appError;
+    // A worker remembers a module that it could not load.
+    this.#worker = undefined;
+    await worker.terminate();
+    throw error;
   }
 }

@@ -91,7 +91,7 @@ export class WorkerReads {
       'a shutdown wait for it. If it never ends, kill this node';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
     try {
-      if (this.#thread?.hasFailed !== false) this.#thread = new Thread(this.#data);
+      this.#thread ??= new Thread(this.#data);
       const rows = await this.#thread.run(read.request);
       if (this.#running === read) read.resolve(rows);
     } catch (error) {
@@ -104,9 +104,6 @@ export class WorkerReads {
       read.query.abort(
         new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
       );
-      // A thread remembers a module that it could not load.
-      await this.#thread?.close();
-      this.#thread = undefined;
     } finally {
       clearTimeout(timer);
     }

@@ -18,8 +18,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
-import { errorCode } from '@lolraft/storage-kit';
-import { isOutOfDescriptors } from './descriptors.js';
+import { errorCode, isOutOfDescriptors } from '@lolraft/storage-kit';
 import { canReach, mountOf } from './mount.js';
 
 /** The directory's file system does not support sockets, so this storage cannot lock it. */

@@ -1,9 +1,8 @@
 // The durable file operations of storage-kit, made to wait for a free descriptor. See `retryOpen`.
 import { open } from 'node:fs/promises';
 import * as kit from '@lolraft/storage-kit';
-import { retryOpen } from './descriptors.js';
 
-const openWithRetry: kit.OpenFile = (file, flags) => retryOpen(() => open(file, flags));
+const openWithRetry: kit.OpenFile = (file, flags) => kit.retryOpen(() => open(file, flags));
 
 export function syncDirectory(directory: string): Promise<void> {
   return kit.syncDirectory(directory, openWithRetry);

@@ -1,6 +1,6 @@
 import { close, constants, fdatasync, open, writev } from 'node:fs';
 import { promisify } from 'node:util';
-import { retryOpen } from './descriptors.js';
+import { retryOpen } from '@lolraft/storage-kit';
 
 /**
  * On Linux, `O_DSYNC` makes a write durable with one system call instead of two. Elsewhere it does not flush the

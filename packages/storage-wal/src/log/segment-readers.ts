@@ -1,6 +1,6 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { CorruptionError } from '@lolraft/raft-core';
-import { retryOpen } from '../files/descriptors.js';
+import { retryOpen } from '@lolraft/storage-kit';
 import type { SegmentFolder } from '../files/segment-folder.js';
 import type { Extent } from './block-index.js';
 import type { ExtentReader } from './read-entries.js';

@@ -1,5 +1,4 @@
 import type { Connection } from './binding.js';
-import { allObjectsOf } from './schema.js';
 import { tokenize, unquote } from './tokens.js';
 
 const CORRUPT = 11;
@@ -9,7 +8,7 @@ const CORRUPT_VTAB = 267;
  * Runs a statement of the app. FTS5 runs `ORDER BY rank` as a nested statement, whose extended error code node:sqlite
  * loses. A wrong use of FTS5 would then look like a damaged file, and stop all nodes.
  */
-export function withExactErrors<T>(connection: Connection, sql: string, run: () => T): T {
+export function withRankErrorCode<T>(connection: Connection, sql: string, run: () => T): T {
   try {
     return run();
   } catch (thrown) {
@@ -25,7 +24,10 @@ export function withExactErrors<T>(connection: Connection, sql: string, run: () 
 
 /** Whether the statement may sort by rank, and the ordinary tables that it uses are not the cause. */
 function isCausedByRank(connection: Connection, sql: string): boolean {
-  const texts = [sql, ...allObjectsOf(connection).flatMap(([type, , text]) => (type === 'table' ? [] : text))];
+  const texts = [
+    sql,
+    ...connection.all<[string]>("SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger')").flat(),
+  ];
   if (!texts.some((text) => tokenize(text).map(unquote).includes('rank'))) return false;
   const program = connection.prepare(`EXPLAIN ${sql}`).all();
   if (!program.some(([, opcode]) => opcode === 'VOpen')) return false;
