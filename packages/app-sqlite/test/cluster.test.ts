@@ -1,4 +1,5 @@
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -136,6 +137,29 @@ describe('nodes with SQLite', function () {
     expect((await node.status()).effects).to.equal(1);
   });
 
+  it('keep a deleted file open for a backup, and name that backup without a peer', async function () {
+    if (process.platform !== 'linux') this.skip();
+    await using old = await Cluster.of(1);
+    await (await old.start('n1')).commands.sql(ADD);
+    // The restart records a checkpoint, which refers to the file.
+    await (await old.start('n1')).commands.sql(ADD);
+    rmSync(old.path('n1', FILE));
+    await old.prints(/was deleted.*restore a backup.*still has the file open/);
+    const links = readdirSync('/proc/self/fd').map((name) => `/proc/self/fd/${name}`);
+    const targets = await Promise.all(links.map((link) => readlink(link).catch(() => 'closed')));
+    for (const [name, suffix] of [
+      ['app.db', ' (deleted)'],
+      ['app.db-wal', '-wal'],
+    ] as const)
+      writeFileSync(old.path(name), readFileSync(links[targets.indexOf(old.path('n1', FILE) + suffix)]!));
+    await old.start('n1');
+    await old.prints(/it is missing.*restore a backup/);
+    await backUpDatabase({ database: old.path('app.db'), to: old.path('backup'), sqlite: BINDING });
+    await using cluster = await Cluster.of(1);
+    const restored = await cluster.start('n1', { restore: old.path('backup') });
+    expect(await restored.queries.read(COUNT)).to.deep.equal([[2]]);
+  });
+
   it('refuse a wrong schema before the log records it', async () => {
     await using cluster = await Cluster.of(1);
     expect(await failure(cluster.start('n1', {}, sqlApp('CREATE TABLE t (a,)')))).to.include('correct the schema');
@@ -224,11 +248,11 @@ describe('nodes with SQLite', function () {
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
   });
 
-  it('repeat a command that has found no free descriptor', async function () {
+  it('repeat a command and an install without a free descriptor, and start a thread with few', async function () {
     if (process.platform !== 'linux') this.skip();
     const program = path.join(import.meta.dirname, 'support', 'without-descriptors.js');
     const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);
-    expect(JSON.parse(stdout)).to.deep.equal([2, [[101]]]);
+    expect(JSON.parse(stdout)).to.deep.equal([2, [[101]], 'StorageFailedError', [['a']]]);
   });
 
   it('serve while another program holds the write lock of their leader', async () => {

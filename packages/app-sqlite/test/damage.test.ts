@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import { Connection } from '../src/sql/binding.js';
@@ -44,12 +44,16 @@ describe('a damaged index', () => {
   for (const sql of [
     "INSERT INTO t SELECT value FROM json_each('[1]')",
     "SELECT a FROM f('x') CROSS JOIN t INDEXED BY i WHERE v = f.rowid + 0 ORDER BY rank",
+    "SELECT v FROM external('1') ORDER BY rank",
   ])
     it(`stops the node, also beside a virtual table: ${sql}`, async () => {
       await using test = new TestReplica(
-        sqlApp('CREATE TABLE t (v); CREATE INDEX i ON t (v); CREATE VIRTUAL TABLE f USING fts5(a)'),
+        sqlApp(`CREATE TABLE t (v); CREATE INDEX i ON t (v); CREATE VIRTUAL TABLE f USING fts5(a);
+          CREATE VIRTUAL TABLE unused USING fts5(v, content=absent, content_rowid=v);
+          CREATE VIRTUAL TABLE external USING fts5(v, content='t', content_rowid=v)`),
       );
       await test.batch(['exec', "INSERT INTO t VALUES (1); INSERT INTO f VALUES ('x')"]);
+      await test.sql("INSERT INTO external (external) VALUES ('rebuild')");
       await test.replica.machine.engine?.close();
       const file = path.join(test.folder, 'app.db');
       // The index is the third page.
@@ -57,4 +61,20 @@ describe('a damaged index', () => {
       await test.replica.app.durableState!.open(stored(new Uint8Array()));
       expect(await failure(test.sql(sql))).to.include('is damaged');
     });
+});
+
+describe('damage at the start of a snapshot', () => {
+  it('stops the node, and is remembered by the next start', async () => {
+    await using test = new TestReplica(sqlApp('CREATE TABLE t (v)'));
+    const open = async () => await test.replica.app.durableState!.open(stored(new Uint8Array()));
+    await test.sql('SELECT 1');
+    await open();
+    const file = path.join(test.folder, 'app.db');
+    const intact = readFileSync(file);
+    writeFileSync(file, Buffer.from(intact).fill(0xff, 4096));
+    expect(() => test.replica.machine.snapshot()).to.throw(/is damaged.*restore a backup/);
+    expect(existsSync(`${file}-damaged`)).to.equal(true);
+    writeFileSync(file, intact);
+    expect(await failure(open())).to.include('damage was found earlier');
+  });
 });

@@ -55,6 +55,20 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.commands.sql(['INSERT INTO t VALUES (?)', NaN]))).to.include('parameter 1 is NaN');
   });
 
+  it('optimizes a full-text index only by a command', async () => {
+    const schema = "CREATE VIRTUAL TABLE f USING fts4(a); INSERT INTO f VALUES ('x')";
+    const sql = 'SELECT "Optimize" (f) FROM f';
+    await using cluster = await testCluster(sqlApp(schema), OPTIONS);
+    expect(await failure(cluster.queries.read(sql))).to.include('optimize() is not allowed');
+    expect(() => sqlApp(`${schema}; CREATE VIEW v AS ${sql}`)).to.throw('optimize() is not allowed');
+    await cluster.commands.sql("INSERT INTO f (f) VALUES ('optimize')");
+  });
+
+  it('explains a result that is too large', async () => {
+    await using cluster = await testCluster(sqlApp(ROWS), OPTIONS);
+    expect(await failure(cluster.queries.read('SELECT hex(zeroblob(3e6))'))).to.include('over several calls');
+  });
+
   it('is compared by its rows', async () => {
     let calls = 0;
     const app = defineApp({
@@ -93,6 +107,7 @@ describe('a declared app in SQLite', () => {
       commands: {
         add: (db, v: string) =>
           db.transaction(() => db.transaction((inner) => inner.insert(t).values({ v }).returning().get())),
+        withoutRun: (db): unknown => db.delete(t),
         bySavepoint: (db) => db.transaction((outer) => outer.transaction(() => 1)),
       },
       queries: { find: (db, v: string) => db.query.t.findFirst({ where: eq(t.v, v) }).sync() },
@@ -100,6 +115,7 @@ describe('a declared app in SQLite', () => {
     await using cluster = await testCluster(app, OPTIONS);
     expect((await cluster.commands.add('x')).id).to.equal(1);
     expect(await failure(cluster.commands.bySavepoint())).to.include('Use db.transaction()');
+    expect(await failure(cluster.commands.withoutRun())).to.include('end it with run()');
     expect(await cluster.queries.find('x')).to.deep.equal({ id: 1, v: 'x' });
   });
 

@@ -23,7 +23,45 @@ function differences(actual: string, declared: string): string {
   return found;
 }
 
+function migrate(from: string, sql: string, to: string): void {
+  const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+  try {
+    writer.migrate([{ app: sqlApp(from), run: () => undefined }], { now: 0 }, true);
+    writer.commit();
+    writer.migrate([{ app: sqlApp(to), run: (db) => (db as Database).exec(sql) }], { now: 0 }, false);
+  } finally {
+    writer.connection.close();
+  }
+}
+
 describe('a migration', () => {
+  for (const [object, message] of [
+    ['VIEW x AS SELECT b FROM u', 'the view x'],
+    ['TRIGGER x AFTER INSERT ON t BEGIN UPDATE u SET b = 1; END', 'insert on t'],
+    ['TRIGGER x BEFORE UPDATE OF a ON t BEGIN INSERT INTO u (b) VALUES (1); END', 'update on t'],
+    ['TRIGGER x INSTEAD OF DELETE ON v BEGIN SELECT b FROM u; END', 'delete on v'],
+    ['TRIGGER x INSTEAD OF INSERT ON v BEGIN SELECT b FROM u; END', 'insert on v'],
+    ['TRIGGER x INSTEAD OF UPDATE OF g ON v BEGIN SELECT b FROM u; END', 'update on v'],
+  ] as const)
+    it(`cannot drop a table or column that is needed by ${message}`, () => {
+      const kept = `CREATE TABLE t (a NOT NULL, g AS (a)); CREATE VIEW v AS SELECT * FROM t; CREATE ${object};`;
+      const replace = (table: string) => () =>
+        migrate(`${kept} CREATE TABLE u (b)`, `DROP TABLE u; ${table}`, kept + table);
+      expect(replace('CREATE TABLE u (b, c)')).to.not.throw();
+      expect(replace('CREATE TABLE u (c)')).to.throw(`${message} cannot run`);
+      expect(replace('')).to.throw(`${message} cannot run (no such table: main.u)`);
+    });
+
+  for (const module of ['fts5(a)', 'fts4(a)', 'rtree(id, x, y)'])
+    it(`may rename and drop a table of ${module}`, () => {
+      const table = (name: string): string => `CREATE VIRTUAL TABLE ${name} USING ${module};`;
+      migrate(
+        table('f') + table('g'),
+        `DROP TABLE g; ALTER TABLE f RENAME TO g; ${table('f')}`,
+        table('f') + table('g'),
+      );
+    });
+
   const INDEX = '(a, b); CREATE INDEX i ON t';
   for (const [actual, declared, message] of [
     ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "y int" instead of "y int default 2000"'],

@@ -2,9 +2,12 @@ import type { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
-import { cached } from '../src/sql/binding.js';
+import { cached, Connection } from '../src/sql/binding.js';
+import { hasVirtualValues, selectLargeRow } from '../src/sql/row-limits.js';
+import { tablesOf } from '../src/sql/schema.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { TestReplica } from './support/test-replica.js';
+import { BINDING } from './support/binding.js';
+import { stored, TestReplica, textOf } from './support/test-replica.js';
 
 const TEXTS = "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c'), ('spam d e'), ('spam z')";
 
@@ -51,7 +54,7 @@ describe('a statement', () => {
       `${TEXTS}; CREATE VIRTUAL TABLE v USING fts5vocab(f, instance)`,
       "REPLACE INTO f (rowid, a) SELECT doc, 'removed' FROM v WHERE term >= 'b'",
     ],
-    ['SQLITE_BUSY', `${ROWS}; ${TEXTS.replace('fts5', 'fts4')}`, 'INSERT INTO t (v) SELECT optimize(f) FROM f'],
+    ['SQL_REFUSED', `${ROWS}; ${TEXTS.replace('fts5', 'fts4')}`, 'INSERT INTO t (v) SELECT optimize(f) FROM f'],
     [
       'SQLITE_CONSTRAINT',
       'CREATE TABLE t (a PRIMARY KEY, b, c) WITHOUT ROWID',
@@ -65,6 +68,7 @@ describe('a statement', () => {
        INSERT INTO f (rowid, a) VALUES (1, 'x y'), (2, 'x z'); INSERT INTO f (f, rowid, a) VALUES ('delete', 1, 'q')`,
       ["SELECT t.a FROM f(?) LEFT JOIN t ON t.rowid = f.rowid ORDER BY f.'rank'", 'x'],
     ],
+    ['SQL_REFUSED', ROWS, "SELECT fts3_tokenizer('simple')"],
     ['INVALID_VALUE', ROWS, ['SELECT ?', '😀'.slice(0, 1)]],
     ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],
   ] as const)
@@ -143,4 +147,25 @@ describe('a statement', () => {
     const previous = sqlApp('CREATE TABLE t (id, userid)');
     expect(() => defineApp({ ...sqlApp('CREATE TABLE t (id, userId)'), version: 2, previous })).to.throw('migrate');
   });
+});
+
+describe('a row of a virtual table', () => {
+  for (const module of ['fts5(a UNINDEXED)', 'fts4(a, notindexed=a)', 'rtree(id, x, y, +a)'])
+    it(`is limited without a scan, also after a snapshot: ${module}`, async () => {
+      const app = sqlApp(`CREATE VIRTUAL TABLE f USING ${module}`);
+      await using first = new TestReplica(app);
+      await using copy = new TestReplica(app);
+      await first.sql('INSERT INTO f (a) VALUES (1)');
+      await copy.replica.app.install(stored(await textOf(first.replica.machine.snapshot())));
+      for (const { folder } of [first, copy]) {
+        const connection = new Connection(BINDING, `${folder}/app.db`, 'read');
+        const plan = connection.all(
+          `EXPLAIN QUERY PLAN ${selectLargeRow(tablesOf(connection).find(hasVirtualValues)!)}`,
+        );
+        connection.close();
+        expect(plan.join()).to.include('INDEX _lol_large');
+      }
+      expect(await copy.sql('UPDATE f SET a = zeroblob(68e6)')).to.equal('SQLITE_CONSTRAINT');
+      expect(await copy.sql('SELECT a FROM f')).to.deep.equal([[1]]);
+    }).timeout(60_000);
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -110,6 +110,14 @@ describe("SQLite's WAL", () => {
     await until(() => statSync(`${name}-wal`).size === 0, 'the WAL is empty');
     expect(reports).to.deep.equal([]);
   }).timeout(120_000);
+
+  it('is synced by a checkpoint, which reports a failure at once', async function () {
+    if (process.platform !== 'linux') this.skip();
+    rmSync(`${name}-wal`);
+    // This device opens, but refuses a sync.
+    symlinkSync('/dev/null', `${name}-wal`);
+    expect(await file.sync().catch(String)).to.match(/EINVAL.*sync/);
+  });
 
   it('is not used further without its database', async () => {
     rmSync(name);

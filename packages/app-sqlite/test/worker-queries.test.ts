@@ -57,6 +57,12 @@ describe('statements in the worker thread', function () {
     expect(await failure(replica.sql('SELECT 1'))).to.include('StorageFailedError');
   });
 
+  it('fail for a refused function as on the main thread', async () => {
+    await using replica = new TestReplica(app);
+    await replica.sql('SELECT 1');
+    expect(await twice(replica, 'SELECT sqlite_version()')).to.equal('APP_ERROR');
+  });
+
   it('get a new thread after one could not load the binding', async () => {
     await using replica = new TestReplica(app);
     await replica.sql('SELECT 1');

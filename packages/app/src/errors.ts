@@ -54,6 +54,12 @@ export function isBug(error: unknown): boolean {
 export function synchronous<T>(result: T, what: string, name: string): Exclude<T, PromiseLike<unknown>> {
   const promise = result as Partial<PromiseLike<unknown>> | null | undefined;
   if (typeof promise?.then !== 'function') return result as Exclude<T, PromiseLike<unknown>>;
+  // A statement of Drizzle has `then` too, which would run it.
+  if ('toSQL' in promise)
+    throw new AppError(
+      'ASYNC_FUNCTION',
+      `${what} ${name} returned a statement that has not run: end it with run(), get(), all() or sync()`,
+    );
   // The caller gets the error below. Without a handler, a rejection would end the process.
   promise.then(undefined, () => undefined);
   throw new AppError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);

@@ -3,7 +3,7 @@ import { Connection } from './binding.js';
 import { asAppError, refused } from './errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
-import { isTooLarge, ROW_SIZE_ERROR } from './row-limits.js';
+import { ROW_SIZE_ERROR, selectLargeRow } from './row-limits.js';
 import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
 import { quoteName, tokenize } from './tokens.js';
 
@@ -43,7 +43,7 @@ export function checkCopyable(module: string, connection: Connection): void {
     const { name, columns } = table;
     const select = (what: string): unknown => connection.prepare(`SELECT ${what} FROM ${quoteName(name)}`).get();
     check(`table ${name}`, 'split it', () => select(columns.map(() => 'NULL').join()));
-    if (connection.all(`SELECT 1 FROM ${quoteName(name)} t WHERE ${isTooLarge(table, 't')} LIMIT 1`).length > 0)
+    if (connection.all(selectLargeRow(table)).length > 0)
       throw new AppError('SQLITE_CONSTRAINT', `a snapshot could not copy the table ${name}: ${ROW_SIZE_ERROR}`);
     // An insert computes virtual columns, but ADD COLUMN does not.
     for (const [column] of connection.all<[string]>('SELECT name FROM pragma_table_xinfo(?) WHERE hidden = 2', name))

@@ -37,6 +37,9 @@ const DETERMINISTIC = new Set([
 ]);
 const REBUILD = ". To repair a full-text index f, let a command run INSERT INTO f (f) VALUES ('rebuild')";
 
+/** The advice for a lost or damaged database. Even a complete log does not rebuild it. */
+export const WITHOUT_PEER = 'If no peer has the data, restore a backup: see "Files and failures" in docs/sqlite.md';
+
 export function refused(what: string, reason: string): AppError {
   return new AppError('SQL_REFUSED', `${what} is not allowed: ${reason}`);
 }

@@ -1,6 +1,8 @@
+import type { SqlValue } from '../database.js';
 import type { Connection } from './binding.js';
-import { tokenize, unquote } from './tokens.js';
+import { quoteName, tokenize, unquote } from './tokens.js';
 
+const ERROR = 1;
 const CORRUPT = 11;
 const CORRUPT_VTAB = 267;
 
@@ -31,6 +33,7 @@ function isCausedByRank(connection: Connection, sql: string): boolean {
   if (!texts.some((text) => tokenize(text).map(unquote).includes('rank'))) return false;
   const program = connection.prepare(`EXPLAIN ${sql}`).all();
   if (!program.some(([, opcode]) => opcode === 'VOpen')) return false;
+  program.push(...contentLookups(connection));
   const opens = program.filter(([, opcode]) => ['OpenRead', 'OpenWrite', 'ReopenIdx'].includes(opcode as string));
   const tables = connection
     .all<[string, string, bigint]>('SELECT tbl_name, type, rootpage FROM sqlite_schema')
@@ -47,4 +50,23 @@ function isCausedByRank(connection: Connection, sql: string): boolean {
   } finally {
     connection.exec('PRAGMA ignore_check_constraints = OFF');
   }
+}
+
+/** The programs by which FTS5 finds a row of external content. They may use an index of the app. */
+function contentLookups(connection: Connection): SqlValue[][] {
+  const tables = connection.all<[string]>("SELECT sql FROM sqlite_schema WHERE sql GLOB 'CREATE VIRTUAL *'");
+  return tables.flatMap(([sql]) => {
+    const words = tokenize(sql).map(unquote);
+    const [table, key] = ['content', 'content_rowid'].map((option) =>
+      words.find((_, i) => words[i - 2] === option && words[i - 1] === '='),
+    );
+    if (table === undefined || key === undefined) return [];
+    try {
+      return connection.prepare(`EXPLAIN SELECT * FROM ${quoteName(table)} WHERE ${quoteName(key)} = 0`).all();
+    } catch (error) {
+      // FTS5 accepts content that does not exist.
+      if ((error as { readonly errcode?: number }).errcode === ERROR) return [];
+      throw error;
+    }
+  });
 }

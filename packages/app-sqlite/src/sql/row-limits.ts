@@ -1,5 +1,5 @@
 import type { Connection } from './binding.js';
-import type { TableInfo } from './schema.js';
+import { type TableInfo, tablesOf } from './schema.js';
 import { quoteName } from './tokens.js';
 
 export const MAX_ROWID = 2n ** 63n - 1n;
@@ -26,16 +26,36 @@ export function enforceLimits(connection: Connection, table: TableInfo, position
     );
   const checkRowid = rowid === undefined ? '' : refuse(`new.${rowid} = ${MAX_ROWID}`, ROWID_ERROR);
   for (const event of ['INSERT', 'UPDATE'])
-    create('AFTER', event, checkRowid + refuse(isTooLarge(table, 'new'), ROW_SIZE_ERROR));
+    create('AFTER', event, checkRowid + refuse(isTooLarge(table, 'new.'), ROW_SIZE_ERROR));
   if (!hasSequence || rowid === undefined) return;
   const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
   const ids = [`new.${rowid}`, sequence, `SELECT max(${rowid}) FROM ${target}`];
   create('BEFORE', 'INSERT', refuse(ids.map((id) => `(${id}) > ${MAX_SEQUENCE}`).join(' OR '), SEQUENCE_ERROR));
 }
 
-/** The SQL condition for a row that a snapshot could not copy. @param row `new` in a trigger, or a table's alias. */
-export function isTooLarge({ columns }: TableInfo, row: string): string {
-  return `${sumOf(columns.map((column) => `ifnull(octet_length(${row}.${column}), 0)`))} > ${MAX_ROW_BYTES}`;
+/** Whether a virtual table keeps the values of its rows in this table. */
+export function hasVirtualValues({ name, isShadow }: TableInfo): boolean {
+  return isShadow && /_(content|rowid)$/.test(name);
+}
+
+/**
+ * A virtual table cannot have a trigger, so each command ends with `selectLargeRow`. These indexes stay empty, and
+ * save that statement a scan. Snapshots do not contain them.
+ */
+export function indexLargeRows(connection: Connection): void {
+  for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_schema WHERE name GLOB '_lol_large_*'"))
+    connection.exec(`DROP INDEX ${name}`);
+  for (const [position, table] of tablesOf(connection).filter(hasVirtualValues).entries())
+    connection.exec(`CREATE INDEX _lol_large_${position} ON ${quoteName(table.name)} (0) WHERE ${isTooLarge(table)}`);
+}
+
+export function selectLargeRow(table: TableInfo): string {
+  return `SELECT 1 FROM ${quoteName(table.name)} WHERE ${isTooLarge(table)} LIMIT 1`;
+}
+
+/** The SQL condition for a row that a snapshot could not copy. @param prefix `new.` in a trigger. */
+function isTooLarge({ columns }: TableInfo, prefix = ''): string {
+  return `${sumOf(columns.map((column) => `ifnull(octet_length(${prefix}${column}), 0)`))} > ${MAX_ROW_BYTES}`;
 }
 
 /** In halves, because SQLite limits the depth of an expression. */

@@ -32,7 +32,7 @@ const REFUSED = new Map([
 
 /** Tables, columns and functions that depend on the file or the connection. */
 const LOCAL_NAME =
-  /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|fts5_source_id|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
+  /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|fts3_tokenizer|fts5_source_id|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
 
 /** A snapshot rebuilds these tables, with other rowids and texts. */
 const SYSTEM_TABLE = /^sqlite_(master|schema|sequence)$/;
@@ -61,6 +61,12 @@ export function checkStatement(text: string, allTokens = tokenize(text)): Statem
   // The name of a new object is at most the seventh token: CREATE VIRTUAL TABLE IF NOT EXISTS temp.name
   if (kind === 'schema' && /^create temp(orary)? | '?temp'? \./.test(names.slice(0, 8).join(' ')))
     throw refused('a temporary object', ONE_FILE);
+  // No other function writes. Views and triggers pass this check too, so a statement of the kind `read` only reads.
+  if (names.some((name, position) => name === 'optimize' && words[position + 1] === '('))
+    throw refused(
+      'optimize()',
+      "it writes, and its result differs between nodes. Use INSERT INTO f (f) VALUES ('optimize')",
+    );
   refuseReplacingUpdate(tokens);
   const parameters: string[] = [];
   let sql = '';

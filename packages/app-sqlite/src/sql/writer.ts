@@ -4,10 +4,19 @@ import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
 import { Connection } from './binding.js';
 import { checkCopyable } from './check-copyable.js';
+import { checkRunnable } from './check-runnable.js';
 import { asAppError, refused } from './errors.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
-import { enforceLimits, MAX_ROWID, ROWID_ERROR } from './row-limits.js';
+import {
+  enforceLimits,
+  hasVirtualValues,
+  indexLargeRows,
+  MAX_ROWID,
+  ROW_SIZE_ERROR,
+  ROWID_ERROR,
+  selectLargeRow,
+} from './row-limits.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
 
@@ -41,6 +50,8 @@ export class Writer {
   readonly #states = new Map<DeclaredApp, object>();
   /** Shadow tables that have the rowids of a virtual table, which cannot have a trigger. */
   #virtualRows: readonly TableInfo[] = [];
+  /** For each virtual table that stores values: the statement that finds a row above the limit. */
+  #largeRowChecks: readonly string[] = [];
   #isMigrating = false;
 
   constructor(module: string, connection: Connection, file?: SharedFile) {
@@ -90,6 +101,8 @@ export class Writer {
       state,
       commit: () => {
         this.#checkRowids(this.#virtualRows);
+        if (this.#largeRowChecks.some((sql) => this.#database.prepare(sql).get() !== undefined))
+          throw new AppError('SQLITE_CONSTRAINT', ROW_SIZE_ERROR);
         isKept = true;
         return undefined;
       },
@@ -128,7 +141,9 @@ export class Writer {
       // These checks read whole tables.
       if (call.hasWritten !== true) return;
       this.#checkRowids(tablesOf(connection));
+      checkRunnable(connection);
       checkCopyable(this.#module, connection);
+      indexLargeRows(connection);
       const [orphan] = connection.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
       if (orphan !== undefined)
         throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
@@ -165,6 +180,7 @@ export class Writer {
     this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
     const tables = tablesOf(connection);
     this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
+    this.#largeRowChecks = tables.filter(hasVirtualValues).map(selectLargeRow);
     for (const [position, table] of tables.entries()) {
       const hasSequence = objects.some(([, name, sql]) => name === table.name && hasWord(sql, 'autoincrement'));
       if (!table.isShadow) enforceLimits(connection, table, position, hasSequence);

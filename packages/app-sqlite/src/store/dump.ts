@@ -6,6 +6,7 @@ import { CorruptionError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
 import { asAppError } from '../sql/errors.js';
+import { indexLargeRows } from '../sql/row-limits.js';
 import {
   allObjectsOf,
   createObject,
@@ -145,6 +146,7 @@ export class DumpReader {
     if (name === null) {
       this.#objects = rows as SchemaObject[];
       for (const object of this.#objects) if (object[0] !== 'trigger') createObject(connection, object);
+      indexLargeRows(connection);
       this.#tables = [...tablesOf(connection), SEQUENCES];
       return;
     }

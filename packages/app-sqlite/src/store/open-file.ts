@@ -3,7 +3,7 @@ import path from 'node:path';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
-import { isBusy, isDamage, isOpenError, storageFailed } from '../sql/errors.js';
+import { isBusy, isDamage, isOpenError, storageFailed, WITHOUT_PEER } from '../sql/errors.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WAL_LIMITS, WalBound } from './wal-bound.js';
@@ -162,7 +162,8 @@ export class OpenFile {
     // The writer would continue with its descriptor, but no snapshot or worker query could read that file.
     if (statSync(this.#file, { throwIfNoEntry: false })?.ino !== inode)
       throw new StorageFailedError(
-        `${this.#file} was deleted or replaced: restart this node, and a peer repairs it`,
+        `${this.#file} was deleted or replaced: restart this node to fetch a peer's copy. ` +
+          `${WITHOUT_PEER}. Read that before a restart, because this process still has the file open`,
         undefined,
       );
     await this.#wal.shrinkIfIdle();

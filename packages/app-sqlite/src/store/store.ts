@@ -4,7 +4,7 @@ import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } fro
 import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
-import { asAppError, asStorageError, isBusy, isDamage } from '../sql/errors.js';
+import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
 import { Folder } from './folder.js';
@@ -51,7 +51,8 @@ export class Store {
     setImmediate(() => this.#failure && this.stop?.(this.#failure));
     if (!isDamage(error) || this.#folder === undefined) return this.#failure;
     this.#failure = new CorruptionError(
-      `${this.#folder.database} is damaged (${errorMessage(error)}): restart this node, and a peer repairs it`,
+      `${this.#folder.database} is damaged (${errorMessage(error)}): restart this node to fetch a peer's copy. ` +
+        WITHOUT_PEER,
       error,
     );
     try {
@@ -87,7 +88,10 @@ export class Store {
         isDamage(error) ||
         asAppError(error) !== undefined
       )
-        throw new CorruptionError(`${this.#folder?.database ?? ''} cannot be used: ${errorMessage(error)}`, error);
+        throw new CorruptionError(
+          `${this.#folder?.database ?? ''} cannot be used: ${errorMessage(error)}. ${WITHOUT_PEER}`,
+          error,
+        );
       throw asStorageError(error);
     }
   }
@@ -179,7 +183,11 @@ export class Store {
 
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource {
     const { connection } = this.writer;
-    if (this.file !== undefined) return this.file.view(purpose);
+    try {
+      if (this.file !== undefined) return this.file.view(purpose);
+    } catch (error) {
+      throw isDamage(error) ? this.fail(error) : error;
+    }
     const lines = [...dump(connection, purpose)];
     return { read: () => lines };
   }

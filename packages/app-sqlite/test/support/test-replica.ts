@@ -39,12 +39,17 @@ export class TestReplica implements AsyncDisposable {
   readonly responses: Uint8Array[] = [];
 
   constructor(app: DeclaredApp) {
-    this.replica = new Replica(app, {
-      workers: new Workers(app),
-      log: () => undefined,
-      folder: this.folder,
-      sqlite: BINDING,
-    });
+    try {
+      this.replica = new Replica(app, {
+        workers: new Workers(app),
+        log: () => undefined,
+        folder: this.folder,
+        sqlite: BINDING,
+      });
+    } catch (error) {
+      rmSync(this.folder, { recursive: true });
+      throw error;
+    }
   }
 
   /** Returns each result, or the code of its error. */

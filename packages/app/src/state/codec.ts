@@ -31,7 +31,7 @@ const REVIVERS = {
  *
  * A value that JSON restores exactly is stored as JSON, which takes half the time of devalue.
  * @param name names the value in error messages.
- * @param owners see `ValueCheck`.
+ * @param owners see `ValueCheck`. Only the values of a state have them.
  * @throws {AppError} `INVALID_VALUE` if `decode` would not restore the value, or if the value is too large.
  */
 export function encode(value: unknown, name: () => string, owners?: Owners): string {
@@ -39,8 +39,10 @@ export function encode(value: unknown, name: () => string, owners?: Owners): str
   const check = new ValueCheck(name, owners);
   check.visit(value);
   const text = check.isJson ? JSON.stringify(value) : DEVALUE + stringify(value, REDUCERS);
-  if (text.length > MAX_VALUE_LENGTH)
-    throw invalidValue(`${name()} takes ${text.length} bytes, and the limit is 4 MiB: split it into rows of a Table`);
+  if (text.length > MAX_VALUE_LENGTH) {
+    const advice = owners === undefined ? 'split it over several calls' : 'split it into rows of a Table';
+    throw invalidValue(`${name()} takes ${text.length} bytes, and the limit is 4 MiB: ${advice}`);
+  }
   return text;
 }
 

@@ -1,0 +1,35 @@
+import { AppError } from '@lolraft/raft-core';
+import type { Connection } from './binding.js';
+import { asAppError } from './errors.js';
+import { quoteName, tokenize } from './tokens.js';
+
+/**
+ * SQLite resolves the names in a view or trigger only when a statement uses it. This compiles one for each.
+ * @throws {AppError}
+ */
+export function checkRunnable(connection: Connection): void {
+  const objects = connection.all<[string, string, string]>(
+    "SELECT type, tbl_name, sql FROM sqlite_schema WHERE type IN ('view', 'trigger') ORDER BY type DESC, name",
+  );
+  for (const [type, table, sql] of objects) {
+    // These words are reserved, so the first one is the event of a trigger.
+    const event = tokenize(sql).find(({ text }) => ['insert', 'update', 'delete'].includes(text))?.text;
+    try {
+      connection.prepare(statementFor(connection, table, event));
+    } catch (thrown) {
+      const error = asAppError(thrown);
+      if (error === undefined) throw thrown;
+      const what = type === 'view' ? `the view ${table}` : `a trigger for each ${event} on ${table}`;
+      throw new AppError(error.appCode, `${what} cannot run (${error.message}): drop it, or create a corrected one`);
+    }
+  }
+}
+
+function statementFor(connection: Connection, table: string, event: string | undefined): string {
+  const target = quoteName(table);
+  if (event === undefined) return `SELECT * FROM ${target}`;
+  if (event === 'insert') return `INSERT INTO ${target} DEFAULT VALUES`;
+  if (event === 'delete') return `DELETE FROM ${target}`;
+  const columns = connection.all<[string]>('SELECT name FROM pragma_table_info(?)', table);
+  return `UPDATE ${target} SET ${columns.map(([name]) => `${quoteName(name)} = NULL`).join()}`;
+}
