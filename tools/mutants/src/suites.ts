@@ -126,6 +126,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
     { project: 'apps/kvs', only: /^values\b/, sources: /\/values\// },
+    { project: 'apps/kvs', only: /^values\/salvage/, sources: /\/state\/(compare|response-keys)/ },
     { project: 'apps/kvs', only: /^shards\/joined-store/, sources: /\/(joined-store|record-spool)/ },
     { project: 'apps/kvs', only: /^(watch\b|etcd\/methods\/watch)/, sources: /\/watch|\/(app|state\/store)\.ts$/ },
     {

@@ -101,7 +101,7 @@ export class Shutdown {
         raft.checkpoint().then(resolve, reject);
       });
     } catch (error) {
-      log(`no snapshot at this shutdown, so the next start replays the log: ${errorMessage(error)}`);
+      log(`no snapshot at this shutdown, so the next start may take longer: ${errorMessage(error)}`);
     } finally {
       clearTimeout(timer);
     }
