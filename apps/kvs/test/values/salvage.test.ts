@@ -2,10 +2,11 @@ import { rejects } from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Command, encodeCommand, encodeQuery, type Relation } from '@lolraft/kvs-client';
-import { AppFailedError, CorruptionError } from '@lolraft/raft-core';
+import { AppFailedError, CorruptionError, crc32c } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
+import { kvsFailure } from '../../src/api/http/failures.js';
 import { KvsApp } from '../../src/machine/app.js';
 import { DamagedValueError, ResponseLostError } from '../../src/machine/values/salvage.js';
 import { WatchHub } from '../../src/service/watch/watch-hub.js';
@@ -17,9 +18,9 @@ import { applyTo, bytesOf, Replica } from './support.js';
 
 const ALL = { from: '', to: undefined };
 
-async function salvaging(size = 2000): Promise<Replica> {
+async function salvaging(value = 'v'.repeat(2000)): Promise<Replica> {
   const replica = await Replica.start();
-  replica.apply(put('bad', 'v'.repeat(size)), put('good', 'v'));
+  replica.apply(put('bad', value), put('good', 'v'));
   const checkpoint = await replica.checkpoint();
   for (const file of replica.files) writeFileSync(file, 'x', { flag: 'r+' });
   writeFileSync(path.join(replica.folder, 'salvage'), '');
@@ -80,6 +81,17 @@ describe('a damaged value, with the file "salvage"', function () {
       expect(() => replica.apply(command)).to.throw(AppFailedError);
   });
 
+  it('does not take values for equal because each ends with its own checksum', async () => {
+    const framed = (letter: string): Buffer => {
+      const value = Buffer.alloc(2004, letter);
+      value.writeUInt32LE(crc32c(value, 0, 2000), 2000);
+      return value;
+    };
+    using replica = await salvaging(framed('v').toString('latin1'));
+    const command = txn([when('bad', '=', { field: 'value', value: framed('w') })], [put('then')]);
+    expect(() => replica.apply(command)).to.throw(AppFailedError);
+  });
+
   it('is left out of a move with the file "drop-damaged"', async () => {
     using replica = await salvaging();
     writeFileSync(path.join(replica.folder, 'drop-damaged'), '');
@@ -88,8 +100,9 @@ describe('a damaged value, with the file "salvage"', function () {
     expect(replica.warnings.join()).to.include('a move drops the key "bad"');
   });
 
-  it("has errors of its own in etcd's API", () => {
-    expect(asEtcdError(new ResponseLostError()).message).to.include('the command was applied');
+  it("has errors of its own in HTTP and etcd's API", () => {
+    expect(kvsFailure(new ResponseLostError())).to.nested.include({ status: 424, 'body.code': 'RESPONSE_LOST' });
+    expect(asEtcdError(new ResponseLostError()).message).to.include('the command has run');
     expect(asEtcdError(new DamagedValueError('/a/path')).message)
       .to.include('is damaged')
       .and.not.include('/a/path');
@@ -97,7 +110,7 @@ describe('a damaged value, with the file "salvage"', function () {
 
   for (const size of [2000, 200_000])
     it(`ends only the watches that read its ${size} bytes`, async () => {
-      using replica = await salvaging(size);
+      using replica = await salvaging('v'.repeat(size));
       const hub = new WatchHub(() => replica.app.store);
       const encoder = ({ kv }: WatchedChange): unknown => kv;
       const seen = ['', '', 'good'].map((from) => {

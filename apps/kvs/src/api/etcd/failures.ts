@@ -1,7 +1,7 @@
 import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
-import { AppError, type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
-import { DamagedValueError, RESPONSE_LOST } from '../../machine/values/salvage.js';
+import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
+import { DamagedValueError, isResponseLost } from '../../machine/values/salvage.js';
 import { EtcdError, etcdError, type EtcdErrorName } from './errors.js';
 
 const STORE_ERRORS: Partial<Readonly<Record<KvsErrorCode, EtcdErrorName>>> = {
@@ -46,8 +46,7 @@ export function asEtcdError(error: unknown): EtcdError {
     const text = isLimit ? `request is too large: ${known.message}` : known.message;
     return new EtcdError(GrpcStatus.INVALID_ARGUMENT, text, { cause: error });
   }
-  if (error instanceof AppError && error.appCode === RESPONSE_LOST)
-    return new EtcdError(GrpcStatus.DATA_LOSS, error.message, { cause: error });
+  if (isResponseLost(error)) return new EtcdError(GrpcStatus.DATA_LOSS, error.message, { cause: error });
   if (error instanceof DamagedValueError)
     return new EtcdError(GrpcStatus.UNAVAILABLE, 'a stored value is damaged: see the log of the node', {
       cause: error,

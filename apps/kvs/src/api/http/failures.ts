@@ -1,5 +1,6 @@
 import { asKvsError, CrossShardError, KvsError, type KvsErrorCode, StaleTokenError } from '@lolraft/kvs-client';
 import type { FailureBody } from '@lolraft/service-kit';
+import { isResponseLost } from '../../machine/values/salvage.js';
 
 const STATUS: Readonly<Record<KvsErrorCode, number>> = {
   INVALID: 400,
@@ -23,6 +24,11 @@ export function kvsFailure(thrown: unknown): { readonly status: number; readonly
   if (error instanceof CrossShardError) {
     const { message, outcome, retryable, shards } = error;
     return { status: 400, body: { code: 'CROSS_SHARD', message, outcome, retryable, details: { shards } } };
+  }
+  if (isResponseLost(error)) {
+    const { appCode, message, outcome, retryable } = error;
+    // Clients repeat a request after a status of 500 or more, and that would apply the command again.
+    return { status: 424, body: { code: appCode, message, outcome, retryable } };
   }
   if (!(error instanceof KvsError)) return undefined;
   const { code, message, outcome, retryable } = error;

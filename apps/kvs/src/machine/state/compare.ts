@@ -6,6 +6,9 @@ import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
 import { DamagedValueError } from '../values/salvage.js';
 
+/** The CRC-32C of every value that ends with the CRC-32C of its other bytes. */
+const CRC_RESIDUE = 0x48674bc7;
+
 /** Whether the comparison holds for every key of its range. Calls `onKey` for each key that it examines. */
 export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey: () => void): Stepwise<boolean> {
   if (compare.rangeEnd.length === 0) {
@@ -37,15 +40,16 @@ function holdsFor({ target, relation }: Compare, found: Version | undefined): bo
   return inRelation((found?.[target.field] ?? 0) - target.number, relation);
 }
 
-/** @throws {DamagedValueError} only if the order of a damaged value and a different one is needed. */
+/** @throws {DamagedValueError} if the value is damaged, and its length and checksum do not decide the result. */
 function holdsForValue(found: Version, value: Uint8Array, relation: Relation): boolean {
   try {
     return inRelation(found.compareValue(value), relation);
   } catch (error) {
     if (!(error instanceof DamagedValueError)) throw error;
     // The reference still has the length and checksum of the intact value.
-    if (found.valueLength === value.length && found.valueChecksum === crc32c(value)) return inRelation(0, relation);
-    if (relation === '=' || relation === '!=') return relation === '!=';
+    const matches = found.valueLength === value.length && found.valueChecksum === crc32c(value);
+    if (matches && found.valueChecksum !== CRC_RESIDUE) return inRelation(0, relation);
+    if (!matches && (relation === '=' || relation === '!=')) return relation === '!=';
     throw error;
   }
 }

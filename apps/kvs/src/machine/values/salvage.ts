@@ -3,14 +3,19 @@ import { AppError, CorruptionError } from '@lolraft/raft-core';
 /** A read has found a damaged value while the file `salvage` exists, so the node keeps running. */
 export class DamagedValueError extends CorruptionError {}
 
-export const RESPONSE_LOST = 'RESPONSE_LOST';
+const RESPONSE_LOST = 'RESPONSE_LOST';
 
 /** A command was applied, but its response would contain a damaged value. */
 export class ResponseLostError extends AppError {
   constructor() {
-    const message = 'the command was applied, but a value in its response is damaged on this node: do not repeat it';
+    const message = 'the command has run, but its response has a damaged value: read the keys before you repeat it';
     super(RESPONSE_LOST, message, { outcome: 'unknown' });
   }
+}
+
+/** Also true for the error that a response decodes to. */
+export function isResponseLost(error: unknown): error is AppError {
+  return error instanceof AppError && error.appCode === RESPONSE_LOST;
 }
 
 /** Names a key for the log. */
