@@ -162,7 +162,6 @@ export function composeSharded(
         watchHooks.onChange();
       },
     });
-    maintenance.add(groupId(group), app);
     apps.set(group, app);
     return app;
   };
@@ -217,7 +216,10 @@ export function composeSharded(
       const watched = watches.mount(host);
       const start = (group: RaftGroup): void => {
         const app = apps.get(group.id);
-        if (app !== undefined) service.start(group, app);
+        if (app === undefined) return;
+        service.start(group, app);
+        // An app is also created for a removed group, which the host then refuses to start.
+        maintenance.add(group.id, app);
       };
       for (const group of host.groups.values()) start(group);
       host.events.on('state', ({ group }) => service.stateChanged(group));

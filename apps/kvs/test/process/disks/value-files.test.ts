@@ -177,6 +177,8 @@ describe('kvs serve and its files of values', function () {
     expect(hasFiles('n1')).to.equal(true);
     await directory.change({ type: 'place', group: 'main', hosts: ['n2'] });
     await until(() => !hasFiles('n1') && hasFiles('n2'), 'only n2 has the files');
+    // n1 follows the map that has this split. Before that, it has tried to create its former group again.
+    await admin.split('x', { hosts: ['n1'] });
     expect(await output(['defrag', '--endpoints', fleet.addressesOf('n1', 'n2').join()])).to.include('group main');
     expect(Buffer.from((await client.get('large'))?.value ?? []).toString()).to.equal(VALUE);
   });
