@@ -20,13 +20,6 @@ function ignoreFailure(db: Database, sql: string): void {
 describe('a snapshot of a database', () => {
   for (const [what, schema, before, after] of [
     [
-      'a table that is named like a shadow table',
-      `CREATE TABLE f_content (a); INSERT INTO f_content VALUES ('x'); CREATE INDEX i ON f_content (a);
-       CREATE VIRTUAL TABLE f USING fts5(a, content=f_content)`,
-      ['exec', "INSERT INTO f (f) VALUES ('rebuild')"],
-      "SELECT a FROM f('x')",
-    ],
-    [
       'a trigger that is named like a shadow table',
       `CREATE TABLE t (a); CREATE TRIGGER f_idx AFTER INSERT ON t BEGIN INSERT INTO f VALUES (new.a); END;
        CREATE VIRTUAL TABLE f USING fts5(a)`,

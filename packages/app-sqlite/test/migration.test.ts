@@ -62,6 +62,43 @@ describe('a migration', () => {
       );
     });
 
+  it('cannot drop the parent of a foreign key', () => {
+    const child = 'CREATE TABLE c (p REFERENCES P);';
+    expect(() => migrate(`${child} CREATE TABLE p (id PRIMARY KEY)`, 'DROP TABLE p', child)).to.throw(
+      'missing table P',
+    );
+  });
+
+  for (const [table, module] of [
+    ['f_content', 'fts5(a, content=f_content)'],
+    ['f_stat', 'fts3(a)'],
+  ])
+    it(`cannot make ${table} read-only by adding ${module}`, () => {
+      const [own, added] = [`CREATE TABLE ${table} (a);`, `CREATE VIRTUAL TABLE f USING ${module}`];
+      expect(() => migrate(own, added, own + added)).to.throw('a virtual table reserves that name');
+    });
+
+  it('accepts the shadow table that FTS3 creates at a merge', () => {
+    const table = (name: string): string => `CREATE VIRTUAL TABLE ${name} USING fts3(a);`;
+    migrate(`${table('f')} INSERT INTO f (f) VALUES ('merge=2,2')`, 'ALTER TABLE f RENAME TO g', table('g'));
+  });
+
+  it('sees a table that a dropped virtual table has left, as a restarted node does', () => {
+    const schema = "CREATE VIRTUAL TABLE f USING fts5(a, b UNINDEXED, content='', contentless_unindexed=1);";
+    expect(() => migrate(schema, 'DROP TABLE f', '')).to.throw('f_content is not declared');
+    const drops = 'DROP TABLE f; DROP TABLE f_content';
+    migrate(schema, drops, schema + drops);
+  });
+
+  for (const module of ['fts4(a)', 'fts5(a)'])
+    it(`keeps the buffered terms of ${module} when it drops another virtual table`, () => {
+      const kept = `CREATE TABLE n (n CHECK (n = 2)); CREATE VIRTUAL TABLE f USING ${module};`;
+      const insert = "INSERT INTO f VALUES ('x');";
+      const check =
+        "INSERT INTO n SELECT count(*) FROM f WHERE f MATCH 'x'; INSERT INTO f (f) VALUES ('integrity-check')";
+      migrate(`${kept} CREATE VIRTUAL TABLE g USING fts3tokenize`, `${insert} DROP TABLE g; ${insert} ${check}`, kept);
+    });
+
   const INDEX = '(a, b); CREATE INDEX i ON t';
   for (const [actual, declared, message] of [
     ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "y int" instead of "y int default 2000"'],

@@ -8,6 +8,7 @@ import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
+import { changeSchema } from './shadow-tables.js';
 import { checkStatement, type StatementInfo } from './statement-rules.js';
 import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
@@ -171,7 +172,13 @@ export class AppDatabase implements Database {
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
-      return withRankErrorCode(this.#current.#connection, prepared.sql, () => run(prepared, values, call));
+      const connection = this.#current.#connection;
+      const step = (): T => run(prepared, values, call);
+      return withRankErrorCode(
+        connection,
+        prepared.sql,
+        kind === 'schema' ? () => changeSchema(connection, step) : step,
+      );
     });
   }
 

@@ -4,7 +4,8 @@ import { asAppError, refused } from './errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { ROW_SIZE_ERROR, selectLargeRow } from './row-limits.js';
-import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
+import { allObjectsOf, createObject, hasTable, indexedFunctions, tablesOf } from './schema.js';
+import { isCreatedOnDemand, shadowTablesOf } from './shadow-tables.js';
 import { quoteName, tokenize } from './tokens.js';
 
 /**
@@ -34,8 +35,13 @@ export function checkCopyable(module: string, connection: Connection): void {
   }
   const copy = new Connection(module, ':memory:', 'load');
   try {
-    for (const object of objects)
-      check(`${object[0]} ${object[1]}`, 'drop it, and create it again', () => createObject(copy, object));
+    const shadows = shadowTablesOf(connection);
+    for (const object of objects) {
+      const [type, name, sql] = object;
+      if (type === 'table' && shadows.includes(name) && !hasTable(copy, name) && !isCreatedOnDemand(sql))
+        throw refused(`the table ${name}`, 'a virtual table reserves that name. Rename one of them');
+      check(`${type} ${name}`, 'drop it, and create it again', () => createObject(copy, object));
+    }
   } finally {
     copy.close();
   }

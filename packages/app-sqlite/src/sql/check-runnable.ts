@@ -4,10 +4,16 @@ import { asAppError } from './errors.js';
 import { quoteName, tokenize } from './tokens.js';
 
 /**
- * SQLite resolves the names in a view or trigger only when a statement uses it. This compiles one for each.
+ * SQLite resolves the names in a foreign key, view or trigger only when a statement uses it.
  * @throws {AppError}
  */
 export function checkRunnable(connection: Connection): void {
+  const [key] = connection.all<[string, string]>(
+    `SELECT s.name, k."table" FROM sqlite_schema s, pragma_foreign_key_list(s.name) k WHERE s.type = 'table'
+     AND lower(k."table") NOT IN (SELECT lower(name) FROM sqlite_schema WHERE type = 'table') ORDER BY 1, 2`,
+  );
+  if (key !== undefined)
+    throw new AppError('SQLITE_ERROR', `a foreign key of ${key[0]} refers to the missing table ${key[1]}: correct it`);
   const objects = connection.all<[string, string, string]>(
     "SELECT type, tbl_name, sql FROM sqlite_schema WHERE type IN ('view', 'trigger') ORDER BY type DESC, name",
   );

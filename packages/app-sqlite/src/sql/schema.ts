@@ -3,6 +3,7 @@ import type { DatabaseDeclaration } from '@lolraft/app/internal';
 import type { Database } from '../database.js';
 import type { Connection } from './binding.js';
 import { refused } from './errors.js';
+import { shadowTablesOf } from './shadow-tables.js';
 import { nameOf, quoteName, tokenize } from './tokens.js';
 
 export interface SqliteDeclaration extends DatabaseDeclaration {
@@ -26,7 +27,7 @@ export function allObjectsOf(connection: Connection): SchemaObject[] {
 
 /** Like `allObjectsOf`, without shadow tables. Their SQL differs between nodes after a rename. */
 export function objectsOf(connection: Connection): SchemaObject[] {
-  const shadows = connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'shadow'").flat();
+  const shadows = shadowTablesOf(connection);
   return allObjectsOf(connection).filter(([type, name]) => type !== 'table' || !shadows.includes(name));
 }
 

@@ -18,7 +18,8 @@ import {
   selectLargeRow,
 } from './row-limits.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
-import { hasWord, quoteName } from './tokens.js';
+import { changeSchema } from './shadow-tables.js';
+import { hasWord, quoteName, splitStatements } from './tokens.js';
 
 /** A command has failed in a way that also undoes the earlier commands of its transaction. */
 export class TransactionLost extends Error {
@@ -200,7 +201,8 @@ export class Writer {
     const fresh = new Connection(this.#module, ':memory:');
     try {
       new Functions(this.#module, fresh, refused).use(environment);
-      fresh.exec(`PRAGMA foreign_keys = OFF; ${declarationOf(app).schema}`);
+      fresh.exec('PRAGMA foreign_keys = OFF');
+      for (const sql of splitStatements(declarationOf(app).schema)) changeSchema(fresh, () => fresh.exec(sql));
       const problems = schemaDifferences(this.connection, fresh);
       if (problems.length > 0)
         throw new AppError(

@@ -163,4 +163,11 @@ export const SQLITE: readonly Mutant[] = [
     '',
   ),
   one('sqlite-a-checkpoint-is-not-synced', 'rule 25', 'store/open-file', 'await syncFile(`${this.#file}-wal`);', ''),
+  one(
+    'sqlite-a-shadow-table-outlives-its-virtual-table',
+    'replicas apply alike',
+    'sql/shadow-tables',
+    'count() < before',
+    'count() < before - 1',
+  ),
 ];
