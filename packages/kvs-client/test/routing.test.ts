@@ -1,4 +1,5 @@
-import { AppError } from '@lolraft/raft-core';
+import { rejects } from 'node:assert/strict';
+import { AppError, encodeError } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding/client';
 import { expect } from 'chai';
 import { encodeCommand, encodeResponse, KvsClient, NOT_ON_SHARDS, putKey } from '../src/index.js';
@@ -38,6 +39,15 @@ describe('routing', () => {
     expect(later.map(({ revision }) => revision)).to.eql([9, 9]);
     expect(store.calls).to.have.length(2);
     expect(routed).to.eql(['a', 'b', 'c', 'd'].map((key) => [...encodeCommand(putKey(key, '1'))]));
+  });
+
+  it("keeps the code and the outcome of an error in a shard's response", async () => {
+    store.respond = () => {
+      throw new AppError(NOT_HERE, 'the keys have moved');
+    };
+    const value = encodeError(new AppError('RESPONSE_LOST', 'lost', { outcome: 'unknown' }));
+    client.calls.shards().write = async () => ({ index: 1, value });
+    await rejects(client.put('a', '1'), { appCode: 'RESPONSE_LOST', outcome: 'unknown' });
   });
 
   it('compacts and limits the history by shard if only the command shows that there are shards', async () => {

@@ -23,7 +23,7 @@ async function salvaging(value = 'v'.repeat(2000)): Promise<Replica> {
   replica.apply(put('bad', value), put('good', 'v'));
   const checkpoint = await replica.checkpoint();
   for (const file of replica.files) writeFileSync(file, 'x', { flag: 'r+' });
-  writeFileSync(path.join(replica.folder, 'salvage'), '');
+  for (const mark of ['damaged', 'salvage']) writeFileSync(path.join(replica.folder, mark), '');
   await replica.restart(checkpoint);
   return replica;
 }
@@ -109,28 +109,30 @@ describe('a damaged value, with the file "salvage"', function () {
   });
 
   for (const size of [2000, 200_000])
-    it(`ends only the watches that read its ${size} bytes`, async () => {
-      using replica = await salvaging('v'.repeat(size));
-      const hub = new WatchHub(() => replica.app.store);
-      const encoder = ({ kv }: WatchedChange): unknown => kv;
-      const seen = ['', '', 'good'].map((from) => {
-        const events: unknown[] = [];
-        hub.begin(
-          { bounds: { from, to: undefined }, from: 2 },
-          {
-            encoder,
-            take({ changes, revision }) {
-              changes.forEach(encoder);
-              events.push(revision);
-              return changes.length;
+    for (const error of ['DamagedValueError', 'ClosedError'])
+      it(`ends only the watches that read its ${size} bytes, with ${error}`, async () => {
+        using replica = await salvaging('v'.repeat(size));
+        if (error === 'ClosedError') replica.durable.close();
+        const hub = new WatchHub(() => replica.app.store);
+        const encoder = ({ kv }: WatchedChange): unknown => kv;
+        const seen = ['', '', 'good'].map((from) => {
+          const events: unknown[] = [];
+          hub.begin(
+            { bounds: { from, to: undefined }, from: 2 },
+            {
+              encoder,
+              take({ changes, revision }) {
+                changes.forEach(encoder);
+                events.push(revision);
+                return changes.length;
+              },
+              compacted: () => expect.fail(),
+              failed: ({ name }) => void events.push(name),
             },
-            compacted: () => expect.fail(),
-            failed: ({ name }) => void events.push(name),
-          },
-        );
-        return events;
+          );
+          return events;
+        });
+        await until(() => seen.every(({ length }) => length > 0), 'each watch has a result');
+        expect(seen).to.deep.equal([[error], [error], [3]]);
       });
-      await until(() => seen.every(({ length }) => length > 0), 'each watch has a result');
-      expect(seen).to.deep.equal([['DamagedValueError'], ['DamagedValueError'], [3]]);
-    });
 });

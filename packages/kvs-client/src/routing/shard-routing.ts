@@ -63,7 +63,9 @@ export class ShardRouting implements Routing {
   readonly write = withCallbacks<WriteOptions>(async (payload, options) => {
     const request = decodeCommand(payload);
     await this.#checkLeases(request, options);
-    return this.#shards().write(routingKeysOf(request), payload, options);
+    const response = await this.#shards().write(routingKeysOf(request), payload, options);
+    unwrapResponse(response.value);
+    return response;
   });
 
   readonly read = withCallbacks<ReadOptions>(async (payload, options) => {

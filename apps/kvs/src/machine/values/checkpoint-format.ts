@@ -56,7 +56,7 @@ export async function decodeCheckpoint(source: AsyncIterable<Uint8Array>, folder
   try {
     const first = await readTable(new ChunkReader(pieces), folder, segments);
     const values = new ValueLog(folder, [...segments.values()]);
-    const verifies = folder.isMarkedDamaged;
+    const verifies = folder.needsVerification();
     const read = (reader: ItemReader, exists: boolean): Version => {
       const kind = reader.byte();
       check(kind <= (exists ? 1 : 0), 'a record has an unknown kind');

@@ -1,7 +1,7 @@
 import { readSync, writeSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { ClosedError, crc32c, OverloadedError } from '@lolraft/raft-core';
+import { ClosedError, CorruptionError, crc32c, OverloadedError, type RaftError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { copyInto } from '../tree/bytes.js';
 import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
@@ -157,4 +157,9 @@ export class Segment {
     closeDescriptor(this);
     await rm(this.path, { force: true });
   }
+}
+
+/** Whether `Segment.read` can throw this error. */
+export function isReadError(error: unknown): error is RaftError {
+  return error instanceof CorruptionError || error instanceof OverloadedError || error instanceof ClosedError;
 }

@@ -1,9 +1,10 @@
 import type { Stepwise } from '@lolraft/app-kit';
-import { CorruptionError, systemClock } from '@lolraft/raft-core';
+import { systemClock } from '@lolraft/raft-core';
 import { TimeSlicer } from '@lolraft/raft-core/internal';
 import type { LoggedChange } from '../../machine/history/chunk.js';
 import type { History } from '../../machine/history/history.js';
 import type { RetentionListener, Store } from '../../machine/state/store.js';
+import { isReadError } from '../../machine/values/segment.js';
 import { CompactionBoundary } from './compaction-boundary.js';
 import type { CoverageLookup } from './coverage.js';
 import { Cohort, type WatchedRange, Watch } from './cohort.js';
@@ -451,12 +452,12 @@ export class WatchHub {
     }
   }
 
-  /** @returns how many changes the sink has taken, or undefined if a damaged value has ended the watch. */
+  /** @returns how many changes the sink has taken, or undefined if an unreadable value has ended the watch. */
   #offer(watch: Watch, wanted: WatchedRevision): number | undefined {
     try {
       return watch.sink.take(wanted);
     } catch (error) {
-      if (!(error instanceof CorruptionError)) throw error;
+      if (!isReadError(error)) throw error;
       this.end(watch);
       watch.sink.failed(error);
       return undefined;
@@ -482,7 +483,7 @@ function* encode(
       change.once(encoder);
     } catch (error) {
       // Each watch that needs this value reads it again, and fails then.
-      if (!(error instanceof CorruptionError)) throw error;
+      if (!isReadError(error)) throw error;
     }
     step.work += ENCODE_WORK + bytesOf(change) / UNIT_BYTES;
     if (step.pauses()) yield;
