@@ -32,6 +32,7 @@ import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
 import { findFault } from './state/check.js';
+import { checkComparedValues } from './state/compare.js';
 import { checkReturnedKeys } from './state/large-deletes.js';
 import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { STATS_QUERY } from './state/stats-query.js';
@@ -366,6 +367,7 @@ export class KvsApp implements RaftApp {
     const change = command.type === 'guarded' ? command.change : command;
     if (change.type === 'put' || change.type === 'txn') this.#checkValues(change);
     if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
+    if (change.type === 'txn') checkComparedValues(change, this.#store);
     if (command.type === 'leaseGrant') this.#quota.admitLease(this.#store.leases.size);
     // A shard skips a command for keys that it lacks, so applying it would not release a reservation.
     this.#quota.admit(command, this.#usedBytes, this.servesKeysOf?.(command));

@@ -23,7 +23,8 @@ export class ValueScrubber {
   };
   readonly #groups = new Map<string, StateFiles>();
   readonly #warn: (text: string) => void;
-  #reported = new Set<string>();
+  /** The group of each damaged key. */
+  #reported = new Map<string, string>();
   /** Whether the last pass has missed values, such as those of a state that was still loading. */
   #isIncomplete = false;
   #timer: NodeJS.Timeout | undefined;
@@ -46,17 +47,19 @@ export class ValueScrubber {
 
   /** Checks each group once. It logs only damage that the last pass has not found. */
   *pass(): Generator<void, void> {
-    const found = new Set<string>();
+    const found = new Map<string, string>();
     this.#isIncomplete = false;
-    for (const files of this.#groups.values()) {
+    for (const [group, files] of this.#groups) {
       const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }) => {
         if (found.size >= MAX_NAMED_VALUES) return;
         const name = describeKey(keyBytes);
         if (!this.#reported.has(name))
           this.#warn(`the key ${name} has a damaged value at revision ${modRevision}: ${message}. ${ADVICE}`);
-        found.add(name);
-        this.#reported.add(name);
+        found.set(name, group);
+        this.#reported.set(name, group);
       });
+      // A group that has stopped still has its damage.
+      if (!isComplete) for (const [name, owner] of this.#reported) if (owner === group) found.set(name, group);
       this.#isIncomplete ||= !isComplete;
       yield;
     }

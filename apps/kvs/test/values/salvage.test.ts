@@ -6,6 +6,7 @@ import { AppFailedError, CorruptionError, crc32c } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
+import { httpStatusOf } from '../../src/api/etcd/gateway/http-status.js';
 import { kvsFailure } from '../../src/api/http/failures.js';
 import { KvsApp } from '../../src/machine/app.js';
 import { DamagedValueError, ResponseLostError } from '../../src/machine/values/salvage.js';
@@ -81,6 +82,17 @@ describe('a damaged value, with the file "salvage"', function () {
       expect(() => replica.apply(command)).to.throw(AppFailedError);
   });
 
+  it('keeps a new command that compares it out of the log', async () => {
+    using replica = await salvaging();
+    const validate = (key: string, end?: string) => (): void => {
+      const inner = txn([when(key, '=', { field: 'value', value: bytes('v') }, end)], [put('then')]);
+      replica.app.validate(encodeCommand(txn([], [], [inner])), { clusterVersion: 6 });
+    };
+    expect(validate('bad')).to.throw(CorruptionError);
+    expect(validate('a', 'z')).to.throw(CorruptionError);
+    expect(validate('a')).to.not.throw();
+  });
+
   it('does not take values for equal because each ends with its own checksum', async () => {
     const framed = (letter: string): Buffer => {
       const value = Buffer.alloc(2004, letter);
@@ -102,6 +114,7 @@ describe('a damaged value, with the file "salvage"', function () {
 
   it("has errors of its own in HTTP and etcd's API", () => {
     expect(kvsFailure(new ResponseLostError())).to.nested.include({ status: 424, 'body.code': 'RESPONSE_LOST' });
+    expect(httpStatusOf(asEtcdError(new ResponseLostError()).code)).to.equal(424);
     expect(asEtcdError(new ResponseLostError()).message).to.include('the command has run');
     expect(asEtcdError(new DamagedValueError('/a/path')).message)
       .to.include('is damaged')

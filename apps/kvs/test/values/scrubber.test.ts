@@ -48,6 +48,21 @@ describe('the background check of values', () => {
     expect([replica.warnings.map((line) => line.split('"')[1]), replica.damage]).to.deep.equal([['bad'], []]);
   });
 
+  it('finds a damaged value that a put keeps during the pass, and remembers it after its group stops', async () => {
+    using replica = await Replica.start();
+    const scrubber = new ValueScrubber(replica.options.onWarning);
+    scrubber.add('main', replica.durable);
+    replica.apply(put('a', 'v'.repeat(900_000)), put('bad', 'x'.repeat(5_000)));
+    await replica.checkpoint();
+    for (const file of replica.files) writeFileSync(file, readFileSync(file, 'utf8').replaceAll('x', 'y'));
+    const pass = scrubber.pass();
+    while (pass.next().done !== true)
+      replica.apply({ ...put('bad', ''), keepValue: true }, compact(replica.app.store.revision + 1));
+    replica.durable.close();
+    Array.from(scrubber.pass());
+    expect(scrubber.note.problem()).to.include('damaged');
+  });
+
   it('checks a state soon that was still loading during the first pass, and then pauses for long', async () => {
     using replica = await Replica.start();
     replica.apply(put('a', 'x'.repeat(5_000)));

@@ -1,5 +1,5 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
-import type { Compare, Relation } from '@lolraft/kvs-client';
+import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { type Compare, MAX_TXN_KEYS, type Operation, type Relation } from '@lolraft/kvs-client';
 import { crc32c } from '@lolraft/raft-core';
 import { boundsOf } from '../tree/keys.js';
 import type { Store } from './store.js';
@@ -29,6 +29,30 @@ export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey
   return seen === 0 ? holdsFor(compare, undefined) : failed === 0;
 }
 
+/**
+ * During a salvage, keeps a command out of the log if it compares a damaged value. A checksum cannot prove equality.
+ * @throws {DamagedValueError}
+ */
+export function checkComparedValues(operation: Operation, store: Store): void {
+  let keys = 0;
+  const read = (found: Version): boolean => {
+    if (found.isReference) found.copyValue(Buffer.allocUnsafe(found.valueLength), 0);
+    return ++keys < MAX_TXN_KEYS;
+  };
+  const comparisons = valueComparisons(operation);
+  if (comparisons.length === 0 || store.history.values?.isSalvaging !== true) return;
+  for (const each of comparisons) complete(store.visit(boundsOf(each), new WorkBudget(), read));
+}
+
+function valueComparisons(operation: Operation): Compare[] {
+  if (operation.type !== 'txn') return [];
+  const { compare, success, failure } = operation;
+  return [
+    ...compare.filter(({ target }) => target.field === 'value'),
+    ...[...success, ...failure].flatMap(valueComparisons),
+  ];
+}
+
 function holdsFor({ target, relation }: Compare, found: Version | undefined): boolean {
   if (target.field === 'value') {
     // A missing value is neither equal nor unequal to anything.
@@ -46,7 +70,7 @@ function holdsForValue(found: Version, value: Uint8Array, relation: Relation): b
     return inRelation(found.compareValue(value), relation);
   } catch (error) {
     if (!(error instanceof DamagedValueError)) throw error;
-    // The reference still has the length and checksum of the intact value.
+    // The command is in the log already. The reference still has the length and checksum of the intact value.
     const matches = found.valueLength === value.length && found.valueChecksum === crc32c(value);
     if (matches && found.valueChecksum !== CRC_RESIDUE) return inRelation(0, relation);
     if (!matches && (relation === '=' || relation === '!=')) return relation === '!=';

@@ -6,7 +6,7 @@ const STEP_BYTES = 256 * 1024;
 /** What a visit and a read count for, besides the bytes of the value. A read may have to wait for the disk. */
 const VISIT_BYTES = 128;
 const READ_BYTES = 8 * 1024;
-/** Versions that are newer than the pass are skipped quickly. Otherwise new keys could keep it from ending. */
+/** Keys and history that are newer than the pass are skipped quickly. Otherwise new keys could keep it from ending. */
 const SKIP_BYTES = 16;
 
 /**
@@ -16,8 +16,8 @@ const SKIP_BYTES = 16;
 export function* checkValues(current: () => Store, check: (version: Version) => void): Generator<void, void> {
   const { revision } = current();
   let bytes = 0;
-  const endsStep = (version: Version | undefined): boolean => {
-    const isSkipped = version === undefined || (version.exists && version.modRevision > revision);
+  const endsStep = (version: Version | undefined, since: 'createRevision' | 'modRevision'): boolean => {
+    const isSkipped = version === undefined || (version.exists && version[since] > revision);
     bytes += isSkipped ? SKIP_BYTES : VISIT_BYTES;
     if (!isSkipped && version.isReference) {
       check(version);
@@ -26,12 +26,14 @@ export function* checkValues(current: () => Store, check: (version: Version) => 
     return bytes >= STEP_BYTES;
   };
   for (let walk = current().walk(), found = walk.next(); found !== undefined; found = walk.next()) {
-    if (!endsStep(found)) continue;
+    // A newer version of a key may share the value of an old one.
+    if (!endsStep(found, 'createRevision')) continue;
     const next = `${found.key}\0`;
     for (; bytes >= STEP_BYTES; bytes -= STEP_BYTES) yield;
     walk = current().walk(next);
   }
   const end = current().history.firstAfter(Infinity);
   for (let number = current().history.firstAfter(0); number < end; number++)
-    if (endsStep(current().history.logged(number)?.replaced)) for (; bytes >= STEP_BYTES; bytes -= STEP_BYTES) yield;
+    if (endsStep(current().history.logged(number)?.replaced, 'modRevision'))
+      for (; bytes >= STEP_BYTES; bytes -= STEP_BYTES) yield;
 }

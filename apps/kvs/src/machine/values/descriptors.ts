@@ -43,11 +43,16 @@ function open(file: File, flags: string): number {
 
 function closeOldest(): void {
   const [oldest] = descriptors.keys();
-  if (oldest !== undefined) closeDescriptor(oldest);
+  if (oldest !== undefined) close(oldest);
 }
 
 /** Does nothing if the file is not open. */
 export function closeDescriptor(file: File): void {
+  close(file);
+  reserveDescriptor();
+}
+
+function close(file: File): void {
   const descriptor = descriptors.get(file);
   descriptors.delete(file);
   if (file === newest) newest = undefined;

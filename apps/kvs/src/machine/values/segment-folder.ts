@@ -233,13 +233,17 @@ export class SegmentFolder implements SegmentOwner {
 
   /** Whether a start has to verify every value. During a salvage, it must succeed despite the damage. */
   needsVerification(): boolean {
-    if (!this.#has(SALVAGE_MARK)) return this.#has(DAMAGE_MARK);
+    if (!this.isSalvaging) return this.#has(DAMAGE_MARK);
     this.warn(`no peer repairs damaged values while ${path.join(this.path, SALVAGE_MARK)} exists`);
     return false;
   }
 
   #has(mark: string): boolean {
     return existsSync(path.join(this.path, mark));
+  }
+
+  get isSalvaging(): boolean {
+    return this.#has(SALVAGE_MARK);
   }
 
   get dropsDamagedKeys(): boolean {
@@ -249,7 +253,7 @@ export class SegmentFolder implements SegmentOwner {
   damaged(what: string): Error {
     if (!this.isOpen) return new ClosedError('the store');
     if (this.isVerifying) return new CorruptionError(what);
-    if (this.#has(SALVAGE_MARK)) return new DamagedValueError(`${what}. See "Damage" in docs/kvs-storage.md`);
+    if (this.isSalvaging) return new DamagedValueError(`${what}. See "Damage" in docs/kvs-storage.md`);
     const error = new CorruptionError(`${what}. Check the disk, and start the node again: it then asks a peer`);
     try {
       writeFileSync(path.join(this.path, DAMAGE_MARK), '');

@@ -42,6 +42,11 @@ export class ValueLog {
     return this.#used;
   }
 
+  /** Asks the file system. */
+  get isSalvaging(): boolean {
+    return this.#folder.isSalvaging;
+  }
+
   /** See `Store.pin`. */
   pin(): () => void {
     return this.#folder.pin();

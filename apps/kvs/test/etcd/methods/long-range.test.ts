@@ -1,8 +1,10 @@
 import { complete, WorkBudget } from '@lolraft/app-kit';
 import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { rejects } from 'node:assert/strict';
 import { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { writeChunks } from '../../../src/api/write-chunks.js';
@@ -262,6 +264,15 @@ describe('a transaction of etcd', () => {
     const failure = await failureOf(node.txn({ success: [{ request_range: ALL }, { request_put: { key: B('a') } }] }));
     expect(failure).to.match(/was applied at revision \d+.*compacted/);
     expect((await node.range({})).kvs).to.have.length(KEYS);
+  });
+
+  it('says that it was applied if a later page fails, with a code that clients do not retry', async () => {
+    const input = { success: [{ request_range: ALL }, { request_put: { key: B('a') } }] };
+    const request = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, input));
+    const { body } = await kv.txn(new Node(), request, CALL);
+    viewOf(body)!.close();
+    const encoding = pagedMessage('TxnResponse', body, { pause: () => Promise.resolve(), close: () => undefined });
+    await rejects(encoding, { code: GrpcStatus.DATA_LOSS, message: /was applied at revision/ });
   });
 
   it('compares with negative numbers', async () => {

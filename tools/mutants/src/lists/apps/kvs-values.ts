@@ -37,4 +37,11 @@ export const KVS_VALUES: readonly Mutant[] = [
   values('a-move-always-drops-damaged-keys', SALVAGE, 'value-log', '!this.#folder.dropsDamagedKeys', 'false'),
   state('a-damaged-value-is-returned-as-empty', DAMAGE, 'response-keys', '      this.damage = error;\n', ''),
   state('a-damaged-value-equals-any-of-its-length', SALVAGE, 'compare', '=== crc32c(value)', '!== crc32c(value) + 0.5'),
+  state(
+    'a-new-command-compares-a-damaged-value',
+    SALVAGE,
+    'compare',
+    'comparisons.length === 0',
+    'comparisons.length >= 0',
+  ),
 ];

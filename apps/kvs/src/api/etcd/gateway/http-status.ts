@@ -13,6 +13,8 @@ const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
   [GrpcStatus.RESOURCE_EXHAUSTED]: 429,
   [GrpcStatus.UNAVAILABLE]: 503,
   [GrpcStatus.DEADLINE_EXCEEDED]: 504,
+  // The request was applied. grpc-gateway has 500, after which clients repeat it.
+  [GrpcStatus.DATA_LOSS]: 424,
 };
 
 export function httpStatusOf(code: GrpcStatus): number {

@@ -127,19 +127,23 @@ async function writingTxn(
   const { revision, result } = await store.change(wanted, NO_OPTIONS);
   const response = new TxnResponse(request, result, revision);
   if (!response.isCut) return { revision, body: response.body };
-  try {
-    return { revision, body: await completed(response, await views.pin(call)) };
-  } catch (error) {
-    // The original error could make this node or the client repeat a transaction that is applied.
+  // The original error could make this node or the client repeat a transaction that is applied.
+  const fail = (error: unknown): never => {
     const { code, message } = asEtcdError(error);
     const applied = `the transaction was applied at revision ${revision}`;
     const text = `${applied}, but its ranges could not be read (${message}): do not repeat it`;
-    throw new EtcdError(code === GrpcStatus.INTERNAL ? code : GrpcStatus.UNKNOWN, text, { cause: error });
-  }
+    throw new EtcdError(code === GrpcStatus.INTERNAL ? code : GrpcStatus.DATA_LOSS, text, { cause: error });
+  };
+  const view = await views.pin(call).catch(fail);
+  return { revision, body: await completed(response, view, fail).catch(fail) };
 }
 
-async function completed(response: TxnResponse, view: View): Promise<TxnBody & MaybePaged> {
-  await closeOnFailure(view, () => response.complete(view));
+async function completed(
+  response: TxnResponse,
+  view: View,
+  fail?: (error: unknown) => never,
+): Promise<TxnBody & MaybePaged> {
+  await closeOnFailure(view, () => response.complete(view, fail));
   return { ...response.body, [VIEW]: view };
 }
 

@@ -11,6 +11,14 @@ export class Pages<T> implements AsyncIterable<readonly T[]> {
   [Symbol.asyncIterator](): AsyncIterator<readonly T[]> {
     return this.#iterate();
   }
+
+  /** The same pages, with `fail` to replace their errors. */
+  catch(fail: (error: unknown) => never): Pages<T> {
+    return new Pages(() => {
+      const pages = this.#iterate();
+      return { next: () => pages.next().catch(fail) };
+    });
+  }
 }
 
 /** The property of a response that has the view from which its `Pages` are read. The sender closes the view. */

@@ -4,6 +4,7 @@ import { segmentsOf } from '../../../machine/history/key-view.js';
 import { type Bounds, boundsOf } from '../../../machine/tree/keys.js';
 import { keyValueOf, prevKvOf, rangeBodyOf, type RangeBody } from '../methods/responses.js';
 import { LongRange } from './long-range.js';
+import { Pages } from './pages.js';
 import { EtcdRange } from '../methods/range.js';
 import { deletionOf, putOf } from '../methods/requests.js';
 import type { View } from '../../views.js';
@@ -53,7 +54,7 @@ export class TxnResponse {
   }
 
   /** Evaluates the cut ranges on the history of a view. @throws {EtcdError} */
-  async complete(view: View): Promise<void> {
+  async complete(view: View, onPageError?: (error: unknown) => never): Promise<void> {
     const written = this.#writes.map(boundsOfWrite);
     for (const { wanted, response, writes } of this.#cut) {
       const { request } = wanted;
@@ -62,7 +63,8 @@ export class TxnResponse {
         request.revision === 0
           ? segmentsOf(bounds, written.slice(0, writes), this.#before, this.#after)
           : [{ bounds, revision: request.revision }];
-      Object.assign(response, await new LongRange(view, wanted, segments).evaluate(response.count, false));
+      const { kvs, ...rest } = await new LongRange(view, wanted, segments).evaluate(response.count, false);
+      Object.assign(response, rest, { kvs: onPageError && kvs instanceof Pages ? kvs.catch(onPageError) : kvs });
       await view.pause();
     }
   }
