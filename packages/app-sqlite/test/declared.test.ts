@@ -55,13 +55,10 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.commands.sql(['INSERT INTO t VALUES (?)', NaN]))).to.include('parameter 1 is NaN');
   });
 
-  it('optimizes a full-text index only by a command', async () => {
-    const schema = "CREATE VIRTUAL TABLE f USING fts4(a); INSERT INTO f VALUES ('x')";
-    const sql = 'SELECT "Optimize" (f) FROM f';
-    await using cluster = await testCluster(sqlApp(schema), OPTIONS);
-    expect(await failure(cluster.queries.read(sql))).to.include('optimize() is not allowed');
-    expect(() => sqlApp(`${schema}; CREATE VIEW v AS ${sql}`)).to.throw('optimize() is not allowed');
-    await cluster.commands.sql("INSERT INTO f (f) VALUES ('optimize')");
+  it('refuses virtual tables of FTS3 and FTS4', () => {
+    for (const module of ['fts3', "'FTS4'", '"fts4"'])
+      expect(() => sqlApp(`CREATE VIRTUAL TABLE "using" USING ${module}(a)`)).to.throw('use one of fts5');
+    sqlApp('CREATE VIRTUAL TABLE f USING "FTS5"(a); CREATE TABLE optimize (a)');
   });
 
   it('explains a result that is too large', async () => {

@@ -27,12 +27,6 @@ describe('a snapshot of a database', () => {
       'INSERT INTO t VALUES (2)',
     ],
     [
-      'a shadow table that a command has caused',
-      'CREATE VIRTUAL TABLE f USING fts3(a)',
-      ['exec', "INSERT INTO f (f) VALUES ('automerge=2')"],
-      "INSERT INTO f VALUES ('x')",
-    ],
-    [
       'JSON that a default or a view builds, and that a column or an index reads',
       `CREATE TABLE json_set (v DEFAULT (json_object('a', json('[1]'))), g AS (v -> 'a') STORED);
        CREATE INDEX i ON json_set (json_extract(v, '$.a')); CREATE VIEW w AS SELECT json_array(v, g) FROM json_set`,
@@ -80,11 +74,6 @@ describe('a snapshot of a database', () => {
       'CREATE TABLE t (v, a AS (date(v)))',
       "ALTER TABLE t DROP a; INSERT INTO t VALUES ('now'); ALTER TABLE t ADD a AS (date(v))",
       "the column t.a (date('now')",
-    ],
-    [
-      'CREATE TABLE t (a); CREATE VIRTUAL TABLE f USING fts4(content=t)',
-      'CREATE TABLE n (a); DROP TABLE t; ALTER TABLE n RENAME TO t',
-      'the table f (no such table',
     ],
     [
       `CREATE TABLE t (${Array.from({ length: 2_000 }, (_, i) => `c${i}`).join()})`,

@@ -23,12 +23,14 @@ function differences(actual: string, declared: string): string {
   return found;
 }
 
-function migrate(from: string, sql: string, to: string): void {
+function migrate(from: string, change: string | ((db: Database) => unknown), to: string): void {
   const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
   try {
     writer.migrate([{ app: sqlApp(from), run: () => undefined }], { now: 0 }, true);
     writer.commit();
-    writer.migrate([{ app: sqlApp(to), run: (db) => (db as Database).exec(sql) }], { now: 0 }, false);
+    const run = typeof change === 'string' ? (db: Database) => db.exec(change) : change;
+    writer.migrate([{ app: sqlApp(to), run: (db) => run(db as Database) }], { now: 0 }, false);
+    writer.commit();
   } finally {
     writer.connection.close();
   }
@@ -52,7 +54,7 @@ describe('a migration', () => {
       expect(replace('')).to.throw(`${message} cannot run (no such table: main.u)`);
     });
 
-  for (const module of ['fts5(a)', 'fts4(a)', 'rtree(id, x, y)'])
+  for (const module of ['fts5(a)', 'rtree(id, x, y)'])
     it(`may rename and drop a table of ${module}`, () => {
       const table = (name: string): string => `CREATE VIRTUAL TABLE ${name} USING ${module};`;
       migrate(
@@ -69,18 +71,23 @@ describe('a migration', () => {
     );
   });
 
-  for (const [table, module] of [
-    ['f_content', 'fts5(a, content=f_content)'],
-    ['f_stat', 'fts3(a)'],
-  ])
-    it(`cannot make ${table} read-only by adding ${module}`, () => {
-      const [own, added] = [`CREATE TABLE ${table} (a);`, `CREATE VIRTUAL TABLE f USING ${module}`];
-      expect(() => migrate(own, added, own + added)).to.throw('a virtual table reserves that name');
-    });
+  it('cannot make a table read-only by adding a virtual table', () => {
+    const [own, added] = ['CREATE TABLE f_content (a);', 'CREATE VIRTUAL TABLE f USING fts5(a, content=f_content)'];
+    expect(() => migrate(own, added, own + added)).to.throw('a virtual table reserves that name');
+  });
 
-  it('accepts the shadow table that FTS3 creates at a merge', () => {
-    const table = (name: string): string => `CREATE VIRTUAL TABLE ${name} USING fts3(a);`;
-    migrate(`${table('f')} INSERT INTO f (f) VALUES ('merge=2,2')`, 'ALTER TABLE f RENAME TO g', table('g'));
+  it('cannot leave a virtual table without one of its shadow tables', () => {
+    const table = (name: string): string =>
+      `CREATE VIRTUAL TABLE ${name} USING fts5(a, b UNINDEXED, content='', contentless_unindexed=1)`;
+    expect(() => migrate(table('f'), 'ALTER TABLE f RENAME TO g; DROP TABLE f_content', table('g'))).to.throw(
+      'g_content',
+    );
+  });
+
+  it('can be committed after it has undone the creation of a virtual table', () => {
+    const undone = (db: Database) =>
+      db.exec("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('x'); SELECT y");
+    migrate('', (db) => expect(db.transaction(() => undone(db))).to.throw('no such column'), '');
   });
 
   it('sees a table that a dropped virtual table has left, as a restarted node does', () => {
@@ -90,14 +97,17 @@ describe('a migration', () => {
     migrate(schema, drops, schema + drops);
   });
 
-  for (const module of ['fts4(a)', 'fts5(a)'])
-    it(`keeps the buffered terms of ${module} when it drops another virtual table`, () => {
-      const kept = `CREATE TABLE n (n CHECK (n = 2)); CREATE VIRTUAL TABLE f USING ${module};`;
-      const insert = "INSERT INTO f VALUES ('x');";
-      const check =
-        "INSERT INTO n SELECT count(*) FROM f WHERE f MATCH 'x'; INSERT INTO f (f) VALUES ('integrity-check')";
-      migrate(`${kept} CREATE VIRTUAL TABLE g USING fts3tokenize`, `${insert} DROP TABLE g; ${insert} ${check}`, kept);
-    });
+  it('keeps the buffered terms of FTS5 when it drops another virtual table', () => {
+    const kept = 'CREATE TABLE n (n CHECK (n = 2)); CREATE VIRTUAL TABLE f USING fts5(a);';
+    const insert = "INSERT INTO f VALUES ('x');";
+    const check =
+      "INSERT INTO n SELECT count(*) FROM f WHERE f MATCH 'x'; INSERT INTO f (f) VALUES ('integrity-check')";
+    migrate(
+      `${kept} CREATE VIRTUAL TABLE g USING fts5vocab(f, row)`,
+      `${insert} DROP TABLE g; ${insert} ${check}`,
+      kept,
+    );
+  });
 
   const INDEX = '(a, b); CREATE INDEX i ON t';
   for (const [actual, declared, message] of [

@@ -54,7 +54,6 @@ describe('a statement', () => {
       `${TEXTS}; CREATE VIRTUAL TABLE v USING fts5vocab(f, instance)`,
       "REPLACE INTO f (rowid, a) SELECT doc, 'removed' FROM v WHERE term >= 'b'",
     ],
-    ['SQL_REFUSED', `${ROWS}; ${TEXTS.replace('fts5', 'fts4')}`, 'INSERT INTO t (v) SELECT optimize(f) FROM f'],
     [
       'SQLITE_CONSTRAINT',
       'CREATE TABLE t (a PRIMARY KEY, b, c) WITHOUT ROWID',
@@ -150,7 +149,7 @@ describe('a statement', () => {
 });
 
 describe('a row of a virtual table', () => {
-  for (const module of ['fts5(a UNINDEXED)', 'fts4(a, notindexed=a)', 'rtree(id, x, y, +a)'])
+  for (const module of ['fts5(a UNINDEXED)', 'rtree(id, x, y, +a)'])
     it(`is limited without a scan, also after a snapshot: ${module}`, async () => {
       const app = sqlApp(`CREATE VIRTUAL TABLE f USING ${module}`);
       await using first = new TestReplica(app);

@@ -5,7 +5,7 @@ import { setsFullTextOption } from './full-text-options.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { ROW_SIZE_ERROR, selectLargeRow } from './row-limits.js';
 import { allObjectsOf, createObject, hasTable, indexedFunctions, tablesOf } from './schema.js';
-import { isCreatedOnDemand, shadowTablesOf } from './shadow-tables.js';
+import { shadowTablesOf } from './shadow-tables.js';
 import { quoteName, tokenize } from './tokens.js';
 
 /**
@@ -37,11 +37,14 @@ export function checkCopyable(module: string, connection: Connection): void {
   try {
     const shadows = shadowTablesOf(connection);
     for (const object of objects) {
-      const [type, name, sql] = object;
-      if (type === 'table' && shadows.includes(name) && !hasTable(copy, name) && !isCreatedOnDemand(sql))
+      const [type, name] = object;
+      if (type === 'table' && shadows.includes(name) && !hasTable(copy, name))
         throw refused(`the table ${name}`, 'a virtual table reserves that name. Rename one of them');
       check(`${type} ${name}`, 'drop it, and create it again', () => createObject(copy, object));
     }
+    const missing = shadowTablesOf(copy).find((name) => !shadows.includes(name));
+    if (missing !== undefined)
+      throw refused(`a virtual table without its table ${missing}`, 'instead of renaming it, create a new one');
   } finally {
     copy.close();
   }

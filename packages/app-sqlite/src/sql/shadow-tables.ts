@@ -7,20 +7,17 @@ export function shadowTablesOf(connection: Connection): string[] {
   return connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'shadow'").flat();
 }
 
-/** FTS3 creates this shadow table at its first merge. All others are created with their virtual table. */
-export function isCreatedOnDemand(sql: string): boolean {
-  return /_stat['"]\(id INTEGER PRIMARY KEY, value BLOB\)$/.test(sql);
-}
-
 /**
- * Runs a statement that may drop a virtual table. The connection would treat the tables that remain as shadow tables
- * until a restart, so nodes would differ in the statements that they accept.
+ * Runs a statement that may create or drop a virtual table. The connection would treat the tables that a drop leaves as
+ * shadow tables until a restart, so nodes would differ in the statements that they accept.
  */
 export function changeSchema<T>(connection: Connection, run: () => T): T {
   const count = (): number => Number(connection.all(COUNT_VIRTUAL)[0]?.[0]);
   const before = count();
   const result = run();
-  // The savepoint makes the other virtual tables write their buffers, which their next instances could not see.
-  if (count() < before) connection.exec('SAVEPOINT _lol_flush; RELEASE _lol_flush; PRAGMA writable_schema = RESET');
+  // A new virtual table ignores rollbacks until it has seen a savepoint. A savepoint also makes each virtual table
+  // write its buffer, which the instance after a reset could not see.
+  connection.exec('SAVEPOINT _lol_flush; RELEASE _lol_flush');
+  if (count() < before) connection.exec('PRAGMA writable_schema = RESET');
   return result;
 }

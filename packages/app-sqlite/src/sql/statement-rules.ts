@@ -30,6 +30,9 @@ const REFUSED = new Map([
   ['vacuum', 'it renumbers rows. SQLite reuses free pages without it'],
 ]);
 
+/** FTS3 and FTS4 can write from a query, and can fail a COMMIT after all statements have succeeded. */
+const MODULES = ['fts5', 'fts5vocab', 'rtree', 'rtree_i32'];
+
 /** Tables, columns and functions that depend on the file or the connection. */
 const LOCAL_NAME =
   /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|fts3_tokenizer|fts5_source_id|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
@@ -61,12 +64,9 @@ export function checkStatement(text: string, allTokens = tokenize(text)): Statem
   // The name of a new object is at most the seventh token: CREATE VIRTUAL TABLE IF NOT EXISTS temp.name
   if (kind === 'schema' && /^create temp(orary)? | '?temp'? \./.test(names.slice(0, 8).join(' ')))
     throw refused('a temporary object', ONE_FILE);
-  // No other function writes. Views and triggers pass this check too, so a statement of the kind `read` only reads.
-  if (names.some((name, position) => name === 'optimize' && words[position + 1] === '('))
-    throw refused(
-      'optimize()',
-      "it writes, and its result differs between nodes. Use INSERT INTO f (f) VALUES ('optimize')",
-    );
+  const module = words[1] === 'virtual' && kind === 'schema' ? tokens[words.indexOf('using') + 1] : undefined;
+  if (module !== undefined && !MODULES.includes(unquote(module)))
+    throw refused(`a virtual table of ${module.text}`, `use one of ${MODULES.join(', ')}`);
   refuseReplacingUpdate(tokens);
   const parameters: string[] = [];
   let sql = '';

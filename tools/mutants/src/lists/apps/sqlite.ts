@@ -113,11 +113,11 @@ export const SQLITE: readonly Mutant[] = [
     'if (steps.length < 0) store.file',
   ),
   one(
-    'sqlite-a-select-optimizes-an-index',
-    'replicas apply alike',
-    'sql/statement-rules',
-    "name === 'optimize'",
-    "name === 'never'",
+    'sqlite-a-new-virtual-table-ignores-rollbacks',
+    'a command is atomic',
+    'sql/shadow-tables',
+    'SAVEPOINT _lol_flush; RELEASE _lol_flush',
+    '',
   ),
   one(
     'sqlite-an-update-replaces-rows',
