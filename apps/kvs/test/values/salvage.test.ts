@@ -93,6 +93,14 @@ describe('a damaged value, with the file "salvage"', function () {
     expect(validate('a')).to.not.throw();
   });
 
+  it('limits the bytes that the leader reads to check a command', async () => {
+    using replica = await salvaging();
+    replica.apply(put('large', 'v'.repeat(2 ** 20)));
+    const comparisons = Array.from({ length: 33 }, () => when('large', '!=', { field: 'value', value: bytes('') }));
+    const payload = encodeCommand(txn(comparisons, [put('then')]));
+    expect(() => replica.app.validate(payload, { clusterVersion: 6 })).to.throw('compare at most');
+  });
+
   it('does not take values for equal because each ends with its own checksum', async () => {
     const framed = (letter: string): Buffer => {
       const value = Buffer.alloc(2004, letter);
@@ -104,10 +112,13 @@ describe('a damaged value, with the file "salvage"', function () {
     expect(() => replica.apply(command)).to.throw(AppFailedError);
   });
 
-  it('is left out of a move with the file "drop-damaged"', async () => {
+  it('is left out of a move if the file "drop-damaged" lists its key', async () => {
     using replica = await salvaging();
-    writeFileSync(path.join(replica.folder, 'drop-damaged'), '');
     const { store } = replica.app;
+    const list = path.join(replica.folder, 'drop-damaged');
+    writeFileSync(list, '6261\n62616464\n');
+    expect(() => encodeKeys(store, ALL, 10_000)).to.throw(CorruptionError);
+    writeFileSync(list, '\uFEFF626164\r\n\r\n676F6F64\r\n');
     expect(encodeKeys(store, ALL, 10_000)).to.deep.equal(encodeKeys(store, { ...ALL, from: 'good' }, 10_000));
     expect(replica.warnings.join()).to.include('a move drops the key "bad"');
   });

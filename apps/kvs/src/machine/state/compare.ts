@@ -1,6 +1,6 @@
 import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
-import { type Compare, MAX_TXN_KEYS, type Operation, type Relation } from '@lolraft/kvs-client';
-import { crc32c } from '@lolraft/raft-core';
+import { type Compare, MAX_TXN_KEYS, MAX_VALUE_BYTES, type Operation, type Relation } from '@lolraft/kvs-client';
+import { crc32c, InvalidArgumentError } from '@lolraft/raft-core';
 import { boundsOf } from '../tree/keys.js';
 import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
@@ -32,15 +32,22 @@ export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey
 /**
  * During a salvage, keeps a command out of the log if it compares a damaged value. A checksum cannot prove equality.
  * @throws {DamagedValueError}
+ * @throws {InvalidArgumentError} if this check would block the leader for long.
  */
 export function checkComparedValues(operation: Operation, store: Store): void {
-  let keys = 0;
-  const read = (found: Version): boolean => {
-    if (found.isReference) found.copyValue(Buffer.allocUnsafe(found.valueLength), 0);
-    return ++keys < MAX_TXN_KEYS;
-  };
   const comparisons = valueComparisons(operation);
   if (comparisons.length === 0 || store.history.values?.isSalvaging !== true) return;
+  let keys = 0;
+  let bytes = 0;
+  const read = (found: Version): boolean => {
+    bytes += found.valueLength;
+    if (++keys > MAX_TXN_KEYS || bytes > MAX_VALUE_BYTES)
+      throw new InvalidArgumentError(
+        `during a salvage, compare at most ${MAX_TXN_KEYS} values and ${MAX_VALUE_BYTES} bytes in one transaction`,
+      );
+    if (found.isReference) found.copyValue(Buffer.allocUnsafe(found.valueLength), 0);
+    return true;
+  };
   for (const each of comparisons) complete(store.visit(boundsOf(each), new WorkBudget(), read));
 }
 

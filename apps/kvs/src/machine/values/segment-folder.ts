@@ -1,5 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, type StatsFs, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+  type StatsFs,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
@@ -13,7 +23,7 @@ import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.
 const DAMAGE_MARK = 'damaged';
 /** While this file exists, a damaged value fails only its read. An operator creates and deletes it. */
 const SALVAGE_MARK = 'salvage';
-/** While this file exists too, a shard move drops the keys whose values are damaged. */
+/** Lists the keys, in hexadecimal, that a shard move may drop during a salvage if their values are damaged. */
 const DROP_MARK = 'drop-damaged';
 export const MARKS: readonly string[] = [DAMAGE_MARK, SALVAGE_MARK, DROP_MARK];
 /** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
@@ -246,8 +256,9 @@ export class SegmentFolder implements SegmentOwner {
     return this.#has(SALVAGE_MARK);
   }
 
-  get dropsDamagedKeys(): boolean {
-    return this.#has(DROP_MARK);
+  mayDrop(key: Uint8Array): boolean {
+    const list = this.#has(DROP_MARK) ? readFileSync(path.join(this.path, DROP_MARK), 'utf8') : '';
+    return list.toLowerCase().split(/\s+/).includes(Buffer.from(key).toString('hex'));
   }
 
   damaged(what: string): Error {

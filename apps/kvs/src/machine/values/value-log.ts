@@ -85,7 +85,7 @@ export class ValueLog {
 
   /** Whether an operator lets a shard move drop this key, whose value is damaged. If so, it is logged. */
   dropsFromMove({ keyBytes }: Version): boolean {
-    if (!this.#folder.dropsDamagedKeys) return false;
+    if (!this.#folder.mayDrop(keyBytes)) return false;
     this.#folder.warn(`a move drops the key ${describeKey(keyBytes)}, because its value is damaged`);
     return true;
   }

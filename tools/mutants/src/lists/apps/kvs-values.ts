@@ -34,7 +34,7 @@ export const KVS_VALUES: readonly Mutant[] = [
   values('the-scrubber-skips-the-history', SCRUB, 'check-values', 'firstAfter(Infinity)', 'firstAfter(0)'),
   values('the-scrubber-follows-new-keys', SCRUB, 'check-values', '> revision)', '> revision + Infinity)'),
   values('a-shared-value-is-not-counted', DURABLE, 'value-log', '    this.retain(version);\n', ''),
-  values('a-move-always-drops-damaged-keys', SALVAGE, 'value-log', '!this.#folder.dropsDamagedKeys', 'false'),
+  values('a-move-always-drops-damaged-keys', SALVAGE, 'value-log', '!this.#folder.mayDrop(keyBytes)', 'false'),
   state('a-damaged-value-is-returned-as-empty', DAMAGE, 'response-keys', '      this.damage = error;\n', ''),
   state('a-damaged-value-equals-any-of-its-length', SALVAGE, 'compare', '=== crc32c(value)', '!== crc32c(value) + 0.5'),
   state(
