@@ -22,6 +22,16 @@ describe('a damaged FTS5 index', () => {
       await test.sql("INSERT INTO f (f) VALUES ('rebuild')");
       expect(await test.state()).to.equal(intact);
     });
+
+  it('fails the command that merges it, so that the node reaches the comparison', async () => {
+    await using test = new TestReplica(sqlApp("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam')"));
+    await test.sql('SELECT 1');
+    const other = new Connection(BINDING, path.join(test.folder, 'app.db'), 'load');
+    other.exec("UPDATE f_data SET block = unhex('ffffffff' || substr(hex(block), 9)) WHERE id > 10");
+    other.close();
+    const inserts = Array.from({ length: 40 }, () => ['sql', "INSERT INTO f VALUES ('x')"] as const);
+    expect(await test.batch(...inserts)).to.include('SQLITE_CORRUPT_VTAB');
+  });
 });
 
 describe('damage that SQLite does not notice', () => {
@@ -49,7 +59,7 @@ describe('a damaged index', () => {
     it(`stops the node, also beside a virtual table: ${sql}`, async () => {
       await using test = new TestReplica(
         sqlApp(`CREATE TABLE t (v); CREATE INDEX i ON t (v); CREATE VIRTUAL TABLE f USING fts5(a);
-          CREATE VIRTUAL TABLE unused USING fts5(v, content=absent, content_rowid=v);
+          CREATE VIRTUAL TABLE unused USING fts5(v, content='', content_rowid=v);
           CREATE VIRTUAL TABLE external USING fts5(v, content='t', content_rowid=v)`),
       );
       await test.batch(['exec', "INSERT INTO t VALUES (1); INSERT INTO f VALUES ('x')"]);

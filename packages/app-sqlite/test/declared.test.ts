@@ -55,6 +55,13 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.commands.sql(['INSERT INTO t VALUES (?)', NaN]))).to.include('parameter 1 is NaN');
   });
 
+  it('has equal nodes after a rename of a virtual table, and a write to its shadow table', async () => {
+    const schema = 'CREATE VIRTUAL TABLE f USING fts5(a); ALTER TABLE f RENAME TO g';
+    await using cluster = await testCluster(sqlApp(schema), OPTIONS);
+    for (let i = 0; i < 3; i++) await cluster.commands.sql("INSERT INTO g VALUES ('x')");
+    expect(await failure(cluster.commands.sql('DELETE FROM g_content'))).to.include('may not be modified');
+  });
+
   it('refuses virtual tables of FTS3 and FTS4', () => {
     for (const module of ['fts3', "'FTS4'", '"fts4"'])
       expect(() => sqlApp(`CREATE VIRTUAL TABLE "using" USING ${module}(a)`)).to.throw('use one of fts5');

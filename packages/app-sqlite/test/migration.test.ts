@@ -64,6 +64,19 @@ describe('a migration', () => {
       );
     });
 
+  it('cannot rename a column that a full-text index reads', () => {
+    const schema = (column: string) => `CREATE TABLE t (${column}); CREATE VIRTUAL TABLE f USING fts5(a, content='t')`;
+    expect(() => migrate(schema('a'), 'ALTER TABLE t RENAME a TO b', schema('b'))).to.throw('a search in f cannot run');
+  });
+
+  it('cannot set options with which FTS5 fails later', () => {
+    const schema = 'CREATE VIRTUAL TABLE f USING fts5(a)';
+    const set = (option: string) => () => migrate(schema, `INSERT INTO f (f, rank) VALUES (${option})`, schema);
+    expect(set("'PGSZ', '65536'")).to.throw('pgsz above');
+    expect(set("'crisismerge', 2000")).to.throw('crisismerge above');
+    expect(set("'crisismerge', 64")).to.not.throw();
+  });
+
   it('cannot drop the parent of a foreign key', () => {
     const child = 'CREATE TABLE c (p REFERENCES P);';
     expect(() => migrate(`${child} CREATE TABLE p (id PRIMARY KEY)`, 'DROP TABLE p', child)).to.throw(

@@ -2,13 +2,14 @@ import { type Environment, type RunningQuery, synchronous } from '@lolraft/app/i
 import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
+import { warnIfUnhandled } from './detached-errors.js';
 import { asAppError, refused } from './errors.js';
 import { withRankErrorCode } from './rank-errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import type { Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
-import { changeSchema } from './shadow-tables.js';
+import { changeSchema, refuseShadowWrites } from './shadow-tables.js';
 import { checkStatement, type StatementInfo } from './statement-rules.js';
 import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
@@ -146,6 +147,7 @@ export class AppDatabase implements Database {
     const tokens = tokenize(text);
     const info = checkStatement(text, tokens);
     refuseInheritedReplace(this.#connection, tokens);
+    refuseShadowWrites(this.#connection, tokens);
     const native = this.#connection.prepare(info.sql);
     const kind = info.kind === 'write' && setsFullTextOption(this.#connection, tokens) ? 'schema' : info.kind;
     return { ...info, kind, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
@@ -159,7 +161,7 @@ export class AppDatabase implements Database {
     const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
     const { kind, queryOnly } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
-    const values = bind(prepared.parameters, parameters);
+    const values = warnIfUnhandled(() => bind(prepared.parameters, parameters));
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
@@ -183,6 +185,10 @@ export class AppDatabase implements Database {
   }
 
   #attempt<T>(run: (call: Call) => T): T {
+    return warnIfUnhandled(() => this.#runInCall(run));
+  }
+
+  #runInCall<T>(run: (call: Call) => T): T {
     const call = running?.call;
     if (call === undefined)
       throw new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended');

@@ -25,6 +25,7 @@ interface NativeDatabase {
   // better-sqlite3
   readonly inTransaction?: boolean;
   unsafeMode?(on: boolean): void;
+  enableDefensive?(isOn: boolean): void;
   // node:sqlite
   readonly isTransaction?: boolean;
 }
@@ -70,6 +71,14 @@ export class Connection {
             timeout: BUSY_TIMEOUT,
           });
     if (access === 'load') this.#native.unsafeMode?.(true);
+  }
+
+  /** Changes the access from `load` to `write`. */
+  endLoad(): void {
+    // Virtual tables have cached their empty shadow tables.
+    this.exec('PRAGMA writable_schema = RESET');
+    this.#native.unsafeMode?.(false);
+    this.#native.enableDefensive?.(true);
   }
 
   get inTransaction(): boolean {

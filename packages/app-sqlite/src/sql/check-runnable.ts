@@ -1,10 +1,10 @@
 import { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
 import { asAppError } from './errors.js';
-import { quoteName, tokenize } from './tokens.js';
+import { quoteName, tokenize, unquote } from './tokens.js';
 
 /**
- * SQLite resolves the names in a foreign key, view or trigger only when a statement uses it.
+ * SQLite resolves the names in a foreign key, view, trigger or full-text index only when a statement uses it.
  * @throws {AppError}
  */
 export function checkRunnable(connection: Connection): void {
@@ -20,14 +20,30 @@ export function checkRunnable(connection: Connection): void {
   for (const [type, table, sql] of objects) {
     // These words are reserved, so the first one is the event of a trigger.
     const event = tokenize(sql).find(({ text }) => ['insert', 'update', 'delete'].includes(text))?.text;
-    try {
-      connection.prepare(statementFor(connection, table, event));
-    } catch (thrown) {
-      const error = asAppError(thrown);
-      if (error === undefined) throw thrown;
-      const what = type === 'view' ? `the view ${table}` : `a trigger for each ${event} on ${table}`;
-      throw new AppError(error.appCode, `${what} cannot run (${error.message}): drop it, or create a corrected one`);
-    }
+    const what = type === 'view' ? `the view ${table}` : `a trigger for each ${event} on ${table}`;
+    check(what, () => connection.prepare(statementFor(connection, table, event)));
+  }
+  const virtual = "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY name";
+  for (const [name, sql] of connection.all<[string, string]>(virtual))
+    if (hasExternalContent(sql))
+      check(`a search in ${name}`, () => connection.prepare(`SELECT * FROM ${quoteName(name)} LIMIT 1`).get());
+}
+
+function hasExternalContent(sql: string): boolean {
+  return tokenize(sql)
+    .map(unquote)
+    .some(
+      (word, i, words) => word === 'content' && words[i + 1] === '=' && !['', ',', ')'].includes(words[i + 2] ?? ''),
+    );
+}
+
+function check(what: string, run: () => unknown): void {
+  try {
+    run();
+  } catch (thrown) {
+    const error = asAppError(thrown);
+    if (error === undefined) throw thrown;
+    throw new AppError(error.appCode, `${what} cannot run (${error.message}): drop it, or create a corrected one`);
   }
 }
 

@@ -1,6 +1,10 @@
 import type { Connection } from './binding.js';
-import { foldCase, tableAt, type Token, unquote } from './tokens.js';
+import { refused } from './errors.js';
+import { shadowTablesOf } from './shadow-tables.js';
+import { foldCase, quoteName, tableAt, type Token, unquote } from './tokens.js';
 
+/** FTS5 accepts more. But offsets in a page have 16 bits, and an index with 2,000 segments reports a full disk. */
+const MAX_OPTIONS = { pgsz: 16_384, crisismerge: 64 };
 /** After the columns: one row that starts an action, and sets no option. */
 const ACTION = /^values \( '(merge|integrity-check)' , ([^()']|\([^()']*\))* \)( ;|$)/;
 
@@ -22,4 +26,14 @@ export function setsFullTextOption(connection: Connection, tokens: readonly Toke
     const virtual = connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'virtual'");
     return virtual.some(([each]) => foldCase(each) === table);
   });
+}
+
+/** @throws {AppError} `SQL_REFUSED` for an option with which later commands would fail on all nodes. */
+export function checkFullTextOptions(connection: Connection): void {
+  for (const table of shadowTablesOf(connection)
+    .filter((name) => name.endsWith('_config'))
+    .sort())
+    for (const [option, max] of Object.entries(MAX_OPTIONS))
+      if (connection.all(`SELECT 1 FROM ${quoteName(table)} WHERE lower(k) = ? AND v + 0 > ?`, option, max).length > 0)
+        throw refused(`${option} above ${max} in ${table}`, 'the index would stop working. Set a lower value');
 }

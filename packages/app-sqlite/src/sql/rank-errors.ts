@@ -64,7 +64,7 @@ function contentLookups(connection: Connection): SqlValue[][] {
     try {
       return connection.prepare(`EXPLAIN SELECT * FROM ${quoteName(table)} WHERE ${quoteName(key)} = 0`).all();
     } catch (error) {
-      // FTS5 accepts content that does not exist.
+      // A contentless index names no table.
       if ((error as { readonly errcode?: number }).errcode === ERROR) return [];
       throw error;
     }

@@ -1,10 +1,23 @@
 // A virtual table keeps its data in shadow tables, which the app cannot change. SQLite recognizes them by their names.
 import type { Connection } from './binding.js';
+import { refused } from './errors.js';
+import { foldCase, tableAt, type Token } from './tokens.js';
 
+const SHADOW_SUFFIX = /_(config|content|data|docsize|idx|node|parent|rowid)$/;
 const COUNT_VIRTUAL = "SELECT count(*) FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
 
 export function shadowTablesOf(connection: Connection): string[] {
   return connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'shadow'").flat();
+}
+
+/** SQLite refuses this in its defensive mode, which the node:sqlite of Node 22 lacks. @throws {AppError} */
+export function refuseShadowWrites(connection: Connection, tokens: readonly Token[]): void {
+  for (const [position, { text }] of tokens.entries()) {
+    if (text !== 'into' && text !== 'update' && (text !== 'from' || tokens[position - 1]?.text !== 'delete')) continue;
+    const table = foldCase(tableAt(tokens, position + (tokens[position + 1]?.text === 'or' ? 3 : 1)));
+    if (SHADOW_SUFFIX.test(table) && shadowTablesOf(connection).map(foldCase).includes(table))
+      throw refused(`a write to ${table}`, 'it belongs to a virtual table, and may not be modified');
+  }
 }
 
 /**

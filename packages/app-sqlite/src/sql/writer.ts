@@ -6,6 +6,7 @@ import { Connection } from './binding.js';
 import { checkCopyable } from './check-copyable.js';
 import { checkRunnable } from './check-runnable.js';
 import { asAppError, refused } from './errors.js';
+import { checkFullTextOptions } from './full-text-options.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
 import {
@@ -53,6 +54,7 @@ export class Writer {
   #virtualRows: readonly TableInfo[] = [];
   /** For each virtual table that stores values: the statement that finds a row above the limit. */
   #largeRowChecks: readonly string[] = [];
+  #hasVirtualTables = false;
   #isMigrating = false;
 
   constructor(module: string, connection: Connection, file?: SharedFile) {
@@ -101,6 +103,7 @@ export class Writer {
     return {
       state,
       commit: () => {
+        if (this.#hasVirtualTables) this.#flush();
         this.#checkRowids(this.#virtualRows);
         if (this.#largeRowChecks.some((sql) => this.#database.prepare(sql).get() !== undefined))
           throw new AppError('SQLITE_CONSTRAINT', ROW_SIZE_ERROR);
@@ -141,6 +144,8 @@ export class Writer {
       }
       // These checks read whole tables.
       if (call.hasWritten !== true) return;
+      this.#flush();
+      checkFullTextOptions(connection);
       this.#checkRowids(tablesOf(connection));
       checkRunnable(connection);
       checkCopyable(this.#module, connection);
@@ -154,6 +159,11 @@ export class Writer {
     } finally {
       this.#database.leave();
     }
+  }
+
+  /** FTS5 writes and merges its index at a savepoint. A failure of that must belong to this call, and not to COMMIT. */
+  #flush(): void {
+    this.#database.transaction(() => undefined)();
   }
 
   #enter(mode: Call['mode'], environment: Environment): Call {
@@ -180,6 +190,7 @@ export class Writer {
     this.hasDeferredKeys = texts.some((sql) => hasWord(sql, 'deferred'));
     this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
     const tables = tablesOf(connection);
+    this.#hasVirtualTables = tables.some(({ isShadow }) => isShadow);
     this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
     this.#largeRowChecks = tables.filter(hasVirtualValues).map(selectLargeRow);
     for (const [position, table] of tables.entries()) {

@@ -7,15 +7,7 @@ import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
 import { asAppError } from '../sql/errors.js';
 import { indexLargeRows } from '../sql/row-limits.js';
-import {
-  allObjectsOf,
-  createObject,
-  hasTable,
-  objectsOf,
-  type SchemaObject,
-  type TableInfo,
-  tablesOf,
-} from '../sql/schema.js';
+import { createObject, hasTable, objectsOf, type SchemaObject, type TableInfo, tablesOf } from '../sql/schema.js';
 import { quoteName, tokenize } from '../sql/tokens.js';
 import { toBlob } from '../sql/values.js';
 
@@ -26,11 +18,11 @@ type Cell = null | number | string | [type: 'integer' | 'real' | 'blob' | 'text'
 const LINE_LENGTH = 32 * 1024;
 const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: 'rowid', columns: ['name', 'seq'] };
 /** The layout of a full-text index depends on the borders of transactions. */
-const FULL_TEXT_INDEX = /_(data|idx|segments|segdir|stat)$/;
+const FULL_TEXT_INDEX = /_(data|idx)$/;
 
 /** The connection must be in a transaction. */
 export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'): Generator<Uint8Array, void> {
-  const objects = purpose === 'snapshot' ? allObjectsOf(connection) : objectsOf(connection);
+  const objects = objectsOf(connection);
   // Comments and white space of the schema may change without a new version.
   const words = (sql: string): string =>
     tokenize(sql)

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
-import { retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
+import { errorCode, retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage, isOpenError, storageFailed, WITHOUT_PEER } from '../sql/errors.js';
 import { Thread } from './thread.js';
@@ -155,18 +155,25 @@ export class OpenFile {
 
   /** See `WalBound.backpressure`. */
   backpressure(): Promise<void> | undefined {
-    return this.#wal.backpressure();
+    try {
+      return this.#wal.backpressure();
+    } catch (error) {
+      throw errorCode(error) === 'ENOENT' ? this.#deleted() : error;
+    }
   }
 
   async #check(inode: number): Promise<void> {
     // The writer would continue with its descriptor, but no snapshot or worker query could read that file.
-    if (statSync(this.#file, { throwIfNoEntry: false })?.ino !== inode)
-      throw new StorageFailedError(
-        `${this.#file} was deleted or replaced: restart this node to fetch a peer's copy. ` +
-          `${WITHOUT_PEER}. Read that before a restart, because this process still has the file open`,
-        undefined,
-      );
+    if (statSync(this.#file, { throwIfNoEntry: false })?.ino !== inode) throw this.#deleted();
     await this.#wal.shrinkIfIdle();
+  }
+
+  #deleted(): StorageFailedError {
+    return new StorageFailedError(
+      `${this.#file} was deleted or replaced: restart this node to fetch a peer's copy. ` +
+        `${WITHOUT_PEER}. Read that before a restart, because this process still has the file open`,
+      undefined,
+    );
   }
 
   /** A burst of connections can take all descriptors. A failed open has changed nothing, unlike a failed sync. */

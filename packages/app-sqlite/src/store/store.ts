@@ -160,8 +160,7 @@ export class Store {
         isFinished = true;
         if (folder === undefined) {
           await this.close();
-          // Virtual tables have cached their empty shadow tables.
-          connection.exec('PRAGMA writable_schema = RESET');
+          connection.endLoad();
           this.#writer = new Writer(this.#module, connection);
         } else {
           connection.close();

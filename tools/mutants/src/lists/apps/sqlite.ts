@@ -170,4 +170,11 @@ export const SQLITE: readonly Mutant[] = [
     'count() < before',
     'count() < before - 1',
   ),
+  one(
+    'sqlite-an-index-is-flushed-after-its-command',
+    'a command is atomic',
+    'sql/writer',
+    'if (this.#hasVirtualTables)',
+    'if (!this.#hasVirtualTables)',
+  ),
 ];
