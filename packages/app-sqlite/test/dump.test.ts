@@ -176,7 +176,12 @@ describe('a snapshot of a database', () => {
     writer.connection.close();
   });
 
-  for (const rows of ["('secure-delete', 1)", "('insttoken', 1)", "('automerge', 4), ('RANK', 'bm25(9)')"])
+  for (const rows of [
+    "('merge', -100)",
+    "('secure-delete', 1)",
+    "('insttoken', 1)",
+    "('automerge', 4), ('RANK', 'bm25(9)')",
+  ])
     it(`would lack a rolled back option of FTS5, so a command cannot set ${rows}`, async () => {
       await using replica = new TestReplica(sqlApp('CREATE VIRTUAL TABLE f USING fts5(a)'));
       expect(await replica.sql(`INSERT INTO f (f, rank) VALUES ${rows}`)).to.equal('SQL_REFUSED');

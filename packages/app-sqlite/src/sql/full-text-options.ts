@@ -5,8 +5,8 @@ import { foldCase, quoteName, tableAt, type Token, unquote } from './tokens.js';
 
 /** FTS5 accepts more. But offsets in a page have 16 bits, and an index with 2,000 segments reports a full disk. */
 const MAX_OPTIONS = { pgsz: 16_384, crisismerge: 64 };
-/** After the columns: one row that starts an action, and sets no option. */
-const ACTION = /^values \( '(merge|integrity-check)' , ([^()']|\([^()']*\))* \)( ;|$)/;
+/** After the columns: one row that starts an action. Repeated negative merges would pile up segments. */
+const ACTION = /^values \( ('merge' , \d{1,9}|'integrity-check' , ([^()']|\([^()']*\))*) \)( ;|$)/;
 
 /**
  * Whether a statement or a trigger may set an option of FTS5. The connection keeps some options after a rollback, and
