@@ -1,46 +1,47 @@
-import { spawnSync } from 'node:child_process';
+import { setImmediate } from 'node:timers/promises';
 import { expect } from 'chai';
-import { describe, it } from 'mocha';
+import { type BetterSQLite3Database, drizzle } from 'drizzle-orm/better-sqlite3';
+import { integer, sqliteTable } from 'drizzle-orm/sqlite-core';
+import { defineApp } from 'lolraft';
+import { testCluster } from 'lolraft/testing';
+import { sqlite } from '../src/index.js';
+import { BINDING } from './support/binding.js';
+import { failure } from './support/cluster.js';
+import { TestReplica } from './support/test-replica.js';
 
-/** Runs a command twice in a process of its own, because mocha handles rejections itself. */
-function run(body: string, ...flags: string[]) {
-  const program = `
-    import { sqlite } from '@lolraft/app-sqlite';
-    import { drizzle } from 'drizzle-orm/better-sqlite3';
-    import { integer, sqliteTable } from 'drizzle-orm/sqlite-core';
-    import { defineApp } from 'lolraft';
-    import { testCluster } from 'lolraft/testing';
-    const t = sqliteTable('t', { id: integer() });
-    const state = sqlite('CREATE TABLE t (id UNIQUE)', (db) => drizzle(db));
-    const app = defineApp({ name: 'a', state, commands: { go(db, _, context) { ${body}; } } });
-    const cluster = await testCluster(app, { sqlite: 'better-sqlite3' });
-    for (let i = 0; i < 2; i++) await cluster.commands.go();
-    await cluster.close();`;
-  return spawnSync(process.execPath, [...flags, '--input-type=module', '-e', program], {
-    cwd: import.meta.dirname,
-    encoding: 'utf8',
-  });
-}
+const t = sqliteTable('t', { at: integer({ mode: 'timestamp' }) });
+const state = sqlite('CREATE TABLE t (at NOT NULL)', (db) => drizzle(db as never));
+const MISTAKES: Record<string, (db: BetterSQLite3Database) => unknown> = {
+  'had ended': (db) => db.delete(t).execute(),
+  'NOT NULL': (db) => db.insert(t).values({}).execute(),
+  getTime: (db) =>
+    db
+      .insert(t)
+      .values({ at: 'today' as never })
+      .execute(),
+  'own error': () => Promise.resolve().then(() => expect.fail('own error')),
+};
 
-describe('a promise that a command drops', function () {
-  this.timeout(60_000);
+// Mocha fails the run at an unhandled rejection.
+describe('a dropped promise', () => {
+  for (const [message, mistake] of Object.entries(MISTAKES)) {
+    const app = defineApp({ name: 'a', state, commands: { go: (db) => void mistake(db) } });
 
-  for (const statement of [
-    'db.delete(t).execute()',
-    'db.insert(t).values({ id: 1 }).execute()',
-    "Promise.resolve().then(() => context.after(1, 'go'))",
-  ])
-    it(`causes a warning if ${statement} fails in it`, () => {
-      const { status, stderr } = run(statement);
-      expect(stderr).to.include('PROMISE_IN_COMMAND');
-      expect(status).to.equal(0);
+    it(`of a command is logged once, and ends no node: ${message}`, async () => {
+      await using test = new TestReplica(app);
+      await test.batch(['go', undefined], ['go', undefined]);
+      await setImmediate();
+      const lines = test.lines.filter((line) => line.startsWith('a promise of the command go'));
+      expect(lines).to.have.length(1);
+      expect(lines[0]).to.include(message);
     });
 
-  it('still ends the process for any other error', () => {
-    const body = "db.delete(t).execute(); Promise.reject(new Error('other'))";
-    expect(run(body, '--unhandled-rejections=warn').status).to.equal(0);
-    const { status, stderr } = run(body);
-    expect(stderr).to.include('Error: other');
-    expect(status).to.equal(1);
-  });
+    it(`fails a migration: ${message}`, async () => {
+      const previous = defineApp({ name: 'a', state, commands: { go: () => 1 } });
+      await using cluster = await testCluster(previous, { sqlite: BINDING });
+      await cluster.commands.go();
+      const next = defineApp({ ...previous, version: 2, previous, migrate: (db) => void mistake(db) });
+      expect(await failure(cluster.deploy(next))).to.include('created a promise');
+    });
+  }
 });

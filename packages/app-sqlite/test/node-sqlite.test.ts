@@ -20,6 +20,7 @@ describe('node:sqlite', function () {
         'damage',
         'determinism',
         'declared',
+        'dropped-promises',
         'dump',
         'migration',
         'statements',

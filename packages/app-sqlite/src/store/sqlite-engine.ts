@@ -28,6 +28,8 @@ import { Connection } from '../sql/binding.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
+import { CallWarnings } from './call-warnings.js';
+import { checkedStep, handlePromises } from './dropped-promises.js';
 import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
@@ -38,9 +40,6 @@ import { checkThreadProgram } from './thread.js';
 const SLICE = 8;
 /** Bytes of commands and responses between two checkpoints. A start reads that much. */
 const CHECKPOINT_BYTES = 4 * 1024 * 1024;
-/** Milliseconds from which a call is logged as slow, and between two such lines for one function. */
-const SLOW_CALL = 100;
-const SLOW_LOG_INTERVAL = 10_000;
 /** Milliseconds for which a transaction waits for a free descriptor. */
 const DESCRIPTOR_TIMEOUT = 10_000;
 
@@ -62,8 +61,7 @@ export class SqliteEngine implements Engine {
   readonly #machine: EngineMachine;
   readonly #store: Store;
   readonly #lockWait: LockWait;
-  readonly #log: (line: string) => void;
-  readonly #slowLoggedAt = new Map<string, number>();
+  readonly #warnings: CallWarnings;
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
   #needsDate = false;
   #bytesSinceCheckpoint = 0;
@@ -77,7 +75,7 @@ export class SqliteEngine implements Engine {
     if (options.folder !== undefined) checkThreadProgram();
     this.#machine = machine;
     this.#checkSchema();
-    this.#log = options.log;
+    this.#warnings = new CallWarnings(options.log);
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
@@ -302,10 +300,16 @@ export class SqliteEngine implements Engine {
     if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
     const transaction = this.#store.writer.begin(app, mode, environment);
     const startedAt = performance.now();
+    // A test cluster has no file. There, an unhandled rejection fails the test.
+    const stopHandling =
+      mode === 'write' && this.durableState !== undefined
+        ? handlePromises((error) => this.#warnings.rejected(`the command ${name}`, error))
+        : undefined;
     return {
       state: transaction.state,
       commit: () => transaction.commit(),
       end: () => {
+        stopHandling?.();
         try {
           transaction.end();
         } catch (error) {
@@ -313,7 +317,7 @@ export class SqliteEngine implements Engine {
             throw new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied');
           throw isDamage(error) ? this.#store.fail(error) : error;
         }
-        this.#logIfSlow(name, environment.index, startedAt);
+        this.#warnings.ended(name, environment.index, performance.now() - startedAt);
       },
     };
   }
@@ -334,21 +338,12 @@ export class SqliteEngine implements Engine {
     };
   }
 
-  #logIfSlow(name: string, index: number | undefined, startedAt: number): void {
-    const now = performance.now();
-    if (now - startedAt < SLOW_CALL || now - (this.#slowLoggedAt.get(name) ?? -Infinity) < SLOW_LOG_INTERVAL) return;
-    this.#slowLoggedAt.set(name, now);
-    const blocked = `has blocked this node for ${Math.round(now - startedAt)} ms: add an index`;
-    this.#log(
-      index === undefined
-        ? `the query ${name} ${blocked}, or use allInWorker`
-        : `the command ${name} at index ${index} ${blocked}, or split its work`,
-    );
-  }
-
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
+    const checked = steps.map((step) =>
+      checkedStep(step, isTrial, (error) => this.#warnings.rejected('migrate', error)),
+    );
     try {
-      this.#migrate(steps, environment, isTrial);
+      this.#migrate(checked, environment, isTrial);
     } catch (error) {
       if (!isDiskError(error)) throw error;
       throw new StorageFailedError(

@@ -36,13 +36,14 @@ export class TestReplica implements AsyncDisposable {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
   readonly replica: Replica;
   readonly log: AppliedCommand[] = [];
+  readonly lines: string[] = [];
   readonly responses: Uint8Array[] = [];
 
   constructor(app: DeclaredApp) {
     try {
       this.replica = new Replica(app, {
         workers: new Workers(app),
-        log: () => undefined,
+        log: (line) => void this.lines.push(line),
         folder: this.folder,
         sqlite: BINDING,
       });

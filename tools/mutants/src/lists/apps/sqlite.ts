@@ -177,4 +177,11 @@ export const SQLITE: readonly Mutant[] = [
     'if (this.#hasVirtualTables)',
     'if (!this.#hasVirtualTables)',
   ),
+  one(
+    'sqlite-a-migration-may-drop-a-promise',
+    'a command is atomic',
+    'store/dropped-promises',
+    'promises > 0',
+    'promises < 0',
+  ),
 ];
