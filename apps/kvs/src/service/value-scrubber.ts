@@ -23,7 +23,7 @@ export class ValueScrubber {
   };
   readonly #groups = new Map<string, StateFiles>();
   readonly #warn: (text: string) => void;
-  /** The group of each damaged key. */
+  /** The group of each finding. */
   #reported = new Map<string, string>();
   /** Whether the last pass has missed values, such as those of a state that was still loading. */
   #isIncomplete = false;
@@ -50,11 +50,11 @@ export class ValueScrubber {
     const found = new Map<string, string>();
     this.#isIncomplete = false;
     for (const [group, files] of this.#groups) {
-      const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }) => {
+      const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }, isCurrent) => {
         if (found.size >= MAX_NAMED_VALUES) return;
-        const name = describeKey(keyBytes);
+        const name = `${describeKey(keyBytes)} has a damaged value ${isCurrent ? 'now' : 'in its history'}`;
         if (!this.#reported.has(name))
-          this.#warn(`the key ${name} has a damaged value at revision ${modRevision}: ${message}. ${ADVICE}`);
+          this.#warn(`the key ${name}, from revision ${modRevision}: ${message}. ${ADVICE}`);
         found.set(name, group);
         this.#reported.set(name, group);
       });

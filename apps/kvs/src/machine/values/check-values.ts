@@ -13,27 +13,31 @@ const SKIP_BYTES = 16;
  * Calls `check` for each value that is in a segment, in short steps. Commands may be applied between the steps. They
  * move versions from the keys to the end of the history, so the history is visited last.
  */
-export function* checkValues(current: () => Store, check: (version: Version) => void): Generator<void, void> {
+export function* checkValues(
+  current: () => Store,
+  check: (version: Version, isCurrent: boolean) => void,
+): Generator<void, void> {
   const { revision } = current();
   let bytes = 0;
-  const endsStep = (version: Version | undefined, since: 'createRevision' | 'modRevision'): boolean => {
+  const endsStep = (version: Version | undefined, isCurrent: boolean): boolean => {
+    // A newer version of a key may share the value of an old one.
+    const since = isCurrent ? 'createRevision' : 'modRevision';
     const isSkipped = version === undefined || (version.exists && version[since] > revision);
     bytes += isSkipped ? SKIP_BYTES : VISIT_BYTES;
     if (!isSkipped && version.isReference) {
-      check(version);
+      check(version, isCurrent);
       bytes += READ_BYTES + version.valueLength;
     }
     return bytes >= STEP_BYTES;
   };
   for (let walk = current().walk(), found = walk.next(); found !== undefined; found = walk.next()) {
-    // A newer version of a key may share the value of an old one.
-    if (!endsStep(found, 'createRevision')) continue;
+    if (!endsStep(found, true)) continue;
     const next = `${found.key}\0`;
     for (; bytes >= STEP_BYTES; bytes -= STEP_BYTES) yield;
     walk = current().walk(next);
   }
   const end = current().history.firstAfter(Infinity);
   for (let number = current().history.firstAfter(0); number < end; number++)
-    if (endsStep(current().history.logged(number)?.replaced, 'modRevision'))
+    if (endsStep(current().history.logged(number)?.replaced, false))
       for (; bytes >= STEP_BYTES; bytes -= STEP_BYTES) yield;
 }

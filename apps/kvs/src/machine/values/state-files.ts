@@ -185,17 +185,17 @@ export class StateFiles implements DurableState {
    * Reads all values in steps. Damage is only reported.
    * @returns false if it has ended early, because the state is not loaded yet, or was replaced or closed.
    */
-  *check(onDamage: (version: Version, error: CorruptionError) => void): Generator<void, boolean> {
+  *check(onDamage: (version: Version, error: CorruptionError, isCurrent: boolean) => void): Generator<void, boolean> {
     const folder = this.#folder;
     const values = this.#values;
-    const read = (version: Version): void => {
+    const read = (version: Version, isCurrent: boolean): void => {
       const { isVerifying } = folder;
       folder.isVerifying = true;
       try {
         version.copyValue(Buffer.allocUnsafe(version.valueLength), 0);
       } catch (error) {
         if (!(error instanceof CorruptionError)) throw error;
-        onDamage(version, error);
+        onDamage(version, error, isCurrent);
       } finally {
         folder.isVerifying = isVerifying;
       }

@@ -19,6 +19,7 @@ import {
   OverloadedError,
   RaftError,
   StorageFullError,
+  UnavailableError,
 } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type { SessionOperation } from '../../model/service.js';
@@ -145,13 +146,19 @@ export class GroupWrites {
       relayResult(forward(request, options), waits ? this.#afterLocalApply(caller, options, origin) : caller);
       return undefined;
     }
-    const refused = this.#refuseHere(payload) ?? this.#refuseCommand(payload);
+    const refused = this.#refuseHere(payload);
     if (refused !== undefined) return refused;
     const cached = session === 0 ? undefined : this.#cachedResult(session, sequence);
     if (cached instanceof RaftError) return cached;
     if (cached !== undefined) {
       caller.resolve(cached);
       return undefined;
+    }
+    // The app may refuse now what it has applied before, so the cache comes first.
+    const invalid = this.#refuseCommand(payload);
+    if (invalid !== undefined) {
+      const isRetry = this.#deps.applier.sessions.answered(session, sequence, Infinity) !== undefined;
+      return isRetry ? new UnavailableError('the command was applied: retry for its response', 'unknown') : invalid;
     }
     const overCapacity = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
     if (overCapacity !== undefined) return overCapacity;

@@ -78,6 +78,27 @@ async function three(settings: Parameters<typeof cluster>[1] = {}, fold = false)
 describe('a session', () => {
   afterEach(endAll);
 
+  it('does not report an applied command as not applied if the app refuses its retry', async () => {
+    const { all, leader } = await three();
+    const options = { session: await open(all, leader), sequence: 1 };
+    const first = await write(all, leader, 'x', options);
+    const validate = (payload: Uint8Array) => void expect(decoder.decode(payload)).to.not.equal('x');
+    Object.assign(leader.app, { validate });
+    expect(await write(all, leader, 'x', options)).to.deep.equal(first);
+    expect(await write(all, leader, 'x', { ...options, sequence: 2 })).to.include({ outcome: 'not_applied' });
+
+    // The cache does not respond during a batch.
+    let finish: ((responses: Uint8Array[]) => void) | undefined;
+    leader.app.apply = () =>
+      new Promise((resolve) => {
+        finish = resolve;
+      });
+    watch(leader.group.write(encoder.encode('y')));
+    await all.until('the batch has begun', () => finish !== undefined);
+    expect(await write(all, leader, 'x', options)).to.include({ outcome: 'unknown' });
+    finish!([new Uint8Array()]);
+  });
+
   it('C1: applies a retried command once, and returns its original response', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);

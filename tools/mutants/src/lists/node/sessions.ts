@@ -139,6 +139,13 @@ export const SESSIONS: readonly Mutant[] = [
     'sessions.cache.end(ended);',
   ),
   core(
+    'a-refused-retry-counts-as-not-applied',
+    'rule 15',
+    'node/group/group-writes',
+    'return isRetry ?',
+    'return !isRetry ?',
+  ),
+  core(
     'a-kept-response-is-shared',
     'J1',
     'sessions/session-table',
