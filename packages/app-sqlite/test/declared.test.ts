@@ -62,6 +62,12 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.commands.sql('DELETE FROM g_content'))).to.include('may not be modified');
   });
 
+  it('refuses a wrapper that runs SQL at the start', async () => {
+    const state = sqlite('CREATE TABLE t (a)', (db) => db.prepare('SELECT 1').all());
+    const app = defineApp({ name: 'a', state, commands: { go: () => 1 } });
+    expect(await failure(testCluster(app, OPTIONS))).to.include('the database was used');
+  });
+
   it('refuses virtual tables of FTS3 and FTS4', () => {
     for (const module of ['fts3', "'FTS4'", '"fts4"'])
       expect(() => sqlApp(`CREATE VIRTUAL TABLE "using" USING ${module}(a)`)).to.throw('use one of fts5');

@@ -2,6 +2,7 @@
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';
+export { warnIfUnhandled } from './unhandled.js';
 // For lolraft/testing.
 export { errorMessage, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';

@@ -1,4 +1,4 @@
-import { type Environment, type RunningQuery, synchronous } from '@lolraft/app/internal';
+import { type Environment, type RunningQuery, synchronous, warnIfUnhandled } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
@@ -160,7 +160,7 @@ export class AppDatabase implements Database {
     const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
     const { kind, queryOnly } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
-    const values = bind(prepared.parameters, parameters);
+    const values = bindForApp(prepared.parameters, parameters);
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
@@ -186,7 +186,9 @@ export class AppDatabase implements Database {
   #attempt<T>(run: (call: Call) => T): T {
     const call = running?.call;
     if (call === undefined)
-      throw new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended');
+      throw warnIfUnhandled(
+        new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'),
+      );
     if (call.failure !== undefined) throw call.failure;
     try {
       if (call.hasFailedStatement === true) checkStack();
@@ -196,8 +198,16 @@ export class AppDatabase implements Database {
       const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
       if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;
-      throw error;
+      throw warnIfUnhandled(error);
     }
+  }
+}
+
+function bindForApp(names: readonly string[], parameters: readonly unknown[]): SqlValue[] {
+  try {
+    return bind(names, parameters);
+  } catch (error) {
+    throw warnIfUnhandled(error);
   }
 }
 

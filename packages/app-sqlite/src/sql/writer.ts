@@ -129,6 +129,8 @@ export class Writer {
    */
   migrate(steps: readonly MigrationStep[], environment: Environment, isNew: boolean): void {
     const { connection } = this;
+    // A wrapper is made outside of any call after a restart, so one that runs SQL has to fail now.
+    for (const { app } of steps) this.#stateOf(app);
     this.#isMigrating = true;
     for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_temp_schema WHERE type = 'trigger'"))
       connection.exec(`DROP TRIGGER temp.${name}`);

@@ -300,7 +300,7 @@ export class SqliteEngine implements Engine {
     if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
     const transaction = this.#store.writer.begin(app, mode, environment);
     const startedAt = performance.now();
-    // A test cluster has no file. There, an unhandled rejection fails the test.
+    // A test cluster has no file. It leaves rejections to the test runner.
     const stopHandling =
       mode === 'write' && this.durableState !== undefined
         ? handlePromises((error) => this.#warnings.rejected(`the command ${name}`, error))

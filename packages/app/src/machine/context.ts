@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
 import type { Context, DeclaredApp } from '../declaration.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
+import { warnIfUnhandled } from '../unhandled.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;
@@ -84,7 +85,8 @@ export class CommandScope {
   }
 
   #checkOpen(): void {
-    if (this.#hasEnded) throw new AppError('OUTSIDE_COMMAND', 'the context was used after its command had ended');
+    if (this.#hasEnded)
+      throw warnIfUnhandled(new AppError('OUTSIDE_COMMAND', 'the context was used after its command had ended'));
   }
 
   /** SHA-256 in counter mode, so that one number or id does not reveal another. */

@@ -3,6 +3,7 @@ import { newRowTree, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
+import { warnIfUnhandled } from '../unhandled.js';
 
 /** The access rights of a command or query to the tables of the state. */
 export interface Access {
@@ -55,7 +56,9 @@ export class Rows {
 
   #readable(): RowTree {
     if (this.#access?.mode === 'ended')
-      throw new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended');
+      throw warnIfUnhandled(
+        new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
+      );
     return this.#tree;
   }
 
