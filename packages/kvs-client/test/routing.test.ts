@@ -50,6 +50,13 @@ describe('routing', () => {
     await rejects(client.put('a', '1'), { appCode: 'RESPONSE_LOST', outcome: 'unknown' });
   });
 
+  it('keeps the unknown outcome of a retry that the quota refuses', async () => {
+    store.respond = () => {
+      throw new AppError('QUOTA_EXCEEDED', 'full', { outcome: 'unknown' });
+    };
+    await rejects(client.put('a', '1'), { appCode: 'QUOTA_EXCEEDED', outcome: 'unknown' });
+  });
+
   it('compacts and limits the history by shard if only the command shows that there are shards', async () => {
     const sizes = { compactRevision: 0, keys: 0, bytes: 0, historyChanges: 0, historyBytes: 0, leases: 0 };
     const result = { type: 'stats', ...sizes, retention: { revisions: 1, bytes: 1 } } as const;

@@ -23,7 +23,11 @@ describe('the background check of values', () => {
     for (const file of replica.files) writeFileSync(file, readFileSync(file, 'utf8').replaceAll('x', 'y'));
     for (let pass = 0; pass < 2; pass++) expect(problem()).to.include('damaged');
     expect(replica.warnings.map((line) => line.split('"')[1])).to.deep.equal(['b', 'c', 'old']);
-    expect(replica.warnings.map((line) => line.includes('a damaged value now'))).to.deep.equal([true, true, false]);
+    expect(replica.warnings.map((line) => line.includes('a damaged value at revision'))).to.deep.equal([
+      true,
+      true,
+      false,
+    ]);
 
     replica.apply(del('b'), put('c'));
     expect(problem(), 'the history has the values').to.include('damaged');

@@ -70,7 +70,8 @@ export class LeaseLostError extends KvsError {
 
 /** Converts an `AppError` of the store to a `KvsError`. Returns other errors unchanged. */
 export function asKvsError(error: unknown): unknown {
-  if (!(error instanceof AppError)) return error;
+  // A `KvsError` promises that nothing was changed, but an earlier attempt may have been applied.
+  if (!(error instanceof AppError) || error.outcome === 'unknown') return error;
   if (error.appCode === QUOTA_EXCEEDED) return new QuotaExceededError(error.message);
   return error.appCode === NOT_ON_SHARDS ? new NotOnShardsError(error.message) : error;
 }

@@ -275,6 +275,17 @@ export class RaftLog {
     return -1;
   }
 
+  /** @internal Whether an entry from `from` on is this command of a session. True if they are not all cached. */
+  mayHaveCommand(from: number, session: number, sequence: number): boolean {
+    if (from > this.lastIndex) return false;
+    const at = this.#find(from);
+    if (at < 0) return true;
+    for (const batch of this.#cache.slice(at) as Batch[])
+      for (let index = Math.max(from, batch.firstIndex); index <= batch.lastIndex; index++)
+        if (batch.session(index) === session && batch.sequence(index) === sequence) return true;
+    return false;
+  }
+
   /**
    * Returns cached entries from `from`, limited by `to` and `maxBytes`, but at least one. Returns `undefined` if
    * `from` is not cached. Entries from one batch are not copied; several batches are concatenated.

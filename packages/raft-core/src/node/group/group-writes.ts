@@ -157,8 +157,8 @@ export class GroupWrites {
     // The app may refuse now what it has applied before, so the cache comes first.
     const invalid = this.#refuseCommand(payload);
     if (invalid !== undefined) {
-      const isRetry = this.#deps.applier.sessions.answered(session, sequence, Infinity) !== undefined;
-      return isRetry ? new UnavailableError('the command was applied: retry for its response', 'unknown') : invalid;
+      const isRetry = session !== 0 && this.#mayHaveCommand(session, sequence);
+      return isRetry ? new UnavailableError('an earlier attempt may be in progress: retry', 'unknown') : invalid;
     }
     const overCapacity = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
     if (overCapacity !== undefined) return overCapacity;
@@ -262,6 +262,16 @@ export class GroupWrites {
     return applier.busy || comparison.isVerifying
       ? undefined
       : applier.sessions.answered(session, sequence, applier.applied);
+  }
+
+  /** Whether an earlier attempt of a command that has no cached result may take effect. */
+  #mayHaveCommand(session: number, sequence: number): boolean {
+    const { applier, consensus } = this.#deps;
+    return (
+      this.#proposals.isQueued(session, sequence) ||
+      applier.sessions.answered(session, sequence, Infinity) !== undefined ||
+      consensus.state.log.mayHaveCommand(applier.applied + 1, session, sequence)
+    );
   }
 
   get #isLeader(): boolean {

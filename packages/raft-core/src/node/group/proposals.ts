@@ -14,7 +14,7 @@ export interface WriteResult<T = Uint8Array> {
 export type WriteCaller = Settle<WriteResult<Uint8Array | undefined>>;
 
 /** A write that is not settled. The command itself is in the draft, and then in the log. */
-export interface PendingProposal {
+export interface PendingProposal extends Pick<Proposal, 'session' | 'sequence'> {
   readonly caller: WriteCaller;
   /** With `append`, the write succeeds once it is in the leader's log. Its final outcome is not reported. */
   readonly acknowledge: Acknowledge | 'append';
@@ -58,6 +58,10 @@ export class Proposals {
     return this.#queued.length;
   }
 
+  isQueued(session: number, sequence: number): boolean {
+    return this.#queued.some((each) => each.session === session && each.sequence === sequence);
+  }
+
   /** Copies the payload. */
   queue(
     proposal: Proposal,
@@ -67,7 +71,14 @@ export class Proposals {
   ): void {
     const bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
     this.draft.add(proposal);
-    this.#queued.push({ caller, acknowledge, clusterVersion, bytes });
+    this.#queued.push({
+      caller,
+      acknowledge,
+      clusterVersion,
+      bytes,
+      session: proposal.session,
+      sequence: proposal.sequence,
+    });
     this.#count++;
     this.#bytes += bytes;
   }

@@ -78,6 +78,17 @@ async function three(settings: Parameters<typeof cluster>[1] = {}, fold = false)
 describe('a session', () => {
   afterEach(endAll);
 
+  it('does not report a queued or uncommitted command as not applied if the app refuses its retry', async () => {
+    const { all, leader } = await three();
+    const options = { session: await open(all, leader), sequence: 1 };
+    all.lose = () => true;
+    watch(leader.group.write(encoder.encode('x'), options));
+    Object.assign(leader.app, { validate: () => expect.fail('full') });
+    for (const state of ['queued', 'appended'])
+      expect(await write(all, leader, 'x', options), state).to.include({ outcome: 'unknown', retryable: true });
+    expect(await write(all, leader, 'x', { ...options, sequence: 2 })).to.include({ outcome: 'not_applied' });
+  });
+
   it('does not report an applied command as not applied if the app refuses its retry', async () => {
     const { all, leader } = await three();
     const options = { session: await open(all, leader), sequence: 1 };
