@@ -24,6 +24,23 @@ const MISTAKES: Record<string, (db: BetterSQLite3Database) => unknown> = {
 
 // Mocha fails the run at an unhandled rejection.
 describe('a dropped promise', () => {
+  it('fails a migration that returns statements which have not run', async () => {
+    const previous = defineApp({ name: 'a', state, commands: { go: () => 1 } });
+    await using cluster = await testCluster(previous, { sqlite: BINDING });
+    await cluster.commands.go();
+    const next = defineApp({ ...previous, version: 2, previous, migrate: (db) => [db.delete(t)] as never });
+    expect(await failure(cluster.deploy(next))).to.include('a statement that has not run');
+  });
+
+  it('ends no node of an app in memory either', async () => {
+    const go = () => [Promise.reject(new Error('dropped'))].length;
+    await using cluster = await testCluster(
+      defineApp({ name: 'a', state: () => ({}), commands: { go }, queries: { read: go } }),
+    );
+    expect([await cluster.commands.go(), await cluster.queries.read()]).to.deep.equal([1, 1]);
+    await setImmediate();
+  });
+
   for (const [message, mistake] of Object.entries(MISTAKES)) {
     const app = defineApp({ name: 'a', state, commands: { go: (db) => void mistake(db) } });
 

@@ -77,6 +77,11 @@ describe('a migration', () => {
     expect(set("'crisismerge', 64")).to.not.throw();
   });
 
+  it('cannot copy text into a strict column of blobs', () => {
+    const [from, to] = ["CREATE TABLE t (a ANY) STRICT; INSERT INTO t VALUES ('x')", 'CREATE TABLE n (a blob) STRICT'];
+    expect(() => migrate(from, `${to}; INSERT INTO n SELECT * FROM t; DROP TABLE t`, to)).to.throw('BLOB column');
+  });
+
   it('cannot drop the parent of a foreign key', () => {
     const child = 'CREATE TABLE c (p REFERENCES P);';
     expect(() => migrate(`${child} CREATE TABLE p (id PRIMARY KEY)`, 'DROP TABLE p', child)).to.throw(

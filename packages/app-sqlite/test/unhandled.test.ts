@@ -27,8 +27,7 @@ describe('an unhandled rejection', function () {
 
   for (const statement of [
     'Promise.resolve().then(() => void db.delete(t).execute())',
-    'db.insert(t).values({ id: 1 }).execute()',
-    "Promise.resolve().then(() => context.after(1, 'go'))",
+    "Promise.resolve().then(() => [1].forEach(async (ms) => context.after(ms, 'go')))",
   ])
     it(`causes a warning if ${statement} fails in it`, () => {
       const { status, stderr } = run(statement);
@@ -37,7 +36,7 @@ describe('an unhandled rejection', function () {
     });
 
   it('still ends the process for any other error', () => {
-    const body = "db.delete(t).execute(); Promise.reject(new Error('other'))";
+    const body = "Promise.resolve().then(() => { db.delete(t).execute(); Promise.reject(new Error('other')); })";
     expect(run(body, '--unhandled-rejections=warn').status).to.equal(0);
     const { status, stderr } = run(body);
     expect(stderr).to.include('Error: other');

@@ -12,7 +12,7 @@ import { quoteName, tokenize } from './tokens.js';
  * These functions treat the result of `json()` differently from the same text. SQLite keeps that subtype while it
  * writes a row, but does not store it. So they would compute another value for a copy of the row.
  */
-const READS_SUBTYPE = /^jsonb?_(array|array_insert|insert|object|quote|replace|set)$/;
+const READS_SUBTYPE = /^(subtype|jsonb?_(array|array_insert|insert|object|quote|replace|set))$/;
 
 /**
  * A snapshot creates each object and inserts each row again. SQLite accepts changes of the schema after which that
@@ -59,6 +59,15 @@ export function checkCopyable(module: string, connection: Connection): void {
       check(`column ${name}.${column}`, 'correct its expression, or the rows for which that fails', () =>
         select(`count(${quoteName(column)})`),
       );
+    // SQLite 3.53 copies all rows of a column of the type ANY without checking their type.
+    const blobs =
+      "SELECT c.name FROM pragma_table_list(?) t, pragma_table_info(t.name) c WHERE strict AND c.type = 'BLOB'";
+    for (const [column] of connection.all<[string]>(blobs, name))
+      check(`column ${name}.${column}`, 'cast its values', () => {
+        const others = `SELECT 1 FROM ${quoteName(name)} WHERE typeof(${quoteName(column)}) NOT IN ('blob', 'null')`;
+        if (connection.prepare(others).get() !== undefined)
+          throw new AppError('SQLITE_CONSTRAINT', 'a BLOB column has another type');
+      });
     // ADD COLUMN does not check a computed default either.
     const required = 'SELECT name FROM pragma_table_xinfo(?) WHERE "notnull" AND dflt_value LIKE \'%null%\'';
     for (const [column] of connection.all<[string]>(required, name))

@@ -28,8 +28,6 @@ import { Connection } from '../sql/binding.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
-import { CallWarnings } from './call-warnings.js';
-import { checkedStep, handlePromises } from './dropped-promises.js';
 import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
@@ -40,6 +38,9 @@ import { checkThreadProgram } from './thread.js';
 const SLICE = 8;
 /** Bytes of commands and responses between two checkpoints. A start reads that much. */
 const CHECKPOINT_BYTES = 4 * 1024 * 1024;
+/** Milliseconds from which a call is logged as slow, and between two such lines for one function. */
+const SLOW_CALL = 100;
+const SLOW_LOG_INTERVAL = 10_000;
 /** Milliseconds for which a transaction waits for a free descriptor. */
 const DESCRIPTOR_TIMEOUT = 10_000;
 
@@ -61,7 +62,8 @@ export class SqliteEngine implements Engine {
   readonly #machine: EngineMachine;
   readonly #store: Store;
   readonly #lockWait: LockWait;
-  readonly #warnings: CallWarnings;
+  readonly #log: (line: string) => void;
+  readonly #slowLoggedAt = new Map<string, number>();
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
   #needsDate = false;
   #bytesSinceCheckpoint = 0;
@@ -75,7 +77,7 @@ export class SqliteEngine implements Engine {
     if (options.folder !== undefined) checkThreadProgram();
     this.#machine = machine;
     this.#checkSchema();
-    this.#warnings = new CallWarnings(options.log);
+    this.#log = options.log;
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
@@ -300,16 +302,10 @@ export class SqliteEngine implements Engine {
     if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
     const transaction = this.#store.writer.begin(app, mode, environment);
     const startedAt = performance.now();
-    // A test cluster has no file. It leaves rejections to the test runner.
-    const stopHandling =
-      mode === 'write' && this.durableState !== undefined
-        ? handlePromises((error) => this.#warnings.rejected(`the command ${name}`, error))
-        : undefined;
     return {
       state: transaction.state,
       commit: () => transaction.commit(),
       end: () => {
-        stopHandling?.();
         try {
           transaction.end();
         } catch (error) {
@@ -317,7 +313,7 @@ export class SqliteEngine implements Engine {
             throw new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied');
           throw isDamage(error) ? this.#store.fail(error) : error;
         }
-        this.#warnings.ended(name, environment.index, performance.now() - startedAt);
+        this.#logIfSlow(name, environment.index, startedAt);
       },
     };
   }
@@ -338,12 +334,21 @@ export class SqliteEngine implements Engine {
     };
   }
 
-  migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
-    const checked = steps.map((step) =>
-      checkedStep(step, isTrial, (error) => this.#warnings.rejected('migrate', error)),
+  #logIfSlow(name: string, index: number | undefined, startedAt: number): void {
+    const now = performance.now();
+    if (now - startedAt < SLOW_CALL || now - (this.#slowLoggedAt.get(name) ?? -Infinity) < SLOW_LOG_INTERVAL) return;
+    this.#slowLoggedAt.set(name, now);
+    const blocked = `has blocked this node for ${Math.round(now - startedAt)} ms: add an index`;
+    this.#log(
+      index === undefined
+        ? `the query ${name} ${blocked}, or use allInWorker`
+        : `the command ${name} at index ${index} ${blocked}, or split its work`,
     );
+  }
+
+  migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
     try {
-      this.#migrate(checked, environment, isTrial);
+      this.#migrate(steps, environment, isTrial);
     } catch (error) {
       if (!isDiskError(error)) throw error;
       throw new StorageFailedError(

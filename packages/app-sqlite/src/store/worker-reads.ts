@@ -1,4 +1,4 @@
-import { errorMessage, type RunningQuery } from '@lolraft/app/internal';
+import { errorMessage, type RunningQuery, warnIfUnhandled } from '@lolraft/app/internal';
 import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { WorkerRead } from '../sql/app-database.js';
@@ -97,7 +97,7 @@ export class WorkerReads {
     } catch (error) {
       this.#deps.failed(error);
       if (error instanceof AppError) {
-        if (this.#running === read) read.reject(error);
+        if (this.#running === read) read.reject(warnIfUnhandled(error));
         return;
       }
       // The statement is not at fault, so another node can respond.

@@ -352,12 +352,17 @@ export class Machine implements Contents, EngineMachine {
     const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
     const engine = this.engineOf(target.app);
     if (engine !== undefined) {
-      const steps = databaseSteps(target, manifest?.version ?? 0, old);
+      const steps = databaseSteps(target, manifest?.version ?? 0, old).map(({ app, run }) => ({
+        app,
+        run: (database: unknown) => this.#runner.withoutPromises(isTrial, () => run(database)),
+      }));
       const environment = { now, seed: '', index: pause?.index ?? 0, ...pause?.stamp };
       this.#runner.guard(() => engine.migrate(steps, environment, isTrial));
       return NO_STATE;
     }
-    const state = this.#runner.migrate(target, manifest?.version ?? 0, old);
+    const state = this.#runner.withoutPromises(isTrial, () =>
+      this.#runner.migrate(target, manifest?.version ?? 0, old),
+    );
     if (isPaused) this.#migrated = { from: this.state, state };
     return state;
   }

@@ -1,10 +1,11 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
-import { callerError, errorStack, isBug, synchronous } from '../errors.js';
+import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
+import { handlePromises, PROMISE_ADVICE } from './dropped-promises.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
@@ -72,7 +73,10 @@ export class Runner {
     let done: CommandResult;
     try {
       const input = decode(call.input);
-      const result = this.guard(() => run(transaction.state as never, input as never, scope.context as never));
+      const result = handlePromises(
+        () => this.guard(() => run(transaction.state as never, input as never, scope.context as never)),
+        (error) => this.#logRejection(`the command ${name}`, error),
+      );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
       done = { state: transaction.commit() ?? stored, response, scope };
     } catch (error) {
@@ -99,8 +103,16 @@ export class Runner {
       this.#logBug(name, `the query ${name}`, error);
       throw callerError(engine === undefined ? error : statementError(error), 'QUERY_FAILED');
     };
+    let result: unknown;
     try {
-      const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
+      const input = checkInput(app.input, name, decode(call.input));
+      result = handlePromises(
+        () => run(transaction.state, input, { now: new Date(now) }),
+        (error) => {
+          // A query that returns a promise may await the others, and its caller then gets their errors.
+          if (!(result instanceof Promise)) this.#logRejection(`the query ${name}`, error);
+        },
+      );
       // A database may run a statement in another thread.
       if (engine !== undefined && result instanceof Promise) return query.settleWith(result.then(encoded).catch(fail));
       return encoded(synchronous(result, 'the query', name));
@@ -117,12 +129,32 @@ export class Runner {
     return this.guard(() => migrate(...call));
   }
 
+  /**
+   * Runs a migration, whose trial fails if it creates a promise. An entry must not fail for that, because a logger may
+   * create one on only some nodes.
+   */
+  withoutPromises<T>(isTrial: boolean, run: () => T): T {
+    const promises: Promise<unknown>[] = [];
+    const result = handlePromises(run, (error) => this.#logRejection('migrate', error), promises);
+    if (isTrial && promises.length > 0)
+      throw new AppError('ASYNC_FUNCTION', `migrate created a promise: ${PROMISE_ADVICE}`);
+    return result;
+  }
+
+  #logRejection(what: string, error: unknown): void {
+    if (this.#mayLog(what)) this.log(`a promise of ${what} has failed (${errorMessage(error)}): ${PROMISE_ADVICE}`);
+  }
+
   #logBug(name: string, what: string, error: unknown): void {
-    if (!isBug(error)) return;
+    if (isBug(error) && this.#mayLog(name))
+      this.log(`${what} has failed, and has changed nothing: ${errorStack(error)}`);
+  }
+
+  #mayLog(name: string): boolean {
     const now = performance.now();
-    if (now - (this.#bugLoggedAt.get(name) ?? -Infinity) < BUG_LOG_INTERVAL) return;
+    if (now - (this.#bugLoggedAt.get(name) ?? -Infinity) < BUG_LOG_INTERVAL) return false;
     this.#bugLoggedAt.set(name, now);
-    this.log(`${what} has failed, and has changed nothing: ${errorStack(error)}`);
+    return true;
   }
 
   #warnIfLarge({ fields }: StoredState): void {

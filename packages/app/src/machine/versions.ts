@@ -92,7 +92,9 @@ export function migrate(
 /** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */
 export function databaseSteps(...[target, from, old]: Parameters<typeof migrate>): MigrationStep[] {
   const run = ({ previous, migrate: change, app }: Version, database: unknown): void => {
-    const call = (input: unknown): void => void synchronous(change?.(input as never, database), 'migrate of', app.name);
+    const call = (input: unknown): void => {
+      for (const result of [change?.(input as never, database)].flat()) synchronous(result, 'migrate of', app.name);
+    };
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
     else if (hasDatabase(previous.app)) call(database);
     else {

@@ -177,11 +177,11 @@ export const SQLITE: readonly Mutant[] = [
     'if (this.#hasVirtualTables)',
     'if (!this.#hasVirtualTables)',
   ),
-  one(
+  mutantsOf('packages/app/src')(
     'sqlite-a-migration-may-drop-a-promise',
     'a command is atomic',
-    'store/dropped-promises',
-    'promises > 0',
-    'promises < 0',
+    'machine/runner',
+    'promises.length > 0',
+    'promises.length < 0',
   ),
 ];
