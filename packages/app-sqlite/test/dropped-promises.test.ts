@@ -34,11 +34,10 @@ describe('a dropped promise', () => {
 
   it('ends no node of an app in memory either', async () => {
     const go = () => [Promise.reject(new Error('dropped'))].length;
-    await using cluster = await testCluster(
-      defineApp({ name: 'a', state: () => ({}), commands: { go }, queries: { read: go } }),
-    );
-    expect([await cluster.commands.go(), await cluster.queries.read()]).to.deep.equal([1, 1]);
+    await using test = new TestReplica(defineApp({ name: 'a', state: () => ({}), commands: { go } }));
+    expect(await test.batch(['go', undefined])).to.deep.equal([1]);
     await setImmediate();
+    expect(test.lines.join()).to.include('a promise of the command go has failed (dropped)');
   });
 
   for (const [message, mistake] of Object.entries(MISTAKES)) {

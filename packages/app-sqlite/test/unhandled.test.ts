@@ -35,6 +35,10 @@ describe('an unhandled rejection', function () {
       expect(status).to.equal(0);
     });
 
+  it('ends a test whose command has dropped the promise', () => {
+    expect(run("Promise.reject(new Error('own'))").status).to.equal(1);
+  });
+
   it('still ends the process for any other error', () => {
     const body = "Promise.resolve().then(() => { db.delete(t).execute(); Promise.reject(new Error('other')); })";
     expect(run(body, '--unhandled-rejections=warn').status).to.equal(0);

@@ -61,7 +61,7 @@ export function checkCopyable(module: string, connection: Connection): void {
       );
     // SQLite 3.53 copies all rows of a column of the type ANY without checking their type.
     const blobs =
-      "SELECT c.name FROM pragma_table_list(?) t, pragma_table_info(t.name) c WHERE strict AND c.type = 'BLOB'";
+      "SELECT c.name FROM pragma_table_list(?) t, pragma_table_xinfo(t.name) c WHERE strict AND c.type = 'BLOB'";
     for (const [column] of connection.all<[string]>(blobs, name))
       check(`column ${name}.${column}`, 'cast its values', () => {
         const others = `SELECT 1 FROM ${quoteName(name)} WHERE typeof(${quoteName(column)}) NOT IN ('blob', 'null')`;

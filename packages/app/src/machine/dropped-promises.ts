@@ -15,6 +15,7 @@ export function handlePromises<T>(
     return run();
   } finally {
     stop();
-    for (const promise of promises) promise.catch(onRejected);
+    // Unlike `catch`, this cannot throw for a subclass of Promise.
+    for (const promise of promises) Promise.resolve(promise).catch(onRejected);
   }
 }

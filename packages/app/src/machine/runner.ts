@@ -52,12 +52,15 @@ export interface CommandResult {
 export class Runner {
   readonly log: (line: string) => void;
   readonly guard: Guard;
+  /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
+  readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
   #warnAboveLength = LARGE_FIELDS;
 
-  constructor(log: (line: string) => void, guard: Guard = (run) => run()) {
+  constructor(log: (line: string) => void, guard?: Guard) {
     this.log = log;
-    this.guard = guard;
+    this.guard = guard ?? ((run) => run());
+    this.#handlePromises = guard === undefined ? handlePromises : (run) => run();
   }
 
   /** Returns the error for the caller if the command fails. Then nothing has changed. */
@@ -73,7 +76,7 @@ export class Runner {
     let done: CommandResult;
     try {
       const input = decode(call.input);
-      const result = handlePromises(
+      const result = this.#handlePromises(
         () => this.guard(() => run(transaction.state as never, input as never, scope.context as never)),
         (error) => this.#logRejection(`the command ${name}`, error),
       );
@@ -106,7 +109,7 @@ export class Runner {
     let result: unknown;
     try {
       const input = checkInput(app.input, name, decode(call.input));
-      result = handlePromises(
+      result = this.#handlePromises(
         () => run(transaction.state, input, { now: new Date(now) }),
         (error) => {
           // A query that returns a promise may await the others, and its caller then gets their errors.

@@ -152,7 +152,7 @@ export class ShardReplica {
     const { commands } = this.#machine.meta.manifest as Manifest;
     const timer = piece.tasks.find((task) => queueOf(task) === TIMERS && !commands.includes(task.name));
     if (timer !== undefined) throw new Error(`timers wait for the command ${timer.name}`);
-    this.#rowsOf(piece);
+    this.#rowsOf(piece, true);
   }
 
   /** Replaces the rows and tasks of a range that the group does not serve, or deletes them. */
@@ -176,7 +176,8 @@ export class ShardReplica {
     if (machine.meta.manifest === undefined) machine.initialize(manifest);
     // The gate admits a newer piece only if another piece, which has since set the version, was in flight.
     else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest);
-    for (const [name, tree] of this.#rowsOf(piece).tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
+    for (const [name, tree] of this.#rowsOf(piece, false).tables)
+      machine.state.tables.get(name)?.setPairs(tree.toArray());
     for (const task of piece.tasks) machine.tasks.put(task, false);
     const { meta } = machine;
     machine.meta = {
@@ -191,10 +192,10 @@ export class ShardReplica {
   }
 
   /** The rows of a piece, by the rules in force. @throws whatever a migration throws. */
-  #rowsOf({ header, state }: Piece): StoredState {
+  #rowsOf({ header, state }: Piece, isTrial: boolean): StoredState {
     const { latest, rules } = this.#machine;
     const { manifest } = rulesFor(latest, header.manifest as Manifest);
-    return this.#runner.migrate(rules as Version, manifest.version, state);
+    return this.#runner.withoutPromises(isTrial, () => this.#runner.migrate(rules as Version, manifest.version, state));
   }
 }
 

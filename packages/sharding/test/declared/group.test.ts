@@ -202,8 +202,9 @@ describe('a group of a declared app', () => {
 
   it('keeps a piece out of the log if its migration fails, or makes a key too large', () => {
     const source = new Group(bank1);
-    for (const owner of ['fig', 'kiwi', 'pear']) source.call('deposit', { owner, amount: 1 });
+    for (const owner of ['fig', 'kiwi', 'lime', 'pear']) source.call('deposit', { owner, amount: 1 });
     const { app } = version2((owner, cents) => {
+      if (owner === 'lime') void Promise.reject(new Error('no limes'));
       if (owner === 'fig') throw new Error('no figs');
       return [owner, { cents, padding: owner === 'kiwi' ? 'x'.repeat(2 ** 20) : '' }];
     });
@@ -214,6 +215,7 @@ describe('a group of a declared app', () => {
     target.lead();
     expect(check('fig')).to.throw('cannot migrate to version 2: no figs');
     expect(check('kiwi')).to.throw('the limit is 1 MiB');
+    expect(check('lime')).to.throw('created a promise');
     expect(check('pear')).not.to.throw();
   });
 

@@ -156,14 +156,11 @@ export class GroupWrites {
     }
     // The app may refuse now what it has applied before, so the cache comes first.
     const invalid = this.#refuseCommand(payload);
-    if (invalid !== undefined) {
-      const isRetry = session !== 0 && this.#mayHaveCommand(session, sequence);
-      return isRetry ? new UnavailableError('an earlier attempt may be in progress: retry', 'unknown') : invalid;
-    }
+    if (invalid !== undefined) return this.#refusalOfAttempt(invalid, session, sequence);
     const overCapacity = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
     if (overCapacity !== undefined) return overCapacity;
     const prepared = this.#prepare(payload, options);
-    if (prepared instanceof RaftError) return prepared;
+    if (prepared instanceof RaftError) return this.#refusalOfAttempt(prepared, session, sequence);
     const noSpace = this.#takeSpace(prepared);
     if (noSpace !== undefined) return noSpace;
     const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
@@ -262,6 +259,12 @@ export class GroupWrites {
     return applier.busy || comparison.isVerifying
       ? undefined
       : applier.sessions.answered(session, sequence, applier.applied);
+  }
+
+  /** The app's refusal promises that the command has no effect, which may be untrue for a retry. */
+  #refusalOfAttempt(error: RaftError, session: number, sequence: number): RaftError {
+    const isRetry = session !== 0 && this.#mayHaveCommand(session, sequence);
+    return isRetry ? new UnavailableError('an earlier attempt may be in progress: retry', 'unknown') : error;
   }
 
   /** Whether an earlier attempt of a command that has no cached result may take effect. */

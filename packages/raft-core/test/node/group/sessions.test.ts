@@ -86,6 +86,8 @@ describe('a session', () => {
     Object.assign(leader.app, { validate: () => expect.fail('full') });
     for (const state of ['queued', 'appended'])
       expect(await write(all, leader, 'x', options), state).to.include({ outcome: 'unknown', retryable: true });
+    Object.assign(leader.app, { validate: undefined, prepareEntry: () => expect.fail('full') });
+    expect(await write(all, leader, 'x', options)).to.include({ outcome: 'unknown' });
     expect(await write(all, leader, 'x', { ...options, sequence: 2 })).to.include({ outcome: 'not_applied' });
   });
 
