@@ -1,6 +1,7 @@
 import { AppError } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
+import { handlePromises } from './dropped-promises.js';
 import { errorMessage } from './errors.js';
 
 /** The maximum number of issues in an error message. */
@@ -27,7 +28,11 @@ export function own<T>(record: Readonly<Record<string, T>>, name: string): T | u
 export function checkInput(schemas: Schemas, name: string, input: unknown): unknown {
   const schema = own(schemas, name);
   if (schema === undefined) return input;
-  const result = schema['~standard'].validate(input);
+  // Zod drops the promise of its first, synchronous attempt. The caller gets the error below.
+  const result = handlePromises(
+    () => schema['~standard'].validate(input),
+    () => undefined,
+  );
   if (result instanceof Promise) {
     // Zod also returns a promise if a transform throws. Without a handler, its rejection would end the process.
     result.catch(() => undefined);

@@ -238,6 +238,13 @@ describe('input', () => {
     expect(thrown(() => log.query('find', 1)).appCode).to.equal('INVALID_INPUT');
   });
 
+  it('causes no unhandled rejection if an asynchronous schema throws', async () => {
+    const input = { go: z.string().transform(() => Promise.reject(new Error('no'))) };
+    const log = new TestLog(defineApp({ name: 'test', state: () => ({}), input, commands: { go: () => 1 } }));
+    expect(thrown(() => log.prepare('go', 'x')).appCode).to.equal('INVALID_INPUT');
+    await new Promise((resolve) => void setImmediate(resolve));
+  });
+
   it('enters the log as the output of its schema, so a default is equal on all nodes', () => {
     const log = new TestLog(app);
     expect(log.call('zod', { cents: 1 })).to.deep.equal({ cents: 1, id: defaults });

@@ -1,11 +1,11 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
+import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
-import { handlePromises, PROMISE_ADVICE } from './dropped-promises.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
