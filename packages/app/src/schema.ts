@@ -28,12 +28,16 @@ export function own<T>(record: Readonly<Record<string, T>>, name: string): T | u
 export function checkInput(schemas: Schemas, name: string, input: unknown): unknown {
   const schema = own(schemas, name);
   if (schema === undefined) return input;
-  // Zod drops the promise of its first, synchronous attempt. The caller gets the error below.
+  let isAsync = false;
+  // Zod drops the promise of its first, synchronous attempt. Its caller gets the error below.
   const result = handlePromises(
     () => schema['~standard'].validate(input),
-    () => undefined,
+    (error) => {
+      if (!isAsync) process.emitWarning(`a promise of the schema of ${name} has failed: ${errorMessage(error)}`);
+    },
   );
   if (result instanceof Promise) {
+    isAsync = true;
     // Zod also returns a promise if a transform throws. Without a handler, its rejection would end the process.
     result.catch(() => undefined);
     throw new AppError('INVALID_INPUT', `the schema of ${name} has thrown for this input, or is asynchronous`);
