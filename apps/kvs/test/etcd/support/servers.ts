@@ -151,10 +151,10 @@ export interface CtlResult {
 /** Runs etcdctl with this text as its standard input. */
 export function etcdctl(endpoints: readonly string[], args: readonly string[], input = ''): Promise<CtlResult> {
   return new Promise((resolve, reject) => {
-    // It gives up after two to five seconds, which a busy machine may need.
-    const timeouts = { ETCDCTL_DIAL_TIMEOUT: '60s', ETCDCTL_COMMAND_TIMEOUT: '60s' };
-    const env = { ...process.env, ...timeouts, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join() };
-    const child = spawn('etcdctl', args, { env });
+    // It gives up after two to five seconds, which a busy machine may need. `get` reads its timeout only from a flag.
+    const timeouts = ['--dial-timeout=60s', '--command-timeout=60s'];
+    const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join() };
+    const child = spawn('etcdctl', [...timeouts, ...args], { env });
     let stdout = '';
     let stderr = '';
     child.stdout.on('data', (text: Buffer) => (stdout += text.toString('latin1')));
