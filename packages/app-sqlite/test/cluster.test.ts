@@ -138,6 +138,7 @@ describe('nodes with SQLite', function () {
   });
 
   it('keep a deleted file open for a backup, and name that backup without a peer', async function () {
+    // It reads /proc.
     if (process.platform !== 'linux') this.skip();
     await using old = await Cluster.of(1);
     await (await old.start('n1')).commands.sql(ADD);
@@ -249,6 +250,7 @@ describe('nodes with SQLite', function () {
   });
 
   it('repeat a command and an install without a free descriptor, and start a thread with few', async function () {
+    // It needs prlimit.
     if (process.platform !== 'linux') this.skip();
     const program = path.join(import.meta.dirname, 'support', 'without-descriptors.js');
     const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);

@@ -52,7 +52,8 @@ export class ValueScrubber {
     for (const [group, files] of this.#groups) {
       const isComplete = yield* files.check(({ keyBytes, modRevision }, { message }, isCurrent) => {
         if (found.size >= MAX_NAMED_VALUES) return;
-        const name = `${describeKey(keyBytes)} has a damaged value ${isCurrent ? `at revision ${modRevision}` : 'in its history'}`;
+        const location = isCurrent ? `at revision ${modRevision}` : 'in its history';
+        const name = `${describeKey(keyBytes)} has a damaged value ${location}`;
         if (!this.#reported.has(name)) this.#warn(`the key ${name}: ${message}. ${ADVICE}`);
         found.set(name, group);
         this.#reported.set(name, group);

@@ -1,6 +1,6 @@
 import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
-import { errorCode } from '@lolraft/storage-kit';
+import { isOutOfDescriptors } from '@lolraft/storage-kit';
 
 /** The limit is for the process, because a node can have thousands of shards. */
 export const MAX_OPEN_SEGMENTS = 64;
@@ -12,11 +12,6 @@ interface File {
 /** The least recently used comes first. */
 const descriptors = new Map<File, number>();
 let newest: File | undefined;
-
-/** Whether the process or the system has too many open files. */
-export function lacksDescriptors(error: unknown): boolean {
-  return errorCode(error) === 'EMFILE' || errorCode(error) === 'ENFILE';
-}
 
 /** A descriptor for reading and writing, valid until the next call. @throws the errors of `openSync`. */
 export function descriptorOf(file: File, flags: 'r+' | 'wx+' = 'r+'): number {
@@ -35,7 +30,7 @@ function open(file: File, flags: string): number {
     try {
       return openSync(file.path, flags, 0o600);
     } catch (error) {
-      if (!lacksDescriptors(error) || descriptors.size === 0) throw error;
+      if (!isOutOfDescriptors(error) || descriptors.size === 0) throw error;
       closeOldest();
     }
   }
@@ -64,6 +59,6 @@ export function reserveDescriptor(): void {
   try {
     if (descriptors.size === 0) descriptorOf({ path: devNull });
   } catch (error) {
-    if (!lacksDescriptors(error)) throw error;
+    if (!isOutOfDescriptors(error)) throw error;
   }
 }

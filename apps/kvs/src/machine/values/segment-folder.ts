@@ -14,8 +14,8 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { syncDirectory } from '@lolraft/storage-kit';
-import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
+import { isOutOfDescriptors, syncDirectory } from '@lolraft/storage-kit';
+import { closeDescriptor, descriptorOf } from './descriptors.js';
 import { DamagedValueError } from './salvage.js';
 import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.js';
 
@@ -145,7 +145,7 @@ export class SegmentFolder implements SegmentOwner {
         await work();
         return;
       } catch (error) {
-        if (!lacksDescriptors(error) || !this.isOpen) throw error;
+        if (!isOutOfDescriptors(error) || !this.isOpen) throw error;
         await sleep(DESCRIPTOR_RETRY_MS);
       }
     }

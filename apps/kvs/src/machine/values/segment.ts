@@ -3,8 +3,9 @@ import { open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { ClosedError, CorruptionError, crc32c, OverloadedError, type RaftError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { isOutOfDescriptors } from '@lolraft/storage-kit';
 import { copyInto } from '../tree/bytes.js';
-import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
+import { closeDescriptor, descriptorOf } from './descriptors.js';
 
 export const SEGMENT_SUFFIX = '.values';
 /** The length of a segment's random id. */
@@ -146,7 +147,7 @@ export class Segment {
       }
       return true;
     } catch (error) {
-      if (lacksDescriptors(error)) throw new OverloadedError('too many files are open: raise the limit (ulimit -n)');
+      if (isOutOfDescriptors(error)) throw new OverloadedError('too many files are open: raise the limit (ulimit -n)');
       throw this.#owner.damaged(`${this.path} cannot be read: ${errorMessage(error)}`);
     }
   }

@@ -42,7 +42,7 @@ export class ValueLog {
     return this.#used;
   }
 
-  /** Asks the file system. */
+  /** Whether the file `salvage` exists. Each read is a system call. */
   get isSalvaging(): boolean {
     return this.#folder.isSalvaging;
   }
