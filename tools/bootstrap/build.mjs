@@ -9,7 +9,7 @@ import { appFolders, projectFolders, root } from './projects.mjs';
 
 function tsc(...args) {
   // Resolved lazily: the importer may not have installed TypeScript yet.
-  const compiler = createRequire(import.meta.url).resolve('typescript/bin/tsc');
+  const compiler = path.join(createRequire(import.meta.url).resolve('@typescript/native/package.json'), '../bin/tsc');
   return spawnSync(process.execPath, [compiler, ...args], { cwd: root, stdio: 'inherit' }).status ?? 1;
 }
 
