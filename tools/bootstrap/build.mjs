@@ -7,7 +7,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { appFolders, projectFolders, root } from './projects.mjs';
 
-function tsc(...args) {
+/** Runs TypeScript 7, and returns its exit code. The package `typescript` is version 6, for tools that use its API. */
+export function tsc(...args) {
   // Resolved lazily: the importer may not have installed TypeScript yet.
   const compiler = path.join(createRequire(import.meta.url).resolve('@typescript/native/package.json'), '../bin/tsc');
   return spawnSync(process.execPath, [compiler, ...args], { cwd: root, stdio: 'inherit' }).status ?? 1;

@@ -1,6 +1,8 @@
 // npm runs this when it installs lol from git, which is the only chance to build it for that user. npm also runs it
 // after `npm install` in a checkout. There it does nothing, because each script builds what it needs.
 import process from 'node:process';
+import { compileSources } from './compile-sources.mjs';
+import { bundlePrograms } from './programs/bundle.mjs';
 import { appFolders, publishedFolders, readManifest, root, writeManifest } from './projects.mjs';
 import { publishedManifest } from './published-form.mjs';
 
@@ -9,9 +11,8 @@ const { npm_command: command, npm_package_resolved: packed } = process.env;
 const isLinked = command === 'exec' && packed === 'null';
 const isCheckout = isLinked || (packed === undefined && (command === 'install' || command === 'ci'));
 if (!isCheckout) {
-  const { compilePackages } = await import('./compile-packages.mjs');
-  compilePackages();
-  const { bundlePrograms } = await import('./programs/bundle.mjs');
+  const status = compileSources(publishedFolders(), { declaration: true });
+  if (status !== 0) process.exit(status);
   try {
     await bundlePrograms(appFolders());
   } catch (error) {

@@ -1,4 +1,4 @@
-// The projects of the workspace and their test files, read from the folders.
+// The projects of the workspace, read from the folders.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,26 +50,14 @@ export function sourcesByName(folders) {
   return found;
 }
 
-/** A project's test sources, relative to its folder: each *.test.ts (compiled first) and *.test.mjs below test/. */
-export function testSources(project) {
-  const folder = path.join(project, 'test');
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.test\.(ts|mjs)$/.test(name))
-    .map((name) => path.join('test', name))
-    .sort();
-}
-
-/** The tests in run order: the slow ones that package.json lists in `tests.first`, then the others. */
-export function orderedTests(project, sources = testSources(project)) {
-  const manifest = readManifest(project);
-  const first = (manifest.tests?.first ?? []).map((name) => path.normalize(name));
-  const unknown = first.filter((name) => !sources.includes(name));
-  if (unknown.length > 0) throw new Error(`tests.first in package.json lists unknown tests: ${unknown.join(', ')}`);
-  return [...first, ...sources.filter((name) => !first.includes(name))];
-}
-
-/** The file that mocha runs for a test source. */
-export function compiledTest(source) {
-  return source.endsWith('.ts') ? path.join('dist', source.replace(/\.ts$/, '.js')) : source;
+/** These projects, and all projects that their sources may import. */
+export function withDependencies(folders) {
+  const byName = new Map(projectFolders().map((folder) => [readManifest(folder).name, folder]));
+  const found = new Set(folders);
+  for (const folder of found) {
+    const { dependencies, optionalDependencies, peerDependencies } = readManifest(folder);
+    for (const name of Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }))
+      if (byName.has(name)) found.add(byName.get(name));
+  }
+  return [...found];
 }

@@ -6,7 +6,9 @@ import { constants } from 'node:os';
 import path from 'node:path';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
-import { root } from './projects.mjs';
+import { compileSources } from './compile-sources.mjs';
+import { bundlePrograms } from './programs/bundle.mjs';
+import { root, withDependencies } from './projects.mjs';
 
 /** `launcher` is the project whose `main` starts the cluster. */
 const app = process.argv.includes('--lock')
@@ -14,7 +16,8 @@ const app = process.argv.includes('--lock')
   : { name: 'kvs', launcher: 'tools/demo', main: 'main.js', what: 'the key-value server' };
 const appFolder = path.join(root, 'apps', app.name);
 const launcher = path.join(root, app.launcher);
-const projects = [...new Set([appFolder, launcher])];
+/** With raftctl, because users try it on this cluster. */
+const projects = [...new Set([appFolder, launcher, path.join(root, 'apps/raftctl')])];
 const main = path.join(launcher, 'dist/src', app.main);
 const stamp = path.join(root, 'node_modules/.cache/lol', `start-${app.name}`);
 
@@ -38,17 +41,12 @@ function sourceState() {
   return hash.digest('hex');
 }
 
-/**
- * Uses the incremental build if the checkout has been built before. A new clone skips tests and type checks, which
- * would take minutes.
- */
+/** Uses the incremental build if the checkout has been built before. A new clone skips tests and type checks. */
 async function compile() {
   if (existsSync(path.join(appFolder, 'dist/tsconfig.tsbuildinfo'))) return build(projects);
-  const { compilePackages } = await import('./compile-packages.mjs');
-  compilePackages(projects);
-  const { bundlePrograms } = await import('./programs/bundle.mjs');
-  await bundlePrograms([appFolder]);
-  return 0;
+  const status = compileSources(withDependencies(projects), { declaration: false });
+  if (status === 0) await bundlePrograms([appFolder]);
+  return status;
 }
 
 installIfNeeded();

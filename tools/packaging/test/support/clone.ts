@@ -4,7 +4,7 @@ import path from 'node:path';
 import { root } from '../../src/workspace.js';
 
 /** The dependencies needed to build the packages in a git install. */
-const BUILDERS: readonly string[] = ['typescript', 'esbuild', '@types/node'];
+const BUILDERS: readonly string[] = ['@typescript/native', 'esbuild', '@types/node'];
 /** Tools that users do not install. A git install runs only tools/bootstrap. */
 const FOR_DEVELOPERS = /^tools\/(?!bootstrap\/)/;
 
