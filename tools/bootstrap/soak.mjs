@@ -15,25 +15,22 @@ const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--he
 /** `resultLines` matches the output lines with a step's result. `prepare` resolves to more variables. */
 function steps(scale) {
   const count = (full) => String(Math.max(1, Math.round(full * scale)));
-  const npm = (workspace, ...args) => ['npm', 'test', '--silent', '-w', workspace, '--', ...args];
+  // One process at a time shows the tests' output, which has their figures.
+  const npm = (...args) => ['npm', 'run', '--silent', 'test:all', '--', '--jobs=1', ...args];
   return [
     {
       name: 'walks',
       what: 'random walks over bare cores, with changes of membership',
       command: npm('packages/raft-core', '--grep', 'random walks'),
       env: { SEEDS: `1..${count(50_000)}` },
-      resultLines: /passing|failing|seed \d+/,
+      resultLines: /passed,|FAILED|seed \d+/,
     },
     {
       name: 'properties',
       what: 'all properties of the packages, with cases that no run has tried before',
-      // Avoid `npm test`, because it counts a project that has not run as a failure.
-      command: [
-        ...['npx', 'nx', 'run-many', '-t', 'test', '-p', 'packages/*'],
-        ...['--skip-nx-cache', '--exclude-task-dependencies', '--output-style=stream'],
-      ],
-      env: { LOL_SEED: 'fresh', NX_DAEMON: 'false', NX_TUI: 'false' },
-      resultLines: /passing|failing|seed/,
+      command: npm('packages'),
+      env: { LOL_SEED: 'fresh' },
+      resultLines: /passed,|FAILED|seed/,
     },
     {
       name: 'simulator',
@@ -72,35 +69,35 @@ function steps(scale) {
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),
       env: { LOL_EVERY_STEP: '1' },
-      resultLines: /passing|failing/,
+      resultLines: /passed,|FAILED/,
     },
     {
       name: 'histories',
       what: 'the checker of histories, on a hundred thousand operations of each kind',
       command: npm('packages/raft-testkit', '--grep', 'linearizability checker, under load'),
       env: { LOL_HISTORY_KEYS: count(100) },
-      resultLines: /checks|passing|failing/,
+      resultLines: /checks|passed,|FAILED/,
     },
     {
       name: 'snapshot-fs',
       what: 'a snapshot of 2 GiB into a folder and back',
       command: npm('packages/snapshot-fs', '--grep', 'a large resource'),
       env: { LOL_SNAPSHOT_MIB: count(2_048) },
-      resultLines: /MiB|failing/,
+      resultLines: /MiB|passed,|FAILED/,
     },
     {
       name: 'snapshot-s3',
       what: 'a snapshot of 2 GiB into a bucket and back; LOL_S3_ENDPOINT can name the bucket',
       command: npm('packages/snapshot-s3', '--grep', 'a large resource'),
       env: { LOL_SNAPSHOT_MIB: count(2_048) },
-      resultLines: /MiB|failing/,
+      resultLines: /MiB|passed,|FAILED/,
     },
     {
       name: 'bucket',
       what: 'a thousand snapshots into a bucket and into a folder, which hold one',
       command: npm('tools/integration', '--grep', 'in the (bucket|folder)', '--timeout', '3600000'),
       env: { LOL_SNAPSHOTS: count(1_000) },
-      resultLines: /passing|failing|bucket|folder/,
+      resultLines: /passed,|FAILED|bucket|folder/,
     },
     {
       name: 'chaos',
@@ -137,52 +134,49 @@ function steps(scale) {
       what: 'an automatic sharded service through random restarts, deaths, lost disks and drains, under writes',
       command: npm('packages/sharding', '--grep', 'under writes and random events'),
       env: { LOL_RECONCILE_SEEDS: count(100) },
-      resultLines: /passing|failing/,
+      resultLines: /passed,|FAILED/,
     },
     {
       name: 'upgrade',
       what: 'rolling upgrades of kvs, kvs with shards and lock from the released 9881a79, under load',
-      command: [
-        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'apps/lock', '--'],
-        ...['--grep', 'of a released build|the comparison of replicas'],
-      ],
+      command: npm('apps/kvs', 'apps/lock', '--grep', 'of a released build|the comparison of replicas'),
       prepare: () => releasedPrograms('9881a79'),
-      resultLines: /upgrade|passing|pending|failing/,
+      resultLines: /upgrade|passed,|FAILED/,
     },
     {
       name: 'runbooks',
       what: 'all runbooks in random order under load, on kvs, lock and declared apps, also with shards or SQLite',
       command: npm('tools/integration', '--grep', 'days of an operator'),
       env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: String(Date.now() % 1e9) },
-      resultLines: /^\d+\) .*seed \d+|passing|pending|failing/,
+      resultLines: /^\d+\) .*seed \d+|passed,|FAILED/,
     },
     {
       name: 'chaos-app',
       what: 'a declared app on Node 20 to 26 with restarts, and the tests of how chaos checks the comparison',
       command: npm('tools/chaos', '--grep', 'comparison of real processes'),
       env: { LOL_CHAOS_RESTARTS: count(200) },
-      resultLines: /comparisons|passing|failing/,
+      resultLines: /comparisons|passed,|FAILED/,
     },
     {
       name: 'chaos-sqlite',
       what: 'an app in SQLite under kills, pauses, cuts and the loss of its file',
       command: npm('tools/chaos', '--grep', 'SQLite under faults'),
       env: { LOL_CHAOS_SECONDS: count(900), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
-      resultLines: /comparisons|seed \d+|passing|failing/,
+      resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },
     {
       name: 'flow',
       what: 'a restart with a log of 2 GiB, and 1 GiB past a follower that reads nothing',
       command: npm('tools/flow-control', '--timeout', '3600000'),
       env: { LOL_LOG_MIB: count(2_048), LOL_STALLED_MIB: count(1_024) },
-      resultLines: /MiB|passing|failing/,
+      resultLines: /MiB|passed,|FAILED/,
     },
     {
       name: 'clients',
       what: 'ten thousand clients of one node',
       command: npm('packages/transport-ws', '--grep', 'many clients'),
       env: { LOL_CLIENTS: count(10_000) },
-      resultLines: /KiB|passing|failing/,
+      resultLines: /KiB|passed,|FAILED/,
     },
     {
       name: 'kvs',
@@ -191,25 +185,24 @@ function steps(scale) {
         'and twenty times the random histories',
       command: npm('apps/kvs', '--timeout', '3600000'),
       env: { LOL_KVS_LOAD: count(5), LOL_KVS_RUNS: count(20), LOL_SEED: 'fresh' },
-      resultLines: /passing|failing/,
+      resultLines: /passed,|FAILED/,
     },
     {
       name: 'kvs-fuzz',
       what: 'a million random inputs for each parser of network input, and damaged files of etcd',
       command: [
-        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/service-kit'],
-        ...['-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
+        ...npm('apps/kvs', 'packages/service-kit', 'packages/kvs-client', 'packages/raft-wire'),
         ...['--grep', 'parsers of network input|fuzzed decoders|any damaged database', '--timeout', '7200000'],
       ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
-      resultLines: /passing|failing/,
+      resultLines: /passed,|FAILED/,
     },
     {
       name: 'etcd-go',
       what: "Go's client of etcd, on kvs, while the leader is killed (needs Go, and golang-etcd-server-dev of Debian)",
       command: npm('apps/kvs', '--grep', "Go's clientv3", '--timeout', '3600000'),
       env: { LOL_GO_CLIENT: '1' },
-      resultLines: /clientv3|passing|failing/,
+      resultLines: /clientv3|passed,|FAILED/,
     },
     {
       name: 'etcd-differential',
@@ -222,7 +215,7 @@ function steps(scale) {
         LOL_DIFFERENTIAL_REQUESTS: count(20_000),
         LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9),
       },
-      resultLines: /skipped|methods|with seed|passing|failing/,
+      resultLines: /skipped|methods|with seed|passed,|FAILED/,
     },
     {
       name: 'kubernetes',
@@ -231,21 +224,21 @@ function steps(scale) {
         'and its module proxy)',
       command: npm('apps/kvs', '--grep', 'storage tests of Kubernetes', '--timeout', '7200000'),
       env: { LOL_KUBERNETES: '1' },
-      resultLines: /skipped|\d+ of \d+ passed|passing|failing/,
+      resultLines: /skipped|\d+ of \d+ passed|passed,|FAILED/,
     },
     {
       name: 'locks',
       what: '10,000 sessions with 50,000 waiters, and many seeds of the lock service in the simulator',
       command: npm('apps/lock', '--grep', 'cost of the lock service|service in the simulator', '--timeout', '3600000'),
       env: { LOL_COST_SESSIONS: count(10_000), LOL_QUIET_MS: count(60_000), LOL_LOCK_SEEDS: count(5_000) },
-      resultLines: /sessions|waiters|keep-alives|\d+ seeds|passing|failing/,
+      resultLines: /sessions|waiters|keep-alives|\d+ seeds|passed,|FAILED/,
     },
     {
       name: 'installs',
-      what: 'every package manager with tarballs, and every version of npm with the git URL',
-      command: npm('tools/packaging', '--grep', 'package managers'),
+      what: 'the release checks, and also every package manager with tarballs, and every npm with the git URL',
+      command: npm('--tiers=release'),
       env: { LOL_ALL_INSTALLS: '1' },
-      resultLines: /installs|passing|failing/,
+      resultLines: /installs|passed,|FAILED/,
     },
     {
       name: 'load',
@@ -293,7 +286,7 @@ function run({ command: [program, ...args], env, resultLines }) {
       resolve({ code, seconds: Math.round((Date.now() - began) / 1000), figures: figures.slice(-6) });
     };
     child.on('error', (error) => {
-      text += `\nfailing: ${error.message}`;
+      text += `\nFAILED: ${error.message}`;
       end(1);
     });
     child.on('close', (code) => end(code ?? 1));

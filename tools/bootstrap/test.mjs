@@ -1,27 +1,93 @@
-// npm test: installs if needed, builds, runs all tests, and prints the totals.
-// Arguments go to nx (--skip-nx-cache, -p raft-core).
-import { spawnSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+// npm test, and npm run test:TIER: installs and builds if needed, runs the tests, and prints a summary.
+import { randomInt } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
-import { nx } from './nx.mjs';
 import { projectFolders, root } from './projects.mjs';
+import { TIERS } from './runner/files.mjs';
+import { covers, planJobs } from './runner/plan.mjs';
+import { runJobs } from './runner/run.mjs';
+import { progressLine, summary, totalsOf } from './runner/summary.mjs';
+
+const USAGE = `Usage: npm test -- [PATH...] [OPTIONS]
+
+A PATH is a folder, such as packages/raft-core, or a test file of any tier.
+
+  --grep PATTERN   runs only the tests whose titles match
+  --timeout MS     the time limit of a test that sets none
+  --jobs COUNT     how many test processes run at once; with 1, each test is shown
+  --tiers NAME,... of ${TIERS.join(', ')}; npm run test:system, test:release and test:all set this`;
+
+function refuse(problem) {
+  console.error(`${problem}\n\n${USAGE}`);
+  process.exit(2);
+}
+
+function readArguments() {
+  const options = {
+    grep: { type: 'string' },
+    timeout: { type: 'string' },
+    // More than the cores, because tests also wait for timers and disks.
+    jobs: { type: 'string', default: String(Math.min(availableParallelism() + 2, 12)) },
+    tiers: { type: 'string', default: 'test' },
+    help: { type: 'boolean', short: 'h' },
+  };
+  try {
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return refuse(error.message);
+  }
+}
+
+const { values, positionals } = readArguments();
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
+}
+const tiers = values.tiers.split(',');
+if (!tiers.every((tier) => TIERS.includes(tier))) refuse(`unknown tier in ${values.tiers}`);
+for (const name of ['jobs', 'timeout'])
+  if (!/^[1-9]\d*$/.test(values[name] ?? '1')) refuse(`--${name} must be an integer above 0`);
+const targets = (positionals.length > 0 ? positionals : ['.']).map((name) => path.resolve(name));
+const jobs = planJobs(projectFolders(), tiers, targets);
+const files = jobs.flatMap((job) => job.files.map((file) => path.join(job.project, file)));
+for (const target of targets)
+  if (!files.some((file) => covers(target, file)))
+    refuse(`${target} has no files ${tiers.map((tier) => `*.${tier}.ts`).join(' or ')}`);
 
 installIfNeeded();
-// An old report must not stand in for a run that never happened; nx restores those of cached runs.
-for (const project of projectFolders()) rmSync(path.join(project, 'reports'), { recursive: true, force: true });
-// Building all projects in one process is fastest. If that fails, nx builds each separately and tests what it can.
-const built = build() === 0;
-// Run three at once even on two cores, because tests mostly wait for I/O. nx starts with tasks that others depend on,
-// so the empty `longest-tests` target depends on the slow projects. Otherwise they would run last, alone, for minutes.
-const parallel = Math.max(3, availableParallelism());
-const nxStatus = nx([
-  ...['run-many', '-t', 'test', 'longest-tests', `--parallel=${parallel}`, '--output-style=stream'],
-  ...(built ? ['--exclude-task-dependencies'] : []),
-  ...process.argv.slice(2),
-]);
-if (nxStatus !== 0) console.log('nx: some tasks failed, see above');
-const sum = spawnSync(process.execPath, [path.join(root, 'tools/bootstrap/sum-tests.mjs')], { stdio: 'inherit' });
-process.exit(sum.status === 0 ? nxStatus : (sum.status ?? 1));
+console.error('building what has changed');
+const built = build();
+if (built !== 0) process.exit(built);
+
+// One seed for the complete run, so that the summary can name it.
+if (process.env.LOL_SEED === 'fresh') process.env.LOL_SEED = String(randomInt(2 ** 31));
+const interrupt = new AbortController();
+setMaxListeners(0, interrupt.signal);
+for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'exit']) process.on(event, () => interrupt.abort());
+
+const parallel = Math.min(Number(values.jobs), jobs.length);
+const isVerbose = parallel === 1;
+const results = [];
+const began = process.uptime();
+await runJobs(jobs, {
+  parallel,
+  isVerbose,
+  mochaArgs: ['grep', 'timeout'].flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`)),
+  signal: interrupt.signal,
+  onResult(result) {
+    results.push(result);
+    if (!isVerbose) console.log(progressLine(result, results.length, files.length));
+  },
+  onReport: console.log,
+});
+mkdirSync(path.join(root, 'reports'), { recursive: true });
+writeFileSync(path.join(root, 'reports/tests.json'), `${JSON.stringify(results, undefined, 2)}\n`);
+const { passed, failed, skipped } = totalsOf(results);
+if (passed + failed + skipped === 0) refuse('no test matches');
+console.log(summary(results, process.uptime() - began, process.env.LOL_SEED));
+process.exitCode = failed > 0 || interrupt.signal.aborted ? 1 : 0;

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import { root } from '../projects.mjs';
+import { TIERS } from '../runner/files.mjs';
 
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: root, maxBuffer: 2 ** 28 })
   .toString()
@@ -67,7 +68,7 @@ describe('references', function () {
     const known = new Set(files);
     for (const file of files) for (let at = file; at !== '.'; ) known.add((at = path.posix.dirname(at)));
     // A test may be named without its suffix.
-    const exists = (name) => known.has(name) || known.has(`${name}.test.ts`);
+    const exists = (name) => known.has(name) || TIERS.some((tier) => known.has(`${name}.${tier}.ts`));
     const faults = [];
     for (const page of pages)
       for (const [, name] of read(page).matchAll(/`((?:packages|apps|tools|docs|examples)\/[\w./-]+?)\/?`/g))

@@ -13,7 +13,7 @@ describe('properties', () => {
       );
       return seen;
     };
-    if (process.env.LOL_SEED === 'fresh') expect(fc.readConfigureGlobal().seed).to.equal(undefined);
-    else expect(cases()).to.deep.equal(cases());
+    expect(fc.readConfigureGlobal().seed).to.equal(Number(process.env.LOL_SEED ?? 1));
+    expect(cases()).to.deep.equal(cases());
   });
 });

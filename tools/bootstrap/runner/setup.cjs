@@ -8,17 +8,16 @@ function fail(reason) {
   throw reason;
 }
 
-// Property tests use a fixed seed, so that no run fails by chance. Set LOL_SEED to another number, or to `fresh`.
+// Property tests use a fixed seed, so that no run fails by chance. test.mjs turns `fresh` into a number.
 const { LOL_SEED: seed = '1' } = process.env;
 
 exports.mochaHooks = {
-  // Runs for each file, because a parallel worker drops its listeners between files.
   async beforeAll() {
     const [{ config }, { configureGlobal }] = await Promise.all([import('chai'), import('fast-check')]);
-    if (seed !== 'fresh') configureGlobal({ seed: Number(seed) });
+    configureGlobal({ seed: Number(seed) });
     // The proxy catches misspelt assertions but makes each five times slower. Compiled tests do not need it.
     config.useProxy = !this.test.parent.suites.every(({ file }) => file.endsWith('.js'));
-    process.off('unhandledRejection', fail).on('unhandledRejection', fail);
+    process.on('unhandledRejection', fail);
   },
   // Adds the active resources to a timeout error, because they cannot be inspected later.
   afterEach() {
