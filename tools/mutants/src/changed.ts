@@ -40,7 +40,8 @@ export function fastestFirst(mutants: readonly Mutant[], record: KillRecord): Mu
 
 /** Whether the test file has changed, or a file in its support folder, which has the same name. */
 function isTestChanged(test: string, files: ReadonlySet<string>): boolean {
-  return files.has(`${test}.test.ts`) || [...files].some((file) => file.startsWith(`${test}/`));
+  const support = test.replace(/\.\w+$/, '/');
+  return files.has(`${test}.ts`) || [...files].some((file) => file.startsWith(support));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,6 +23,7 @@ interface Options {
   readonly changed: string | true | undefined;
   readonly suites: readonly string[];
   readonly seeds: number;
+  readonly random: number | undefined;
   readonly budget: number | undefined;
   readonly unrecorded: boolean;
   readonly all: boolean;
@@ -62,6 +64,7 @@ const program = new Command('mutants')
     ['tests'],
   )
   .option('--unrecorded', 'only mutants that record.json does not have yet', false)
+  .option('--random <count>', 'only so many of the chosen mutants, drawn at random', positive)
   .option('--seeds <number>', 'seeds of the simulator for each mutant', positive, 300)
   .option('--budget <seconds>', 'begin no further mutant after this time', positive)
   .option('--all', 'run every suite to its end on every mutant, not only up to the first kill', false)
@@ -135,7 +138,8 @@ async function runSuites(
 async function main(options: Options): Promise<number> {
   const startedAt = performance.now();
   const record = new KillRecord(RECORD);
-  const chosen = choose(options, record);
+  const chosen = [...choose(options, record)];
+  while (chosen.length > (options.random ?? Infinity)) chosen.splice(randomInt(chosen.length), 1);
   if (options.list) {
     for (const { name, breaks, edits } of chosen) console.log(`${name}: ${breaks} (${edits[0]?.file ?? ''})`);
     return 0;

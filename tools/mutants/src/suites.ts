@@ -12,7 +12,7 @@ export type Kill = TestKill | SeedKill;
 export interface TestKill {
   readonly by: 'test';
   readonly project: string;
-  /** Path of the compiled test within the project's `dist/test`, without `.test.js`. */
+  /** Path within the project's `test`, without the extension, such as `log/append.test`. */
   readonly file: string;
   readonly title: string;
   readonly how: TestFailure['how'];
@@ -177,14 +177,15 @@ const REAL_TIME =
   /raftctl|transport-ws|transport-grpc|app-bridge|storage-rocksdb|storage-wal|data-directory|integration/;
 const ATTEMPTS = 3;
 
-const ENDING = '.test.js';
+const TEST_SOURCE = /\.(test|system)\.ts$/;
 
+/** From the sources, so that the compiled leftover of a deleted test kills nothing. */
 function testsIn(workspace: Workspace, { project, except, only }: Stage): string[] {
-  const folder = path.join(workspace.root, project, 'dist/test');
+  const folder = path.join(workspace.root, project, 'test');
   if (!existsSync(folder)) throw new Error(`${project} has no compiled tests: build first`);
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith(ENDING) && except?.test(name) !== true && only?.test(name) !== false)
-    .map((name) => name.slice(0, -ENDING.length))
+    .filter((name) => TEST_SOURCE.test(name) && except?.test(name) !== true && only?.test(name) !== false)
+    .map((name) => name.slice(0, -'.ts'.length))
     .sort();
 }
 
@@ -195,7 +196,7 @@ const RANDOM = /^(consensus\/explore|kill|fuzz|machine\/(model|sim|cost)|sim\/se
 function distance(mutant: Mutant, test: string): number {
   if (RANDOM.test(test)) return 3;
   const source = (mutant.edits[0]?.file ?? '').replace(/^.*?\/src\//, '').replace(/\.ts$/, '');
-  if (path.basename(test) === path.basename(source)) return 0;
+  if (path.parse(test).name === path.basename(source)) return 0;
   return path.dirname(test) === path.dirname(source) ? 1 : 2;
 }
 
@@ -226,7 +227,7 @@ export class Tests implements Suite {
 
   async run(mutant: Mutant, before: Kill | undefined): Promise<Kill | undefined> {
     const hint = before?.by === 'test' ? before : undefined;
-    if (hint !== undefined && existsSync(this.#file(hint.project, hint.file))) {
+    if (hint !== undefined && testsIn(this.#workspace, hint).includes(hint.file)) {
       const failed = await this.#run(hint.project, [hint.file]);
       if (failed !== undefined) return failed.kill;
     }
@@ -251,7 +252,7 @@ export class Tests implements Suite {
   }
 
   #file(project: string, test: string): string {
-    return path.join(this.#workspace.root, project, 'dist/test', test + ENDING);
+    return path.join(this.#workspace.root, project, 'dist/test', `${test}.js`);
   }
 
   async #run(project: string, tests: readonly string[]): Promise<Failed | undefined> {
@@ -272,7 +273,7 @@ export class Tests implements Suite {
     if (failure === undefined) return undefined;
     const file = path.relative(path.join(cwd, 'dist/test'), failure.file).replaceAll(path.sep, '/');
     const { title, how, message } = failure;
-    return { kill: { by: 'test', project, file: file.slice(0, -ENDING.length), title, how }, message };
+    return { kill: { by: 'test', project, file: file.slice(0, -'.js'.length), title, how }, message };
   }
 }
 

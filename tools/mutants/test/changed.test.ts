@@ -21,7 +21,7 @@ function record(): KillRecord {
   const times = { slow: 900, fast: 100, elsewhere: 50, other: 10 };
   for (const [name, milliseconds] of Object.entries(times)) {
     const project = name === 'other' ? 'packages/b' : 'packages/a';
-    const kill = { by: 'test', project, file: `test-of-${name}`, title: 'it', how: 'fails' } as const;
+    const kill = { by: 'test', project, file: `test-of-${name}.test`, title: 'it', how: 'fails' } as const;
     known.merge(name, { kills: { tests: kill }, milliseconds });
   }
   return known;
