@@ -63,6 +63,7 @@ installIfNeeded();
 console.error('building what has changed');
 const built = build();
 if (built !== 0) process.exit(built);
+if (tiers.includes('system')) await import('./build-sqlite.mjs');
 
 // One seed for the complete run, so that the summary can name it.
 if (process.env.LOL_SEED === 'fresh') process.env.LOL_SEED = String(randomInt(2 ** 31));

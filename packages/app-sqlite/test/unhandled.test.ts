@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { BINDING } from './support/binding.js';
 
 /** Runs a command twice in a process of its own, because mocha handles rejections itself. */
 function run(body: string, ...flags: string[]) {
@@ -13,7 +14,7 @@ function run(body: string, ...flags: string[]) {
     const t = sqliteTable('t', { id: integer() });
     const state = sqlite('CREATE TABLE t (id UNIQUE)', (db) => drizzle(db));
     const app = defineApp({ name: 'a', state, commands: { go(db, _, context) { ${body}; } } });
-    const cluster = await testCluster(app, { sqlite: 'better-sqlite3' });
+    const cluster = await testCluster(app, { sqlite: '${BINDING}' });
     for (let i = 0; i < 2; i++) await cluster.commands.go();
     await cluster.close();`;
   return spawnSync(process.execPath, [...flags, '--input-type=module', '-e', program], {

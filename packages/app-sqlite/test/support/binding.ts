@@ -1,7 +1,16 @@
-import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
-export const BINDING = process.env['LOL_SQLITE'] ?? 'better-sqlite3';
 
-if (BINDING === 'better-sqlite3') execFileSync(process.execPath, [`${ROOT}tools/bootstrap/build-sqlite.mjs`]);
+/** `npm run test:system` compiles better-sqlite3. `npm test` must not need a compiler. */
+const isCompiled = existsSync(`${ROOT}node_modules/better-sqlite3/build/Release/better_sqlite3.node`);
+export const BINDING =
+  process.env['LOL_SQLITE'] ?? (isCompiled || !isBuiltin('node:sqlite') ? 'better-sqlite3' : 'node:sqlite');
+
+if (process.env['LOL_SQLITE'] === undefined && BINDING === 'better-sqlite3' && !isCompiled)
+  before(function () {
+    console.log('  skipped: there is no SQLite binding; "node tools/bootstrap/build-sqlite.mjs" compiles one');
+    this.skip();
+  });
