@@ -13,7 +13,12 @@ import { differences, write } from './output.mjs';
  * reflection, and `isJson` adds shapes for JSON encoding. `namedExports` can be bundled without the other messages.
  */
 const MODULES = [
-  { name: 'raft-wire', namespace: 'lol.v1', namedExports: ['PeerMessage', 'Seat', 'SnapshotReplyStatus'] },
+  {
+    name: 'raft-wire',
+    namespace: 'lol.v1',
+    isDescribed: true,
+    namedExports: ['PeerMessage', 'Seat', 'SnapshotReplyStatus'],
+  },
   { name: 'kvs-client', namespace: 'lol.kvs.v1', isDescribed: true },
   { name: 'lock-client', namespace: 'lol.lock.v1', isDescribed: true, isPublic: true },
   { name: 'raft-metrics', namespace: 'lol.metrics.v1', isDescribed: true },

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
@@ -41,6 +41,10 @@ describe('docs/sqlite.md', function () {
       expect(inWorker).to.not.equal(bank);
       writeFileSync(path.join(cwd, 'bank.mts'), inWorker);
       await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(page)![1]!], { cwd });
+      // Only the binding stays installed.
+      rmSync(path.join(cwd, 'node_modules'));
+      mkdirSync(path.join(cwd, 'node_modules'));
+      symlinkSync(`${ROOT}node_modules/better-sqlite3`, path.join(cwd, 'node_modules/better-sqlite3'));
       const { stdout } = await run(process.execPath, ['out/main.js'], { cwd });
       expect(stdout.trim()).to.equal('bert has 30');
 

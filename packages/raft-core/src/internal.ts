@@ -30,6 +30,7 @@ export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { ChunkReader } from './internal/chunk-reader.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { interopDefault } from './internal/interop-default.js';
+export { moduleUrl } from './internal/module-url.js';
 export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';

@@ -57,7 +57,7 @@ describe('codegen', function () {
     const { status, stdout, stderr } = codegen('--check', '--out', out);
     expect(status).to.equal(1);
     expect(stdout.trimEnd().split('\n')).to.deep.equal([
-      'raft-wire: 2 generated files are fresh',
+      'raft-wire: 4 generated files are fresh',
       'lock-client: 4 generated files are fresh',
       'raft-metrics: 4 generated files are fresh',
       'kvs: 6 generated files are fresh',

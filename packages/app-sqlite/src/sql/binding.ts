@@ -1,5 +1,5 @@
-import { createRequire } from 'node:module';
 import type { SqlValue } from '../database.js';
+import { nodeRequire } from '../installed.js';
 
 /** Rows are arrays. An integer is a `bigint`, and a real is a `number`. */
 export interface NativeStatement {
@@ -61,7 +61,7 @@ export class Connection {
 
   /** @param access `load` may also write the tables in which a virtual table keeps its data. */
   constructor(module: string, file: string, access: 'read' | 'write' | 'load' = 'write') {
-    const loaded = createRequire(import.meta.url)(module) as NativeClass | { readonly DatabaseSync: NativeClass };
+    const loaded = nodeRequire()(module) as NativeClass | { readonly DatabaseSync: NativeClass };
     this.#native =
       typeof loaded === 'function'
         ? new loaded(file, { readonly: access === 'read', timeout: BUSY_TIMEOUT })

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { createRequire } from 'node:module';
-import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { resolveInstalled } from '../installed.js';
 import { Connection } from './binding.js';
 
 /** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
@@ -25,11 +24,7 @@ export function loadBinding(name: unknown): Binding {
     throw new InvalidArgumentError(`an app in SQLite needs the name of a binding: ${ADVICE}`);
   let connection: Connection | undefined;
   try {
-    // lol does not depend on the binding, so a strict package manager shows it only to the program.
-    const paths = [path.dirname(process.argv[1] ?? '.'), process.cwd(), fileURLToPath(new URL('.', import.meta.url))];
-    const module = name.startsWith('file:')
-      ? fileURLToPath(name)
-      : createRequire(import.meta.url).resolve(name, { paths });
+    const module = name.startsWith('file:') ? fileURLToPath(name) : resolveInstalled(name);
     connection = new Connection(module, ':memory:');
     const version = String(Object.values(connection.all('SELECT sqlite_version()')[0] ?? [])[0]);
     if (version.split('.').reduce((sum, part) => sum * 1_000 + Number(part), 0) < MIN_VERSION)

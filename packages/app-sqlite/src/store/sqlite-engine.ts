@@ -32,7 +32,7 @@ import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
-import { checkThreadProgram } from './thread.js';
+import { threadProgram } from './thread.js';
 
 /** Milliseconds after which a batch commits and yields. No transaction is open between turns of the event loop. */
 const SLICE = 8;
@@ -74,7 +74,8 @@ export class SqliteEngine implements Engine {
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
-    if (options.folder !== undefined) checkThreadProgram();
+    // Without the program, a node would stop at the first use of a thread, long after its start.
+    if (options.folder !== undefined) threadProgram();
     this.#machine = machine;
     this.#checkSchema();
     this.#log = options.log;

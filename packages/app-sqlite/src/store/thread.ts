@@ -1,9 +1,11 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { SqlValue } from '../database.js';
+import { ownFolder, programFolder, resolveInstalled } from '../installed.js';
 import { asAppError, refused } from '../sql/errors.js';
 
 export interface ThreadData {
@@ -31,12 +33,23 @@ export interface ThreadError {
 
 export type ThreadResponse = { readonly rows: SqlValue[][] } | ThreadError;
 
-const programPath = (): string => fileURLToPath(new URL('./thread-main.js', import.meta.url));
+const PROGRAM = 'thread-main.js';
+let program: string | undefined;
 
-/** A node would otherwise stop at the first use of a thread, long after its start. @throws {InvalidArgumentError} */
-export function checkThreadProgram(): void {
-  if (!existsSync(programPath()))
-    throw new InvalidArgumentError(`${programPath()} is missing: see "Bundle the server" in docs/sqlite.md`);
+/** The path of the threads' program. @throws {InvalidArgumentError} if a bundle was deployed without it. */
+export function threadProgram(): string {
+  // In this package, or beside its bundle.
+  program ??= [path.join(ownFolder(), 'store'), ownFolder(), programFolder()]
+    .map((folder) => path.join(folder, PROGRAM))
+    .find((file) => existsSync(file));
+  try {
+    return (program ??= path.join(path.dirname(resolveInstalled('@lolraft/app-sqlite')), 'store', PROGRAM));
+  } catch (error) {
+    throw new InvalidArgumentError(
+      `${PROGRAM} is missing (${errorMessage(error).split('\n')[0] ?? ''}): ` +
+        'install @lolraft/app-sqlite where the bundle runs, or see "Bundle the server" in docs/sqlite.md',
+    );
+  }
 }
 
 /** A worker thread that runs statements on the database. After a failure, the next statement gets a new worker. */
@@ -66,7 +79,7 @@ export class Thread {
 
   #start(): Worker {
     // The main thread has already warned that node:sqlite is experimental.
-    const worker = new Worker(programPath(), { workerData: this.#data, execArgv: ['--no-warnings'] });
+    const worker = new Worker(threadProgram(), { workerData: this.#data, execArgv: ['--no-warnings'] });
     // A running statement gets the error. Otherwise the next one does, if the cause lasts.
     worker.on('error', () => {
       if (this.#worker === worker) this.#worker = undefined;

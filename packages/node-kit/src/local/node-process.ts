@@ -2,7 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const PRELOAD = fileURLToPath(new URL('./end-with-parent.cjs', import.meta.url));
+/** A function, because a bundled server loads this module, and may have no `import.meta`. */
+const preloadPath = (): string => fileURLToPath(new URL('./end-with-parent.cjs', import.meta.url));
 const MAX_LOG_BYTES = 16 * 1024 * 1024;
 
 export interface Exit {
@@ -50,7 +51,7 @@ export class NodeProcess {
     const log = openSync(logFile, 'a');
     try {
       const imports = preloads.flatMap((each) => ['--import', each]);
-      const child = spawn(process.execPath, ['--require', PRELOAD, ...imports, program, 'serve', ...args], {
+      const child = spawn(process.execPath, ['--require', preloadPath(), ...imports, program, 'serve', ...args], {
         stdio: ['pipe', log, log],
         detached: true,
       });

@@ -1,4 +1,5 @@
 import type { MethodDescription } from '@lolraft/raft-core';
+import { moduleUrl } from '@lolraft/raft-core/internal';
 
 /** The service name for gRPC and `invoke`. */
 export const METRICS_SERVICE = 'lol.metrics.v1.Metrics';
@@ -12,5 +13,5 @@ export const METRICS_METHODS = {
 /** The location of the service's .proto file, as loaders expect it: `file` is relative to `folder`. */
 export const METRICS_PROTO = {
   file: 'lol/metrics/v1/metrics.proto',
-  folder: new URL('../../../proto/', import.meta.url),
+  folder: new URL('../../../proto/', moduleUrl(import.meta.url)),
 };

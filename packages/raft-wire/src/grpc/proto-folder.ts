@@ -1,2 +1,4 @@
+import { moduleUrl } from '@lolraft/raft-core/internal';
+
 /** The URL of the folder with this package's .proto files, for loading them at runtime. */
-export const PROTO_FOLDER = new URL(/* @vite-ignore */ '../../../proto/', import.meta.url);
+export const PROTO_FOLDER = new URL('../../../proto/', moduleUrl(import.meta.url));

@@ -169,7 +169,7 @@ export async function loadNative(): Promise<(path: string) => Handle> {
     throw new StorageFailedError(
       `the native code of rocksdb does not load on ${process.platform}/${process.arch} with Node ${process.version}: ` +
         'it has binaries for Linux on x64 with glibc, macOS and Windows. There, install the package again; ' +
-        'elsewhere, use another storage',
+        'elsewhere, use another storage. A bundle must leave rocksdb external',
       error,
     );
   }

@@ -13,7 +13,6 @@ import {
   type TransportHandlers,
 } from '@lolraft/raft-core';
 import { ServedCall } from '@lolraft/transport-kit';
-import { service } from 'grpc-health-check';
 import { RAFT } from '../methods.js';
 import { callOf } from './caller.js';
 
@@ -47,7 +46,9 @@ export class Health {
     this.#handlers = handlers;
   }
 
-  addTo(server: Server, admit: (peer: string) => void): void {
+  async addTo(server: Server, admit: (peer: string) => void): Promise<void> {
+    // It reads a file as it loads, which only a listener needs.
+    const { service } = await import('grpc-health-check');
     server.addService(service, {
       check: (call: Check, callback: sendUnaryData<HealthResponse>) => {
         admit(call.getPeer());

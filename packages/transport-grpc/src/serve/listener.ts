@@ -6,7 +6,7 @@ import {
   type ServerDuplexStream,
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
-import { UnavailableError } from '@lolraft/raft-core';
+import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   Admission,
@@ -107,7 +107,16 @@ export class GrpcListener implements CarrierListener {
 
   async #prepare(): Promise<void> {
     this.#addServices();
-    if (this.#settings.reflection) await addReflection(this.#server, this.#context.handlers.services);
+    try {
+      await this.#health.addTo(this.#server, (peer) => this.#admitClient(peer));
+      if (this.#settings.reflection) await addReflection(this.#server, this.#context.handlers.services);
+    } catch (error) {
+      if (error instanceof InvalidArgumentError) throw error;
+      throw new InvalidArgumentError(
+        `the standard services of gRPC do not load (${errorMessage(error).split('\n')[0] ?? ''}). If this is a bundle, ` +
+          'leave grpc-health-check and @grpc/reflection external, and install them where it runs',
+      );
+    }
   }
 
   async listen(): Promise<number> {
@@ -140,7 +149,6 @@ export class GrpcListener implements CarrierListener {
         },
       },
     );
-    this.#health.addTo(this.#server, (peer) => this.#admitClient(peer));
   }
 
   #addService(
