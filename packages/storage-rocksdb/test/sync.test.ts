@@ -1,13 +1,22 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
-import { A, AB, bootstrapWrite, entries, N2, temporaryFolder } from '@lolraft/tool-storage-testkit';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  canTrace,
+  entries,
+  N2,
+  syncedDuring,
+  temporaryFolder,
+  trace,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import rocksdb from 'rocksdb';
 import { RocksStorage } from '../src/index.js';
-import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { canTrace, syncedDuring, trace } from './support/trace.js';
+import { SUBJECT } from './support/subject.js';
 import type { Callback, Handle, Operation } from '../src/native/binding.js';
 
 /** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */
@@ -26,7 +35,8 @@ describe('what is synced before a call is acknowledged', function () {
       this.skip();
     }
     const directory = path.join(folder.path, 'data');
-    const run = (...args: string[]) => trace(path.join(folder.path, 'trace'), [childFile('steps'), directory, ...args]);
+    const run = (...args: string[]) =>
+      trace(path.join(folder.path, 'trace'), [SUBJECT.program, 'steps', directory, ...args]);
     const events = run('write');
     const during = (step: string) => syncedDuring(events, step).map((files) => files.map(kind));
 

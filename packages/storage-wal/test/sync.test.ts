@@ -1,16 +1,25 @@
 import path from 'node:path';
 import { StorageFailedError } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
-import { A, AB, bootstrapWrite, entries, N2, temporaryFolder } from '@lolraft/tool-storage-testkit';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  canTrace,
+  entries,
+  N2,
+  syncedDuring,
+  temporaryFolder,
+  trace,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { MARK_BYTES } from '../src/files/mark-file.js';
 import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage } from '../src/index.js';
-import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyStore } from './support/folder.js';
-import { canTrace, syncedDuring, trace } from './support/trace.js';
+import { SUBJECT } from './support/subject.js';
 
 /** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */
 describe('what is synced before a call is acknowledged', function () {
@@ -28,7 +37,8 @@ describe('what is synced before a call is acknowledged', function () {
       this.skip();
     }
     const directory = path.join(folder.path, 'data');
-    const run = (...args: string[]) => trace(path.join(folder.path, 'trace'), [childFile('steps'), directory, ...args]);
+    const run = (...args: string[]) =>
+      trace(path.join(folder.path, 'trace'), [SUBJECT.program, 'steps', directory, ...args]);
     const events = run('write');
     const during = (step: string) => syncedDuring(events, step).map((files) => files.map(kind));
     expect(during('append')).to.deep.equal(Array.from({ length: 5 }, () => ['log']));
