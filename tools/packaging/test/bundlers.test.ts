@@ -62,7 +62,7 @@ describe('a bundled server', () => {
         const start = `node out/main.*js ${await freePort()}`;
         expect(await server.sh(start).catch(String))
           .to.include('started: 21\n')
-          .and.match(/Cannot find .*grpc-health-check and @grpc\/reflection external, and install them/);
+          .and.match(/Cannot find .*grpc-health-check and @grpc\/reflection external, and run where/);
         for (const each of ['grpc-health-check', '@grpc/reflection']) link(each, server);
         expect(await server.sh(start)).to.equal('started: 42\ncomposed: 21\n');
         expect(await server.sh(start)).to.equal('started: 63\ncomposed: 42\n');

@@ -113,8 +113,8 @@ export class GrpcListener implements CarrierListener {
     } catch (error) {
       if (error instanceof InvalidArgumentError) throw error;
       throw new InvalidArgumentError(
-        `the standard services of gRPC do not load (${errorMessage(error).split('\n')[0] ?? ''}). If this is a bundle, ` +
-          'leave grpc-health-check and @grpc/reflection external, and install them where it runs',
+        `the standard services of gRPC do not load (${errorMessage(error).split('\n')[0] ?? ''}). ` +
+          'A bundle must leave grpc-health-check and @grpc/reflection external, and run where they are installed',
       );
     }
   }
