@@ -66,7 +66,7 @@ const modulesPlugin = (app, folder) => ({
     bundler.onLoad({ filter: /.*/, namespace: 'nothing' }, () => ({ contents: 'module.exports = undefined;' }));
     bundler.onLoad({ filter: /[\\/](packages|apps)[\\/][^\\/]+[\\/]dist[\\/].*\.js$/ }, ({ path: file }) => {
       const contents = readFileSync(file, 'utf8').replaceAll(
-        /new URL\((?:\/\* @vite-ignore \*\/ )?'(\.[^']*)', import\.meta\.url\)/g,
+        /new URL\('(\.[^']*)', import\.meta\.url\)/g,
         (_, name) => {
           const target = path.resolve(path.dirname(file), name);
           const found = target.startsWith(app + path.sep) ? path.relative(folder, target) : copyAsset(target, folder);
@@ -171,7 +171,8 @@ async function bundle(app, esbuild) {
     const inputs = {
       // The native code of ws helps only with heavy traffic, so it is not worth loading in the client.
       client: await make('client', { define: { ...COMMON.define, 'process.env.WS_NO_BUFFER_UTIL': '"yes"' } }),
-      full: await make('full'),
+      // A server loads the installed ws, so that it gets its patch releases.
+      full: await make('full', { external: [...EXTERNAL, 'ws'] }),
     };
     // Only for the client: a server uses all of these modules, and often.
     loadOnDemand(path.join(folder, 'client.cjs'));
