@@ -14,10 +14,11 @@ import {
 } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { run } from '../src/run.js';
-import { ELECTION_MS, TestCluster, testTerminal, until } from './support/cluster.js';
+import { ELECTION_MS, TestCluster, testTerminal } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -109,7 +110,7 @@ describe('raftctl init', () => {
   it('creates the cluster once, with every store bound by the first entry', async () => {
     await startAll(...IDS);
     expect(await cluster.json(['init'])).to.deep.include({ created: true, leader: 'n1', members: IDS });
-    await until('all have the record', () => IDS.every((id) => statusOf(id)?.membership.index === 1));
+    await until(() => IDS.every((id) => statusOf(id)?.membership.index === 1), 'all have the record');
     expect(statusOf('n3')?.membership.members.filter(({ store }) => store !== undefined)).to.have.length(3);
     const again = await cluster.ctl(['init']);
     expect(again).to.include({ code: 0 });
@@ -128,7 +129,7 @@ describe('raftctl init', () => {
     await startAll('n1', 'n2');
     const terminal = testTerminal();
     const running = cluster.ctl(['init'], terminal);
-    await until('it says why it waits', () => terminal.err.some((line) => line.includes('n1 cannot ask n3')));
+    await until(() => terminal.err.some((line) => line.includes('n1 cannot ask n3')), 'it says why it waits');
     expect(cluster.nodes.size).to.equal(0);
     await start('n3');
     expect(await running).to.include({ code: 0 });
@@ -203,8 +204,8 @@ describe('raftctl init', () => {
 
   async function stateOf(id: string): Promise<string> {
     await until(
-      'it has the state',
       () => statusOf(id)?.leader !== undefined && (statusOf(id)?.appliedIndex ?? 0) > RESTORE_GAP,
+      'it has the state',
     );
     return new TextDecoder().decode((await cluster.nodes.get(id)?.group('main').read(new Uint8Array(0)))?.value);
   }
@@ -216,7 +217,7 @@ describe('raftctl init', () => {
       await cluster.json(['init']);
       await stateOf('n3');
       await Promise.all([cluster.stop('n1'), cluster.stop('n2')]);
-      await until('n3 has no leader', () => statusOf('n3')?.leader === undefined);
+      await until(() => statusOf('n3')?.leader === undefined, 'n3 has no leader');
       // A fixed id makes a node without the backup join at the first handshake.
       await Promise.all([
         start('n1', { restore: second, clusterId }),
@@ -243,8 +244,9 @@ describe('raftctl init', () => {
     await Promise.all(IDS.map(stateOf));
     await Promise.all(ids.map((id) => cluster.stop(id)));
     await Promise.all(ids.map((id) => start(id, { ids, restore, clusterId })));
-    await until('a node names n3', () =>
-      conflicts.some((text) => text.startsWith('n3 has a cluster with the wanted id')),
+    await until(
+      () => conflicts.some((text) => text.startsWith('n3 has a cluster with the wanted id')),
+      'a node names n3',
     );
     expect([...cluster.nodes.keys()]).to.deep.equal(['n3']);
     expect((await cluster.ctl(['init', '--timeout', '5000'])).err).to.include('stop n3');
@@ -337,7 +339,7 @@ describe('raftctl trust', () => {
       const group = (await cluster.resume('n3', clusterId, directory)).group('main');
       const isConnected = () =>
         group.status().leader !== undefined && group.status().peers.every((peer) => peer.connected);
-      await until('it is refused or connected', () => group.failure !== undefined || isConnected());
+      await until(() => group.failure !== undefined || isConnected(), 'it is refused or connected');
       if (group.failure === undefined) await group.read(new Uint8Array(0)).catch(() => undefined);
       const { failure } = group;
       await cluster.stop('n3');

@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { formatNamed, openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
 import { type Entry, EntryBatch, groupId, RaftError, StorageFailedError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
 import { DAMAGES } from './support/damage.js';
-import { type CommandResult, TestCluster, testTerminal, until } from './support/cluster.js';
+import { type CommandResult, TestCluster, testTerminal } from './support/cluster.js';
 
 interface Verified {
   readonly sound: boolean;
@@ -61,8 +62,9 @@ for (const storage of STORAGE_NAMES)
     }
     /** Also waits for the end of a session: a closing client does not wait until the followers have it. */
     const everywhere = async (index: number): Promise<void> =>
-      until('all have it', () =>
-        [...cluster.nodes.values()].every((node) => node.group('main').status().appliedIndex >= index),
+      until(
+        () => [...cluster.nodes.values()].every((node) => node.group('main').status().appliedIndex >= index),
+        'all have it',
       );
     const ctl = (...args: string[]): Promise<CommandResult> => cluster.ctl(args);
     const verify = async (id: string): Promise<Verified> =>
@@ -171,7 +173,7 @@ for (const storage of STORAGE_NAMES)
         // The last node has no peer left from which to learn that the command is committed.
         const failures = (): string[] =>
           [...cluster.nodes.values()].flatMap((node) => node.group('main').status().failure ?? []);
-        await until('a majority has stopped at it', () => failures().length >= 2);
+        await until(() => failures().length >= 2, 'a majority has stopped at it');
         const [failure = ''] = failures();
         const [, index = ''] = /at index (\d+)/.exec(failure) ?? [];
         await stopAll();
@@ -460,10 +462,10 @@ for (const storage of STORAGE_NAMES)
         await cluster.join('n4');
         expect((await ctl('add', 'n4', 'mem:n4')).code).to.equal(0);
         await write('five');
-        await until('the new member has it all', () => {
+        await until(() => {
           const status = cluster.nodes.get('n4')?.group('main').status();
           return status !== undefined && status.appliedIndex === node.group('main').status().appliedIndex;
-        });
+        }, 'the new member has it all');
       });
 
       async function verifyAfterStop(): Promise<Verified> {
@@ -514,7 +516,7 @@ for (const storage of STORAGE_NAMES)
         const alone = cluster.nodes.get(leader)?.group('main');
         const before = alone?.status().lastIndex ?? 0;
         const lost = alone?.write(bytes('tail')).catch((error: unknown) => error);
-        await until('it is on the disk', () => (alone?.status().durableIndex ?? 0) > before);
+        await until(() => (alone?.status().durableIndex ?? 0) > before, 'it is on the disk');
         await stopAll();
         expect(await lost).to.include({ outcome: 'unknown' });
         const { out, code, err } = await ctl(...recoverArgs(leader, '--yes-i-know', '--json'));

@@ -2,10 +2,11 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
-import { ELECTION_MS, FIRST_BUILD, TestCluster, testTerminal, until } from './support/cluster.js';
+import { ELECTION_MS, FIRST_BUILD, TestCluster, testTerminal } from './support/cluster.js';
 
 interface Members {
   readonly index: number;
@@ -45,8 +46,10 @@ describe('commands against a cluster', function () {
 
   describe('inspect', () => {
     it('members: shows a row for each member, with its replication progress', async () => {
-      await until('all are met and have everything', async () =>
-        (await members()).members.every(({ lag, connected, store }) => lag === 0 && connected && store !== undefined),
+      await until(
+        async () =>
+          (await members()).members.every(({ lag, connected, store }) => lag === 0 && connected && store !== undefined),
+        'all are met and have everything',
       );
       const lines = (await succeeds('members')).split('\n').map((line) => line.split(/ {2,}/));
       expect(lines[0]).to.deep.equal(['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED']);
@@ -69,7 +72,7 @@ describe('commands against a cluster', function () {
       const [left = ''] = [...cluster.nodes.keys()].filter((id) => id !== leader);
       for (const id of [...cluster.nodes.keys()].filter((each) => each !== left)) await cluster.stop(id);
       // A leader that closes hands over, perhaps to this one.
-      await until('there is no leader', () => cluster.nodes.get(left)?.group('main').status().role !== 'leader');
+      await until(() => cluster.nodes.get(left)?.group('main').status().role !== 'leader', 'there is no leader');
       const { code, out, err } = await cluster.ctl(['members']);
       expect([code, err]).to.deep.equal([0, `raftctl: no leader responds; this is what ${left} knows`]);
       expect(out.split('\n')).to.have.length(4);
@@ -160,7 +163,7 @@ describe('commands against a cluster', function () {
       const terminal = testTerminal();
       const options = ['metrics', '--watch', '--interval', '100', 'lol_raft_proposals_total'];
       const watching = cluster.ctl([...options, '--node', leader, '--count', '2'], terminal);
-      await until('the first is there', () => terminal.out.length > 0);
+      await until(() => terminal.out.length > 0, 'the first is there');
       await cluster.nodes.get(leader)?.group('main').write(bytes('x'));
       const { code, err } = await watching;
       expect([code, err]).to.deep.equal([0, '']);
@@ -181,7 +184,7 @@ describe('commands against a cluster', function () {
       const gone = await follower();
       const other = testTerminal();
       const left = cluster.ctl([...options, '--node', gone], other);
-      await until('it has begun', () => other.out.length > 0);
+      await until(() => other.out.length > 0, 'it has begun');
       await cluster.stop(gone);
       const result = await left;
       expect([result.code, result.err.split('\n').length]).to.deep.equal([1, 1]);
@@ -203,7 +206,7 @@ describe('commands against a cluster', function () {
       for (let i = 0; i < 20; i++) await client.write(bytes(`x${i}`));
       const terminal = testTerminal([]);
       const adding = cluster.ctl(['add', 'n4', 'mem:n4'], terminal);
-      await until('the command reports that it waits', () => terminal.progressed.length > 0);
+      await until(() => terminal.progressed.length > 0, 'the command reports that it waits');
       expect(terminal.progressed[0]).to.equal('waits for n4 at mem:n4 to be started');
       await cluster.join('n4');
       const { code, out } = await adding;
@@ -270,15 +273,17 @@ describe('commands against a cluster', function () {
 
     it('renew a member that has lost its data directory', async () => {
       const lost = await follower();
-      await until('its data directory is known', async () =>
-        (await members()).members.every(({ store }) => store !== undefined),
+      await until(
+        async () => (await members()).members.every(({ store }) => store !== undefined),
+        'its data directory is known',
       );
       const before = (await members()).members.find(({ id }) => id === lost)?.store;
       await cluster.stop(lost);
       const renewing = cluster.ctl(['renew', lost]);
       // Before that it would be taken for a member that has lost its promises, and refused.
-      await until('the old data directory counts no more', async () =>
-        (await members()).members.some(({ id, store }) => id === lost && store === undefined),
+      await until(
+        async () => (await members()).members.some(({ id, store }) => id === lost && store === undefined),
+        'the old data directory counts no more',
       );
       await cluster.join(lost);
       const { code, err } = await renewing;
@@ -302,8 +307,9 @@ describe('commands against a cluster', function () {
         expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
         await cluster.join(lost);
         if (command === 'replace')
-          await until('the new directory is bound', async () =>
-            (await members()).members.every(({ store }) => store !== undefined),
+          await until(
+            async () => (await members()).members.every(({ store }) => store !== undefined),
+            'the new directory is bound',
           );
         const repeated = await cluster.ctl([command, lost]);
         expect(repeated.code).to.equal(2);
@@ -319,7 +325,7 @@ describe('commands against a cluster', function () {
       const lost = await follower();
       await cluster.stop(lost);
       const first = cluster.ctl(['renew', lost]);
-      await until('it is a learner', async () => (await roles())[lost] === 'learner');
+      await until(async () => (await roles())[lost] === 'learner', 'it is a learner');
       const second = cluster.ctl(['renew', lost, '--voter']);
       await roles();
       await cluster.join(lost);
@@ -347,8 +353,9 @@ describe('commands against a cluster', function () {
         await succeeds('demote', lost);
         await cluster.stop(lost);
         const renewing = cluster.ctl(['renew', lost, ...flags]);
-        await until('the old data directory counts no more', async () =>
-          (await members()).members.some(({ id, store }) => id === lost && store === undefined),
+        await until(
+          async () => (await members()).members.some(({ id, store }) => id === lost && store === undefined),
+          'the old data directory counts no more',
         );
         await cluster.join(lost);
         expect((await renewing).code).to.equal(0);
@@ -373,11 +380,13 @@ describe('commands against a cluster', function () {
     it('reject a change that leaves too few reachable voters, unless it is forced', async () => {
       const gone = await follower();
       await cluster.stop(gone);
-      await until('the leader has noticed', async () =>
-        (await cluster.leader()).peers.some(
-          // A peer that is silent for this long counts as unreachable.
-          ({ id, replication }) => id === gone && (replication?.lastContact ?? 0) > ELECTION_MS,
-        ),
+      await until(
+        async () =>
+          (await cluster.leader()).peers.some(
+            // A peer that is silent for this long counts as unreachable.
+            ({ id, replication }) => id === gone && (replication?.lastContact ?? 0) > ELECTION_MS,
+          ),
+        'the leader has noticed',
       );
       const { leader } = await cluster.leader();
       const other = [...cluster.nodes.keys()].find((id) => id !== leader) ?? '';
@@ -395,12 +404,13 @@ describe('commands against a cluster', function () {
       const { leader } = await cluster.leader();
       const gone = [...cluster.nodes.keys()].filter((id) => id !== leader);
       await Promise.all(gone.map((id) => cluster.stop(id)));
-      await until('there is no leader', () =>
-        [...cluster.nodes.values()].every((node) => node.status().every(({ role }) => role !== 'leader')),
+      await until(
+        () => [...cluster.nodes.values()].every((node) => node.status().every(({ role }) => role !== 'leader')),
+        'there is no leader',
       );
       const terminal = testTerminal();
       const waiting = cluster.ctl(['demote', leader ?? '', '--timeout', '8000'], terminal);
-      await until('it says so', () => terminal.err.some((line) => line.includes('there is no majority')));
+      await until(() => terminal.err.some((line) => line.includes('there is no majority')), 'it says so');
       expect(terminal.err.join()).to.match(
         /raftctl: waits: there is no majority: of 3 voters, n\d .* and n\d .* are missing/,
       );
@@ -413,7 +423,7 @@ describe('commands against a cluster', function () {
       const wrong = { type: 'add', id, address: 'mem:wrong', role: 'voter' } as const;
       await using client = cluster.client();
       const first = client.changeMembership([wrong], { signal: caller.signal }).catch(() => undefined);
-      await until('it is a learner', async () => (await roles())[id] === 'learner');
+      await until(async () => (await roles())[id] === 'learner', 'it is a learner');
       caller.abort();
       await first;
       await succeeds('move', id, 'mem:n4', '--timeout', '20000');
@@ -498,7 +508,7 @@ describe('commands against a cluster', function () {
       const yes = testTerminal(['y']);
       const applied = await cluster.ctl(['apply', file], yes);
       expect(applied.code, applied.err).to.equal(0);
-      await until('the new leader responds', async () => (await cluster.leader()).leader !== leader);
+      await until(async () => (await cluster.leader()).leader !== leader, 'the new leader responds');
       const after = await roles();
       expect(Object.keys(after).sort()).to.deep.equal(['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== leader));
       expect(await succeeds('apply', file, '--yes')).to.equal('the membership is as declared');
@@ -586,7 +596,7 @@ describe('commands against a cluster', function () {
     const { leader, membership } = await cluster.leader();
     const tuned = await succeeds('tune', 'group.leases=true', '--expected', `${membership.index}`);
     expect(tuned).to.match(/^NAME +VALUE\ngroup.leases +true$/);
-    await until('every node has it', async () => {
+    await until(async () => {
       for (const id of cluster.nodes.keys()) {
         const { settings } = await cluster.json<{ settings: { name: string; value: unknown }[] }>([
           'config',
@@ -596,7 +606,7 @@ describe('commands against a cluster', function () {
         if (settings.find(({ name }) => name === 'group.leases')?.value !== true) return false;
       }
       return true;
-    });
+    }, 'every node has it');
     expect(await succeeds('info')).to.match(/settings +.*group.leases=true/);
     for (const [args, why, code] of [
       [['group.leases=false', '--all'], /leave out --node and --all/, 2],
@@ -630,7 +640,7 @@ describe('commands against a cluster', function () {
   it('cluster-version raise: needs the support of every member, and confirmation', async () => {
     await cluster[Symbol.asyncDispose]();
     cluster = await TestCluster.start('next', 3, undefined, { build: { min: 1, max: 2 } });
-    await until('all are met', async () => (await members()).members.every(({ store }) => store !== undefined));
+    await until(async () => (await members()).members.every(({ store }) => store !== undefined), 'all are met');
     expect(await succeeds('cluster-version', 'show')).to.match(/has version 1; every member supports 2/);
     const prompting = testTerminal(['n']);
     const { code } = await cluster.ctl(['cluster-version', 'raise'], prompting);

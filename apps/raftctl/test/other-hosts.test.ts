@@ -1,7 +1,7 @@
 import { UnavailableError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
-import { until } from './support/cluster.js';
 import { ShardService } from './support/shard-service.js';
 
 describe('raftctl with hosts that lack the first group', function () {
@@ -96,7 +96,7 @@ describe('raftctl with hosts that lack the first group', function () {
   it('goes on after the first group is gone, or says which option is missing', async () => {
     const hosts = [...service.hosts.values()];
     await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });
-    await until('main is gone', () => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')));
+    await until(() => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')), 'main is gone');
     await service.until(/^(?![^]*main)/);
     for (const args of [['metrics'], ['config'], ['tune', '--node', 'n1', 'compaction.entries=9000'], ['init']])
       await service.succeeds(...args);

@@ -7,10 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { RaftHost } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { RocksStorage } from '@lolraft/storage-rocksdb';
+import { until } from '@lolraft/tool-process-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { ELECTION_MS, until } from './support/cluster.js';
+import { ELECTION_MS } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
 
 const PROGRAM = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.url));
@@ -59,7 +60,7 @@ describe('the process raftctl', function () {
       storage: await RocksStorage.open(directory),
       snapshots: new FsSnapshots(path.join(directory, 'snapshots')),
     });
-    await until('the node leads', () => node.group('main').status().commitIndex > 0);
+    await until(() => node.group('main').status().commitIndex > 0, 'the node leads');
   });
   after(async () => {
     await node.close();

@@ -3,10 +3,11 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { AppliedPosition, RaftApp } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import type { Recovered } from '../src/offline/recovery/recover.js';
-import { TestCluster, until } from './support/cluster.js';
+import { TestCluster } from './support/cluster.js';
 import { DAMAGES } from './support/damage.js';
 import { bytes, text } from './support/list-app.js';
 
@@ -101,7 +102,7 @@ describe('recover, for an app with a durable state', () => {
     await DAMAGES.wal.cutEnd(from, 'second');
     const recovered = await recover('--damaged');
     const node = await cluster.resume('n1', recovered.cluster, into);
-    await until('the files are refused', () => node.group('main').status().snapshot.activity === 'unreadable');
+    await until(() => node.group('main').status().snapshot.activity === 'unreadable', 'the files are refused');
     expect(recovered.problems.join()).to.contain('group main changes its files in place');
   });
 });

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { STORAGE_NAMES } from '@lolraft/data-directory';
 import { BUILD_VERSIONS, type RaftHost } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { TestCluster, until } from './support/cluster.js';
+import { TestCluster } from './support/cluster.js';
 import { bytes, listApp, text } from './support/list-app.js';
 
 for (const storage of STORAGE_NAMES)
@@ -49,7 +50,7 @@ for (const storage of STORAGE_NAMES)
       const into = cluster.directory('recovered');
       const recovery = ['recover', directory, '--into', into, '--members', 'n2=mem:n2', '--yes-i-know'];
       await cluster.resume('n2', (await cluster.json<{ cluster: string }>(recovery)).cluster, into);
-      await until('n2.7 leads', () => n2().group('main').status().leader === 'n2.7');
+      await until(() => n2().group('main').status().leader === 'n2.7', 'n2.7 leads');
       const { value } = await n2().group('main').read(bytes(''));
       expect(text(value)).to.match(/^one\Wtwo\Wthree$/);
     });

@@ -5,9 +5,9 @@ import { BUILD_VERSIONS, RaftHost } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { keyedApp, ShardApp } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { until } from './support/cluster.js';
 import { ShardService, stock } from './support/shard-service.js';
 
 describe('raftctl with the hosts of a sharded service', function () {
@@ -47,7 +47,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     await using service = await started();
     const hosts = [...service.hosts.values()];
     await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });
-    await until('main is gone', () => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')));
+    await until(() => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')), 'main is gone');
     await service.until(/^(?![^]*main)/);
     for (const endpoint of ['n1', 'n4']) {
       service.endpoint = endpoint;
@@ -119,7 +119,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     expect(versions()).to.deep.equal(before);
     await service.succeeds('remove', 'n4');
     await service.succeeds('cluster-version', 'raise', '--yes');
-    await until('all groups are raised', () => versions().every((version) => version === BUILD_VERSIONS.max));
+    await until(() => versions().every((version) => version === BUILD_VERSIONS.max), 'all groups are raised');
     expect(await service.succeeds('cluster-version', 'raise')).to.include('raised now: 0');
   });
 
@@ -139,7 +139,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     } finally {
       await learner.close();
     }
-    await until('the leader has lost the learner', async () => /^n5 .* no$/m.test(await service.succeeds('members')));
+    await until(async () => /^n5 .* no$/m.test(await service.succeeds('members')), 'the leader has lost the learner');
     for (const flags of [[], ['--group', 'main']]) {
       const { code, err } = await service.raftctl(['cluster-version', 'raise', '5', '--yes', ...flags]);
       expect(code).to.equal(1);

@@ -13,9 +13,9 @@ import {
   ShardApp,
 } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { until } from './support/cluster.js';
 import { ShardService, stock } from './support/shard-service.js';
 
 describe('raftctl shards', function () {
@@ -204,7 +204,7 @@ describe('raftctl shards apply', function () {
     await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
     const restart = async (): Promise<void> => {
       await service.startHost('n4', 'existing', { automatic: false });
-      await until('n4 is up', async () => (await admin.health()).hosts.every(({ problem }) => problem === undefined));
+      await until(async () => (await admin.health()).hosts.every(({ problem }) => problem === undefined), 'n4 is up');
     };
     let restarted: Promise<void> | undefined;
     service.transport = {

@@ -1,7 +1,8 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { AppError, type App, type AppNode } from '../src/index.js';
-import { failure, freeMembers, testNodes, until } from './support/cluster.js';
+import { failure, freeMembers, testNodes } from './support/cluster.js';
 
 describe('a class app', function () {
   this.timeout(300_000);
@@ -15,10 +16,10 @@ describe('a class app', function () {
   };
   /** Commands are checked only while there is time for it, so this writes until the warning comes. */
   const warnsOf = (text: string, write: () => Promise<unknown>): Promise<void> =>
-    until(text, async () => {
+    until(async () => {
       await write();
       return nodes.hasLogged(text);
-    });
+    }, text);
 
   it('gets no warning if it keeps the rules', async () => {
     class Stock {
@@ -250,13 +251,13 @@ describe('a class app', function () {
     const reports: string[] = [];
     started[2]?.raft.events.on('diverged', ({ message }) => void reports.push(message));
     await started[0]?.write(null);
-    await until('n3 has noticed', () => reports.length > 0);
+    await until(() => reports.length > 0, 'n3 has noticed');
     expect(nodes.lines).to.include(reports[0]);
   });
 
   it('tells a client of a declared app to try again later', async () => {
     const group = (await nodes.start({ state: 0, apply: (_: null) => 0 })).raft.host.group('main');
-    await until('it leads', () => group.status().role === 'leader');
+    await until(() => group.status().role === 'leader', 'it leads');
     const request = Uint8Array.of(0xff, 0x4c, 1);
     for (const call of [() => group.write(request), () => group.read(request)])
       expect(await failure(call())).to.include({ appCode: 'VERSION_PENDING', retryable: true, outcome: 'not_applied' });

@@ -1,10 +1,11 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { requestInit } from '@lolraft/raft-core/internal';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { type AppNode, defineApp, type NodeOptions, start, WsClientTransport, WsTransport } from '../src/index.js';
-import { failure, freeMembers, testNodes, until } from './support/cluster.js';
+import { failure, freeMembers, testNodes } from './support/cluster.js';
 
 class Counter {
   state = { count: 0 };
@@ -65,7 +66,7 @@ describe('the manual bootstrap', function () {
     const cluster = await init(n1);
     await using node = await starting;
     expect([await node.commands.add(), node.raft.clusterId]).to.deep.equal([1, cluster]);
-    await until('ready', () => node.health().ready);
+    await until(() => node.health().ready, 'ready');
   });
 
   it('lets an added node and a wiped one find the cluster by members that were edited', async () => {
@@ -82,7 +83,7 @@ describe('the manual bootstrap', function () {
     await n1.close();
     rmSync(path.join(nodes.folder, 'n1'), { recursive: true });
     const wiped = await manual('n1', { n1: first['n1'] ?? '', n3 });
-    await until('the empty folder is refused', () => wiped.raft.status().failure !== undefined);
+    await until(() => wiped.raft.status().failure !== undefined, 'the empty folder is refused');
     expect(wiped.raft.clusterId).to.equal(n2.raft.clusterId);
     expect(await n2.write(1)).to.equal(3);
   });

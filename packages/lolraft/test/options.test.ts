@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { connect, FsSnapshots, WsClientTransport, WsTransport, type AppNode } from '../src/index.js';
-import { failure, freeMembers, testNodes, until } from './support/cluster.js';
+import { failure, freeMembers, testNodes } from './support/cluster.js';
 
 class Counter {
   state = { count: 0 };
@@ -46,7 +47,7 @@ describe('the options of start', function () {
       ],
     });
     await node.write(1);
-    await until('a snapshot', () => node.raft.status().snapshotIndex > 0);
+    await until(() => node.raft.status().snapshotIndex > 0, 'a snapshot');
     expect(existsSync(snapshots)).to.equal(true);
     expect(node.raft.status().settings.map(({ value }) => value)).to.include.members([77, 2_000]);
     expect(String(Buffer.from(await node.client.call('my.Node', 'Id', new Uint8Array())))).to.equal('n1');
@@ -77,7 +78,7 @@ describe('the options of start', function () {
     expect(node.health().problems.join()).to.include('no leader is known');
     await nodes.start(new Counter(), { id: 'n2', members });
     await node.write(1);
-    await until('ready', async () => (await get('/readyz')).status === 200);
+    await until(async () => (await get('/readyz')).status === 200, 'ready');
     expect(node.health()).to.include({ live: true, ready: true });
     for (const text of [node.metrics(), await (await get('/metrics')).text()])
       expect(text)
@@ -149,7 +150,7 @@ describe('a list of members that has grown', function () {
     const n2 = await nodes.start(new Counter(), { id: 'n2', members });
     await nodes.start(new Counter(), { members });
     await nodes.logged('starts no second one');
-    await until('it has stopped', () => n2.raft.status().failure !== undefined);
+    await until(() => n2.raft.status().failure !== undefined, 'it has stopped');
   });
 
   it('is rejected with advice about the options of start if it is a different list', async () => {
@@ -203,7 +204,7 @@ describe('the option restore', function () {
     const members = await freeMembers(['m1', 'm2', 'm3']);
     const m2 = await nodes.start(new Counter(), { id: 'm2', members });
     const m1 = await nodes.start(new Counter(), { id: 'm1', members, restore });
-    await until('m2 has stopped', () => m2.raft.status().failure !== undefined);
+    await until(() => m2.raft.status().failure !== undefined, 'm2 has stopped');
     await m2.close();
     const advice = 'give every first member the same file as restore';
     expect(nodes.hasLogged(advice)).to.equal(true);

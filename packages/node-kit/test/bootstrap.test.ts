@@ -4,6 +4,7 @@ import path from 'node:path';
 import { openStorage } from '@lolraft/data-directory';
 import { nodeId, UnavailableError } from '@lolraft/raft-core';
 import { requestInit } from '@lolraft/raft-core/internal';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -11,7 +12,6 @@ import { pino } from 'pino';
 import { findFreePorts } from '../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../src/node.js';
 import { PLAIN } from './support/plain-app.js';
-import { until } from './support/until.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 

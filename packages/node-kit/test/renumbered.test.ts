@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { pino } from 'pino';
@@ -9,7 +10,6 @@ import { findFreePorts } from '../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../src/node.js';
 import { PotApp } from './support/pot-app.js';
 import { PLAIN } from './support/plain-app.js';
-import { until } from './support/until.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const app: typeof PLAIN = {

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { jsonHttpResponse } from '@lolraft/service-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { readMetrics } from '@lolraft/raft-metrics/client';
+import { until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import {
   clusterIdOf,
@@ -28,7 +29,6 @@ import { findFreePorts } from '../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../src/node.js';
 import { PotApp } from './support/pot-app.js';
 import { PLAIN } from './support/plain-app.js';
-import { until } from './support/until.js';
 
 /** An app with an HTTP route that checks access and returns the app's own setting. */
 const paged: NodeApp<{ readonly colour: string }> = {

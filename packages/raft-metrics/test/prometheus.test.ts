@@ -1,4 +1,5 @@
 import { nodeId } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Registry } from 'prom-client';
@@ -6,7 +7,6 @@ import { ALL_METRICS, METRICS } from '../src/index.js';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, CountingApp, type Node, payload } from './support/cluster.js';
 import { Scrape } from './support/exposition.js';
-import { until } from './support/wait.js';
 
 /** A node with its metrics. */
 class Watched {
@@ -87,8 +87,9 @@ const failureOf = (promise: Promise<unknown>): Promise<{ code: string }> =>
 /** Waits until every node has applied everything. */
 async function allApplied(cluster: Cluster): Promise<void> {
   const last = (await cluster.leader()).group().status().lastIndex;
-  await until('everything is applied', () =>
-    cluster.nodes.every((node) => node.group().status().appliedIndex === last) ? true : undefined,
+  await until(
+    () => (cluster.nodes.every((node) => node.group().status().appliedIndex === last) ? true : undefined),
+    'everything is applied',
   );
 }
 
@@ -163,8 +164,9 @@ describe('metrics in a registry of prom-client', function () {
       followed.value('lol_raft_writes_failed_total', { ...group, code: 'NOT_LEADER', outcome: 'not_applied' }),
     ).to.equal(2);
     expect(followed.find('lol_raft_peer_match_index'), 'only leaders know').to.equal(undefined);
-    await until('the leader is silent for a moment', async () =>
-      ((await scrapeNode(first)).find('lol_raft_leader_suspicion', group) ?? 0) > 0 ? true : undefined,
+    await until(
+      async () => (((await scrapeNode(first)).find('lol_raft_leader_suspicion', group) ?? 0) > 0 ? true : undefined),
+      'the leader is silent for a moment',
     );
     expect(led.find('lol_raft_leader_suspicion'), 'leaders suspect nobody').to.equal(undefined);
 
@@ -186,22 +188,26 @@ describe('metrics in a registry of prom-client', function () {
     cluster.network.cut([second.node.host.address], others);
     await writes(first.node, 20);
     const taken = await first.node.group().takeSnapshot();
-    await until('the log is compacted', () =>
-      first.node.group().status().firstIndex > second.node.group().status().lastIndex + 1 ? true : undefined,
+    await until(
+      () => (first.node.group().status().firstIndex > second.node.group().status().lastIndex + 1 ? true : undefined),
+      'the log is compacted',
     );
     const cut = await scrapeNode(first);
     expect(cut.value('lol_raft_peer_connected', { peer: second.id })).to.equal(0);
     expect(cut.value('lol_raft_peer_disconnects_total', { peer: second.id })).to.be.at.least(1);
     await scrapeNode(second);
     cluster.network.heal();
-    await until('the snapshot has arrived', () =>
-      second.node.group().status().appliedIndex >= taken.index ? true : undefined,
+    await until(
+      () => (second.node.group().status().appliedIndex >= taken.index ? true : undefined),
+      'the snapshot has arrived',
     );
     await allApplied(cluster);
-    await until('the snapshot is installed', async () =>
-      ((await scrapeNode(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
-        ? true
-        : undefined,
+    await until(
+      async () =>
+        ((await scrapeNode(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
+          ? true
+          : undefined,
+      'the snapshot is installed',
     );
     const gave = await scrapeNode(first);
     expect(gave.value('lol_raft_snapshot_take_duration_seconds', group, '_count')).to.equal(1);
@@ -229,7 +235,7 @@ describe('metrics in a registry of prom-client', function () {
     };
     expect(await values()).to.deep.equal([0, 0]);
     await writes(leader.node, 1);
-    await until('the difference is found', () => leader.node.group().status().divergence);
+    await until(() => leader.node.group().status().divergence, 'the difference is found');
     expect(await values()).to.deep.equal([1, 1]);
   });
 
@@ -246,10 +252,10 @@ describe('metrics in a registry of prom-client', function () {
     await writes(leader.node, 1);
     isSlow = true;
     const open = writes(leader.node, 2);
-    await until('they are committed', () => {
+    await until(() => {
       const { appliedIndex, commitIndex, lastIndex } = leader.node.group().status();
       return commitIndex === lastIndex && commitIndex >= appliedIndex + 2 ? true : undefined;
-    });
+    }, 'they are committed');
     const { appliedIndex, commitIndex } = leader.node.group().status();
     const late = leader.node.group().read(payload, { level: { type: 'local', minIndex: commitIndex } });
     const busy = await scrapeNode(leader);
@@ -285,8 +291,9 @@ describe('metrics in a registry of prom-client', function () {
     expect(scrape.value('lol_raft_peer_lag_entries', { ...group, peer: other.id })).to.equal(0);
     other.node.storage.hold('before');
     const change = leader.node.group().changeMembership([{ type: 'demote', id: slow.node.host.id }]);
-    await until('it is joint', async () =>
-      (await scrapeNode(leader)).value('lol_raft_membership_joint', group) === 1 ? true : undefined,
+    await until(
+      async () => ((await scrapeNode(leader)).value('lol_raft_membership_joint', group) === 1 ? true : undefined),
+      'it is joint',
     );
     expect((await scrapeNode(leader)).value('lol_raft_members', { ...group, role: 'outgoing' })).to.equal(1);
     slow.node.storage.resume();
@@ -312,7 +319,7 @@ describe('metrics in a registry of prom-client', function () {
     await storage.whenHeld();
     // More than half of electionTimeoutMin, and less than what makes a leader step down.
     const held = Date.now();
-    await until('half of electionTimeoutMin is over', () => (Date.now() - held > 210 ? true : undefined));
+    await until(() => (Date.now() - held > 210 ? true : undefined), 'half of electionTimeoutMin is over');
     storage.resume();
     await slow.catch(() => undefined);
     expect((await scrapeNode(only)).value('lol_raft_slow_disk_writes_total')).to.be.at.least(1);
@@ -320,8 +327,9 @@ describe('metrics in a registry of prom-client', function () {
 
     storage.full = true;
     const waiting = writes(only.node, 1);
-    await until('it is full', async () =>
-      (await scrapeNode(only)).value('lol_raft_storage_full') === 1 ? true : undefined,
+    await until(
+      async () => ((await scrapeNode(only)).value('lol_raft_storage_full') === 1 ? true : undefined),
+      'it is full',
     );
     const refused = await failureOf(only.node.group().write(payload));
     expect(refused).to.include({ code: 'STORAGE_FULL' });
@@ -330,14 +338,15 @@ describe('metrics in a registry of prom-client', function () {
     ).to.equal(1);
     storage.full = false;
     await waiting.catch(() => undefined);
-    await until('there is capacity', async () =>
-      (await scrapeNode(only)).value('lol_raft_storage_full') === 0 ? true : undefined,
+    await until(
+      async () => ((await scrapeNode(only)).value('lol_raft_storage_full') === 0 ? true : undefined),
+      'there is capacity',
     );
     await cluster.leader();
 
     storage.failWrite(1);
     await failureOf(writes(only.node, 1));
-    await until('it has failed', () => only.node.group().failure);
+    await until(() => only.node.group().failure, 'it has failed');
     const failed = await scrapeNode(only);
     expect(failed.value('lol_raft_group_failed', group)).to.equal(1);
     expect(failed.value('lol_raft_has_leader', group)).to.equal(0);
@@ -362,8 +371,9 @@ describe('metrics in a registry of prom-client', function () {
     abort.abort();
     expect(await failureOf(calls[1] as Promise<unknown>)).to.include({ code: 'ABORTED' });
     leader.node.storage.resume();
-    await until('both are applied all the same', () =>
-      leader.node.group().status().appliedIndex >= 4 ? true : undefined,
+    await until(
+      () => (leader.node.group().status().appliedIndex >= 4 ? true : undefined),
+      'both are applied all the same',
     );
     await writes(leader.node, 1);
     const scrape = await scrapeNode(leader);
@@ -402,7 +412,7 @@ describe('metrics in a registry of prom-client', function () {
     const { host } = leader.node;
     const members = [{ id: host.id, address: host.address }];
     const late = await host.createGroup('late', { initial: 'new', members, app: new CountingApp() });
-    await until('it leads', () => late.status().role === 'leader');
+    await until(() => late.status().role === 'leader', 'it leads');
     await late.write(payload);
     expect(await leader.registry.metrics()).to.include('group="late"');
     await host.removeGroup('late');

@@ -14,8 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { type MetricsSample, readMetrics, watchMetrics } from '../src/client/index.js';
 import { METRICS_PROTO, METRICS_SERVICE, MetricsService } from '../src/service/index.js';
 import { CountingApp, payload } from './support/cluster.js';
-import { freePorts } from '@lolraft/tool-process-kit';
-import { until } from './support/wait.js';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 
 const folder = fileURLToPath(METRICS_PROTO.folder);
 
@@ -82,7 +81,7 @@ async function start(kind: Kind, access?: AccessPolicy): Promise<Fixture> {
     },
   });
   if (service === undefined) throw new Error('nothing was mounted');
-  await until('it leads', () => host.group('main').status().role === 'leader');
+  await until(() => host.group('main').status().role === 'leader', 'it leads');
   const clients: RaftClient[] = [];
   return {
     host,
@@ -144,7 +143,7 @@ describe('metrics over any transport', function () {
       expect(second.catalogue).to.deep.equal(first.catalogue);
       expect(second.elapsed - first.elapsed).to.be.at.least(99);
       await stream.return();
-      await until('the slot is released', () => service.watchers === 0);
+      await until(() => service.watchers === 0, 'the slot is released');
 
       for (const [options, code] of [
         [{ interval: 5 }, 'INVALID_ARGUMENT'],
@@ -158,7 +157,7 @@ describe('metrics over any transport', function () {
       const last = watchMetrics(client, { node: address, interval: 3_600_000 });
       await last.next();
       const end = failureOf(last.next());
-      await until('it waits', () => service.watchers === 1);
+      await until(() => service.watchers === 1, 'it waits');
       await host.close();
       expect((await end).code).to.be.oneOf(['CLOSED', 'UNAVAILABLE']);
       expect(service.watchers).to.equal(0);
@@ -198,7 +197,7 @@ describe('metrics over any transport', function () {
     reflectionCall.on('error', () => undefined);
     reflectionCall.write({ listServices: '' });
     reflectionCall.write({ fileContainingSymbol: METRICS_SERVICE });
-    await until('all responses arrive', () => responses.length === 2);
+    await until(() => responses.length === 2, 'all responses arrive');
     reflectionCall.end();
     reflection.close();
     expect(responses[0].listServicesResponse.service.map(({ name }: { name: string }) => name)).to.include(
@@ -213,7 +212,7 @@ describe('metrics over any transport', function () {
     const samples: any[] = [];
     stream.on('data', (sample: unknown) => samples.push(sample));
     stream.on('error', () => undefined);
-    await until('two have come', () => samples.length >= 2);
+    await until(() => samples.length >= 2, 'two have come');
     stream.cancel();
     stub.close();
     const [first, second] = samples;
@@ -222,6 +221,6 @@ describe('metrics over any transport', function () {
     expect(second.catalogue).to.deep.equal([]);
     const leads = second.families[0].series.find(({ labels }: { labels: string[] }) => labels[1] === 'leader');
     expect(leads).to.deep.include({ labels: ['main', 'leader'], value: 'gauge', gauge: 1 });
-    await until('the slot is released', () => fixture.service.watchers === 0);
+    await until(() => fixture.service.watchers === 0, 'the slot is released');
   });
 });

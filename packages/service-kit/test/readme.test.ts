@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import ts from 'typescript';
-import { until } from './support/wait.js';
 
 const README = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
 /** Beside this test, so that the packages are found from there. */
@@ -35,7 +35,7 @@ describe('the example of the README', () => {
     try {
       const fetchPage = (page: string): Promise<Response | undefined> =>
         fetch(`http://127.0.0.1:${http}${page}`).catch(() => undefined);
-      await until('it is ready', async () => (await fetchPage('/readyz'))?.ok === true);
+      await until(async () => (await fetchPage('/readyz'))?.ok === true, 'it is ready');
       expect(await (await fetchPage('/total'))?.json()).to.deep.equal({ total: 0 });
       child.kill('SIGTERM');
       expect(await ended).to.deep.equal([0, null]);

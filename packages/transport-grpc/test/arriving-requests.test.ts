@@ -1,4 +1,5 @@
 import { Server, ServerCredentials, status } from '@grpc/grpc-js';
+import { until } from '@lolraft/tool-process-kit';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
@@ -11,7 +12,7 @@ import { PIPELINE } from '../src/methods.js';
 import { ArrivingRequests } from '../src/serve/arriving-requests.js';
 import { MessageBoundaries } from '../src/serve/message-boundaries.js';
 import { Mutex } from '../src/serve/mutex.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { GenericClient } from './support/generic-client.js';
 
 const MIB = 2 ** 20;
@@ -97,7 +98,7 @@ describe('requests that arrive over gRPC', () => {
     cleanups.push(() => node.close());
     const { session, start } = dial(node.port);
     const calls = Array.from({ length: 27 }, (_, i) => start(i % 6 === 0 ? PIPELINE.path : UNARY, UNFINISHED));
-    await until('at most three are left', () => calls.filter(({ stream }) => !stream.closed).length <= 3);
+    await until(() => calls.filter(({ stream }) => !stream.closed).length <= 3, 'at most three are left');
     expect(memory.peak).to.be.within(MIB, MIB + 70_000);
     expect(calls.map(({ code }) => code)).to.include(status.RESOURCE_EXHAUSTED);
     const other = new GenericClient(node.target);
@@ -105,7 +106,7 @@ describe('requests that arrive over gRPC', () => {
     expect((await other.call('write', { group: 'default', payload: Buffer.alloc(500_000) })).error).to.equal(undefined);
     expect(node.calls).to.equal(1);
     session.destroy();
-    await until('all memory is released', () => memory.bytes === 0);
+    await until(() => memory.bytes === 0, 'all memory is released');
   });
 
   it('leave no listener on their connection, which would keep their messages', async () => {
@@ -131,11 +132,11 @@ describe('requests that arrive over gRPC', () => {
     const complete = message(Buffer.alloc(600_000));
     for (const count of [1, 2]) {
       start(UNARY, complete).stream.end();
-      await until('it runs', () => seen.calls === count);
+      await until(() => seen.calls === count, 'it runs');
     }
     const third = start(UNARY, complete);
     third.stream.end();
-    await until('it is refused or runs', () => third.code !== undefined || seen.calls > 2);
+    await until(() => third.code !== undefined || seen.calls > 2, 'it is refused or runs');
     expect([third.code, seen.calls, memory.bytes]).to.deep.equal([status.RESOURCE_EXHAUSTED, 2, 1_200_000]);
   });
 
@@ -145,7 +146,7 @@ describe('requests that arrive over gRPC', () => {
     const calls = Array.from({ length: 20 }, () => start(UNARY, compressed, { 'grpc-encoding': 'gzip' }));
     for (const { stream } of calls) stream.end();
     const refused = (): number => calls.filter(({ code }) => code === status.RESOURCE_EXHAUSTED).length;
-    await until('each runs or is refused', () => seen.calls + refused() >= calls.length);
+    await until(() => seen.calls + refused() >= calls.length, 'each runs or is refused');
     expect([seen.calls, memory.bytes]).to.deep.equal([3, 1_500_000]);
   });
 
@@ -160,7 +161,7 @@ describe('requests that arrive over gRPC', () => {
     ];
     for (const body of bodies) start(UNARY, message(body, true), { 'grpc-encoding': 'gzip' }).stream.end();
     start(PIPELINE.path, message(valid, true), { 'grpc-encoding': 'gzip' });
-    await until('the valid one has arrived', () => seen.messages === 1);
+    await until(() => seen.messages === 1, 'the valid one has arrived');
   });
 
   it('are decompressed one at a time, and not if their call ends while they wait', async () => {
@@ -183,9 +184,9 @@ describe('requests that arrive over gRPC', () => {
       const small = message(Buffer.alloc(10));
       const [complete, idle] = [start(UNARY, small), start(PIPELINE.path, small)];
       complete.stream.end();
-      await until('both have arrived', () => seen.calls + seen.messages === 2);
+      await until(() => seen.calls + seen.messages === 2, 'both have arrived');
       const [unary, streaming] = [start(UNARY, UNFINISHED), start(PIPELINE.path, UNFINISHED)];
-      await until('all has arrived', () => memory.bytes > 2 * UNFINISHED.length);
+      await until(() => memory.bytes > 2 * UNFINISHED.length, 'all has arrived');
       seen.now = 60_000;
       arriving.tick();
       expect(memory.bytes).to.be.above(2 * UNFINISHED.length);
@@ -193,7 +194,7 @@ describe('requests that arrive over gRPC', () => {
       if (cause === 'their deadline') arriving.tick();
       else for (const evict of memory.evictions) evict();
       expect(memory.bytes).to.equal(10);
-      await until('both are closed', () => unary.stream.closed && streaming.stream.closed);
+      await until(() => unary.stream.closed && streaming.stream.closed, 'both are closed');
       expect(unary.code).to.equal(status.RESOURCE_EXHAUSTED);
       expect(streaming.stream.rstCode).to.equal(constants.NGHTTP2_ENHANCE_YOUR_CALM);
       session.settings({});
@@ -204,12 +205,12 @@ describe('requests that arrive over gRPC', () => {
   it('do not run after they were refused, although their message is complete', async () => {
     const { memory, seen, arriving, start } = await serve();
     const late = start(UNARY, message(Buffer.alloc(10)));
-    await until('it has arrived', () => memory.bytes === 10);
+    await until(() => memory.bytes === 10, 'it has arrived');
     seen.now = 60_001;
     arriving.tick();
-    await until('it is closed', () => late.stream.closed);
+    await until(() => late.stream.closed, 'it is closed');
     start(PIPELINE.path, message(Buffer.alloc(1)));
-    await until('a later message has arrived', () => seen.messages === 1);
+    await until(() => seen.messages === 1, 'a later message has arrived');
     expect([late.code, seen.calls]).to.deep.equal([status.RESOURCE_EXHAUSTED, 0]);
   });
 

@@ -18,6 +18,7 @@ import {
   type ServiceDescription,
 } from '@lolraft/raft-core';
 import { decodeError } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -31,7 +32,7 @@ import {
   readDescriptors,
   type GrpcTransportOptions,
 } from '../src/index.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 
 const PROTO = `
 syntax = "proto3";
@@ -127,9 +128,9 @@ describe("an app's own service over gRPC", () => {
     const seen: number[] = [];
     stream.on('data', ({ token }: { token: number }) => seen.push(token));
     stream.on('error', () => undefined);
-    await until('all have come', () => seen.length === 3);
+    await until(() => seen.length === 3, 'all have come');
     stream.cancel();
-    await until('the method is notified', () => aborted);
+    await until(() => aborted, 'the method is notified');
     expect(seen).to.deep.equal([7, 7, 7]);
   });
 
@@ -158,7 +159,7 @@ describe("an app's own service over gRPC", () => {
       };
       const first = talk();
       for (const name of ['a', 'b', 'c']) first.stream.write({ name });
-      await until('all have responses', () => first.tokens.length === 3);
+      await until(() => first.tokens.length === 3, 'all have responses');
       first.stream.end();
       expect(await first.end).to.equal(status.OK);
       expect(first.tokens).to.deep.equal([1, 2, 3, 99]);
@@ -185,11 +186,11 @@ describe("an app's own service over gRPC", () => {
         ends.push((signal.reason as Error).name);
       };
       const left = talk();
-      await until('it is there', () => left.tokens.length === 1);
+      await until(() => left.tokens.length === 1, 'it is there');
       left.stream.cancel();
-      await until('the method is notified', () => ends.length === 1);
+      await until(() => ends.length === 1, 'the method is notified');
       expect(await talk({ deadline: Date.now() + 300 }).end).to.equal(status.DEADLINE_EXCEEDED);
-      await until('the method is notified again', () => ends.length === 2);
+      await until(() => ends.length === 2, 'the method is notified again');
       expect(ends[0]).to.equal('AbortedError');
       // The client cancels at its deadline, which may pass just before the node's.
       expect(ends[1]).to.be.oneOf(['AbortedError', 'DeadlineExceededError']);
@@ -217,7 +218,7 @@ describe("an app's own service over gRPC", () => {
       expect(taken * size, 'what the method has not read').to.be.below(8 * 1024 * 1024);
       deaf.end();
       goOn();
-      await until('the method responds', () => made > 0);
+      await until(() => made > 0, 'the method responds');
       expect(received).to.be.above(500 * size);
       for (let i = 0; i < 20; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
       expect(made * size, 'what the caller has not read').to.be.below(8 * 1024 * 1024);
@@ -266,11 +267,11 @@ describe("an app's own service over gRPC", () => {
     };
     const late = acquire(300);
     const waits = acquire();
-    await until('both wait', () => contexts.length === 2);
+    await until(() => contexts.length === 2, 'both wait');
     expect(contexts[0]?.remaining).to.be.within(0, 300);
     expect((await acquire()).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     expect((await late).error?.code).to.equal(status.DEADLINE_EXCEEDED);
-    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
+    await until(() => contexts[0]?.signal.aborted === true, 'the method is notified');
     await node.close();
     expect((await waits).error).to.not.equal(undefined);
     expect(contexts[1]?.signal.aborted).to.equal(true);
@@ -309,7 +310,7 @@ describe("an app's own service over gRPC", () => {
     stream.write({ listServices: '' });
     stream.write({ fileContainingSymbol: NAME });
     stream.write({ fileContainingSymbol: 'lol.v1.Raft' });
-    await until('all have responses', () => responses.length === 3);
+    await until(() => responses.length === 3, 'all have responses');
     stream.end();
     reflection.close();
     const names = responses[0].listServicesResponse.service.map(({ name }: { name: string }) => name);

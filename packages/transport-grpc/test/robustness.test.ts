@@ -1,10 +1,11 @@
 import { credentials, status } from '@grpc/grpc-js';
+import { until } from '@lolraft/tool-process-kit';
 import { decodeHelloReply, encodeHello, encodePeerBatch, piecesOf } from './support/frames.js';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { connect, type Socket } from 'node:net';
 import { CloseCode, GrpcClientTransport, type GrpcTransportOptions } from '../src/index.js';
-import { heartbeat, identity, Node, QUERY, until } from './support/node.js';
+import { heartbeat, identity, Node, QUERY } from './support/node.js';
 import { GenericClient } from './support/generic-client.js';
 
 const KIB = 1024;
@@ -35,7 +36,7 @@ class Raw {
   static async peer(target: string, id = 'b', options: Parameters<typeof hello>[1] = {}): Promise<Raw> {
     const raw = new Raw(target);
     raw.frame(piecesOf('hello', 'control', hello(id, options)));
-    await until('the hello is answered', () => raw.frames.length === 1);
+    await until(() => raw.frames.length === 1, 'the hello is answered');
     return raw;
   }
 
@@ -93,10 +94,10 @@ describe('a node that receives untrusted input', () => {
   });
 
   const refusal = async (raw: Raw, code: number, text: string): Promise<void> => {
-    await until('it receives a goodbye', () => raw.goodbye !== undefined);
+    await until(() => raw.goodbye !== undefined, 'it receives a goodbye');
     expect(raw.goodbye?.code, raw.goodbye?.reason).to.equal(code);
     expect(raw.goodbye?.reason).to.include(text);
-    await until('the stream has ended', () => raw.end !== undefined);
+    await until(() => raw.end !== undefined, 'the stream has ended');
   };
 
   it('closes a stream that begins with anything but a hello', async () => {
@@ -109,14 +110,14 @@ describe('a node that receives untrusted input', () => {
     const early = open();
     early.frame(piecesOf('peer', 'bulk', encodePeerBatch([heartbeat(1)])));
     await refusal(early, CloseCode.Protocol, 'not expected');
-    await until('all three are reported', () => node.refused.length === 3);
+    await until(() => node.refused.length === 3, 'all three are reported');
     expect(node.rounds).to.deep.equal([]);
   });
 
   it('responds to pings, even before the hello, as capacity allows', async () => {
     const raw = open();
     raw.call.write({ ping: {} });
-    await until('it is answered', () => raw.pongs === 1);
+    await until(() => raw.pongs === 1, 'it is answered');
   });
 
   it('refuses another cluster, another target node, and its own id, with the reason', async () => {
@@ -149,26 +150,26 @@ describe('a node that receives untrusted input', () => {
   it('disconnects a peer that sends an invalid batch, and reports it', async () => {
     const raw = await Raw.peer(node.target);
     raws.push(raw);
-    await until('it is up', () => node.up.size === 1);
+    await until(() => node.up.size === 1, 'it is up');
     raw.frame(piecesOf('peer', 'control', encodePeerBatch([heartbeat(1)])));
     raw.frame(piecesOf('peer', 'control', new Uint8Array([1, 2, 3])));
     await refusal(raw, CloseCode.Protocol, '');
-    await until('it is down', () => node.up.size === 0);
+    await until(() => node.up.size === 0, 'it is down');
     expect(node.rounds).to.deep.equal([1]);
   });
 
   it('marks a peer down after a goodbye, or the end of its stream', async () => {
     const polite = await Raw.peer(node.target);
     raws.push(polite);
-    await until('it is up', () => node.up.size === 1);
+    await until(() => node.up.size === 1, 'it is up');
     polite.call.write({ goodbye: { code: CloseCode.GoingAway, reason: 'so long' } });
-    await until('the stream has ended', () => polite.end !== undefined);
+    await until(() => polite.end !== undefined, 'the stream has ended');
     expect(node.downs).to.deep.equal(['so long']);
     const rude = await Raw.peer(node.target, 'b', { incarnation: 2 });
     raws.push(rude);
-    await until('it is up again', () => node.up.size === 1);
+    await until(() => node.up.size === 1, 'it is up again');
     rude.call.end();
-    await until('it is down', () => node.up.size === 0);
+    await until(() => node.up.size === 0, 'it is down');
   });
 
   it('enforces the handshake timeout on TCP, on HTTP/2, and on a stream', async () => {
@@ -186,8 +187,8 @@ describe('a node that receives untrusted input', () => {
     const dribble = setInterval(() => slow.write(preface.charAt(sent++ % preface.length)), 20);
     const stream = open();
     try {
-      await until('both sockets are cut', () => closed === 2);
-      await until('the stream is cut', () => stream.end !== undefined);
+      await until(() => closed === 2, 'both sockets are cut');
+      await until(() => stream.end !== undefined, 'the stream is cut');
     } finally {
       clearInterval(dribble);
     }
@@ -198,9 +199,9 @@ describe('a node that receives untrusted input', () => {
     await restart({ timings: { keepAlive: { interval: 50, timeout: 400 } } });
     const raw = await Raw.peer(node.target);
     raws.push(raw);
-    await until('it is up', () => node.up.size === 1);
+    await until(() => node.up.size === 1, 'it is up');
     // The peer does not respond to pings.
-    await until('it is down', () => node.up.size === 0);
+    await until(() => node.up.size === 0, 'it is down');
     expect(node.downs).to.deep.equal(['it was silent for too long']);
   });
 
@@ -245,7 +246,7 @@ describe('a node that receives untrusted input', () => {
     const client = new GrpcClientTransport({ timings: { handshakeTimeout: 300 } });
     const error: unknown = await client.connect(`grpc://127.0.0.1:${String(port)}`).catch((caught: unknown) => caught);
     expect(error).to.have.property('code', 'UNAVAILABLE');
-    await until('its socket is gone', () => taken.size === 1 && [...taken].every(({ closed }) => closed));
+    await until(() => taken.size === 1 && [...taken].every(({ closed }) => closed), 'its socket is gone');
     await new Promise((resolve) => server.close(resolve));
   });
 

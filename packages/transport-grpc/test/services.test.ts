@@ -13,11 +13,12 @@ import {
   type StreamItem,
 } from '@lolraft/raft-core';
 import { decodeError } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { ERROR_TRAILER, LEADER_ADDRESS_TRAILER, LEADER_ID_TRAILER, type GrpcTransportOptions } from '../src/index.js';
 import { METHODS } from '../src/methods.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { described, GenericClient } from './support/generic-client.js';
 
 /** A program that uses only gRPC and the .proto files. */
@@ -145,12 +146,12 @@ describe('a generic gRPC client', () => {
     expect(error?.code).to.equal(status.DEADLINE_EXCEEDED);
     expect(seen).to.deep.include({ credential: 'abc.def', traceparent: '00-1-2-01', tracestate: 'a=1,b=2' });
     expect(seen?.remaining).to.be.within(0, 300);
-    await until('the handler is notified of the deadline', () => aborted === 1);
+    await until(() => aborted === 1, 'the handler is notified of the deadline');
     const call = genericClient.raft['status']!({ group: 'main' }, () => undefined);
     seen = undefined;
-    await until('the handler is called', () => seen !== undefined);
+    await until(() => seen !== undefined, 'the handler is called');
     call.cancel();
-    await until('the handler is notified of the cancellation', () => aborted === 2);
+    await until(() => aborted === 2, 'the handler is notified of the cancellation');
   });
 
   it('is refused as overloaded above the limits of a connection', async () => {
@@ -160,7 +161,7 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => release.push(() => resolve({ type: 'query', index: 1, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
     const two = [genericClient.call('query', query), genericClient.call('query', query)];
-    await until('both reach the handler', () => release.length === 2);
+    await until(() => release.length === 2, 'both reach the handler');
     expect((await genericClient.call('query', query)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     for (const each of release) each();
     for (const { response } of await Promise.all(two)) expect(response.index).to.equal(1);
@@ -175,12 +176,12 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => release.push(() => resolve({ type: 'write', index: 1, value: undefined })));
     const write = { group: 'main', payload: Buffer.alloc(20_000) };
     const first = genericClient.call('write', write);
-    await until('the handler is called', () => release.length === 1);
+    await until(() => release.length === 1, 'the handler is called');
     expect((await genericClient.call('write', write)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     release[0]?.();
     expect((await first).response.index).to.equal(1);
     const second = genericClient.call('write', write);
-    await until('the handler is called once there is capacity', () => release.length === 2);
+    await until(() => release.length === 2, 'the handler is called once there is capacity');
     release[1]?.();
     await second;
   });
@@ -214,15 +215,15 @@ describe('a generic gRPC client', () => {
     expect(offsets).to.deep.equal([0, 1, 2].map((i) => i * 64 * 1024));
     // The stream stalls once the windows and buffers of both sides are full.
     let before = -1;
-    await until('it stands still', () => {
+    await until(() => {
       const still = made === before;
       before = made;
       return still;
-    });
+    }, 'it stands still');
     expect(made).to.be.below(400);
     expect(returned).to.equal(false);
     stream.cancel();
-    await until('the source is put away', () => returned);
+    await until(() => returned, 'the source is put away');
   });
 
   it('pipelines calls on one stream, gets a keep-alive, and gets all responses after a half-close', async () => {
@@ -239,16 +240,16 @@ describe('a generic gRPC client', () => {
     stream.on('error', () => undefined);
     stream.on('status', ({ code }: { code: number }) => (ended = code));
     stream.write({});
-    await until('the sign of life has come', () => frames.length === 1);
+    await until(() => frames.length === 1, 'the sign of life has come');
     expect(frames[0]?.replies ?? []).to.deep.equal([]);
     const call = (id: number) => ({ id, write: { group: 'main', payload: Buffer.of(id) } });
     stream.write({ calls: [call(1), call(2)] });
     stream.write({ calls: [call(3)] });
     stream.end();
-    await until('all reach the handler', () => release.length === 3);
+    await until(() => release.length === 3, 'all reach the handler');
     expect(ended).to.equal(undefined);
     for (const each of release.reverse()) each();
-    await until('it has ended', () => ended !== undefined);
+    await until(() => ended !== undefined, 'it has ended');
     expect(ended).to.equal(status.OK);
     const replies = frames.flatMap((frame) => frame.replies ?? []);
     expect(replies.map(({ id, write }) => [id, ...write.value])).to.have.deep.members([
@@ -266,7 +267,7 @@ describe('a generic gRPC client', () => {
     stream.on('error', () => undefined);
     stream.on('status', (status: typeof end) => (end = status));
     stream.write({ calls: [{ id: 0, status: { group: 'main' } }] });
-    await until('it has ended', () => end !== undefined);
+    await until(() => end !== undefined, 'it has ended');
     expect(end?.code).to.equal(status.INVALID_ARGUMENT);
     expect(end?.details).to.include('id 0');
   });
@@ -278,7 +279,7 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => (respond = () => resolve({ type: 'query', index: 5, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
     const pending = genericClient.call('query', query);
-    await until('the handler is called', () => respond !== undefined);
+    await until(() => respond !== undefined, 'the handler is called');
     let late = 0;
     const closing = node.close();
     node.onCallWith = async () => ({ type: 'query', index: ++late, value: new Uint8Array() });
@@ -326,9 +327,9 @@ describe('the health service', () => {
       const watch = health.watch({ service: 'lol.v1.Raft/main' });
       watch.on('data', (respond: { status: string }) => seen.push(respond.status));
       watch.on('error', () => undefined);
-      await until('the watch has begun', () => seen.length === 1);
+      await until(() => seen.length === 1, 'the watch has begun');
       failure = 'its app has failed';
-      await until('it is notified of the failure', () => seen.length === 2);
+      await until(() => seen.length === 2, 'it is notified of the failure');
       expect(await check('lol.v1.Raft/main')).to.equal('NOT_SERVING');
       expect(seen).to.deep.equal(['SERVING', 'NOT_SERVING']);
       failure = undefined;
@@ -338,9 +339,9 @@ describe('the health service', () => {
       other.on('data', (respond: { status: string }) => open.push(respond.status));
       other.on('error', () => undefined);
       other.on('end', () => (isOver = true));
-      await until('the other watch has begun', () => open.length === 1);
+      await until(() => open.length === 1, 'the other watch has begun');
       await node.close();
-      await until('it is notified that the node closes', () => isOver);
+      await until(() => isOver, 'it is notified that the node closes');
       expect(open).to.deep.equal(['SERVING', 'NOT_SERVING']);
     } finally {
       health.close();

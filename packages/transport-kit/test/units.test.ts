@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { checkMemberAddress, formatAddress, parseListen } from '../src/address.js';
@@ -8,15 +9,6 @@ import { fitReason } from '../src/connection/close-codes.js';
 import { DeadlineScanner } from '../src/deadline-scanner.js';
 import { unfragmentedFraming } from '../src/connection/framing.js';
 import { IdleDetector } from '../src/connection/idle-detector.js';
-
-/** Resolves once the condition holds; fails after eight seconds. */
-async function until(what: string, condition: () => boolean): Promise<void> {
-  const end = performance.now() + 120_000;
-  while (!condition()) {
-    if (performance.now() > end) throw new Error(`waited in vain until ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
 
 describe('addresses', () => {
   it('to listen at are loopback unless they name a host', () => {
@@ -137,7 +129,7 @@ describe('deadlines', () => {
       calls.add(call);
       deadlines.add(call);
     }
-    await until('all but the one without a deadline are over', () => calls.size === 1);
+    await until(() => calls.size === 1, 'all but the one without a deadline are over');
     deadlines.stop();
     expect(late).to.have.length(4);
     for (const delay of late) expect(delay).to.be.at.least(0);

@@ -1,11 +1,12 @@
 import { DEFAULT_GROUP, type RaftError, type WriteRequest } from '@lolraft/raft-core';
 import { encodeServerFrame } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { WsClientTransport, type WsClientTransportOptions } from '../src/index.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { Proxy } from './support/proxy.js';
 import { queryRequest } from './support/raw.js';
 
@@ -74,7 +75,7 @@ describe('client', () => {
     expect([late.code, late.outcome]).to.deep.equal(['UNAVAILABLE', 'not_applied']);
     const controller = new AbortController();
     const connecting = failure(new WsClientTransport().connect(mute, { signal: controller.signal }));
-    await until('it has begun', () => sockets.length === 2);
+    await until(() => sockets.length === 2, 'it has begun');
     controller.abort();
     expect((await connecting).code).to.equal('ABORTED');
   });
@@ -119,7 +120,7 @@ describe('client', () => {
     const refused = errors.splice(0).length;
     proxy.cut();
     await connection.closed;
-    await until('all have ended', () => errors.length === callCount - refused);
+    await until(() => errors.length === callCount - refused, 'all have ended');
     const outcomes = errors.map(({ outcome }) => outcome);
     const firstUnsent = outcomes.indexOf('not_applied');
     expect(firstUnsent, 'some were sent, and some were not').to.be.greaterThan(0);

@@ -15,13 +15,14 @@ import {
   STREAM_WINDOW,
   type ClientMessage,
 } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import { WsClientTransport, type WsTransportOptions } from '../src/index.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { queryRequest, Raw } from './support/raw.js';
 
 const MIB = 1024 * 1024;
@@ -122,7 +123,7 @@ describe('duplex calls', () => {
     const tooLong = await failure(open(connection, messagesOf(1, 2 * MIB)));
     expect(tooLong.code).to.equal('INVALID_ARGUMENT');
     expect(tooLong.message).to.include('maxMessageBytes');
-    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
+    await until(() => contexts[0]?.signal.aborted === true, 'the method is notified');
 
     node.onDuplexWith = async function* () {
       yield item(2 * MIB);
@@ -138,7 +139,7 @@ describe('duplex calls', () => {
     for (const call of calls) await call.next();
     expect(await failure(open(connection))).to.include({ code: 'OVERLOADED', outcome: 'not_applied' });
     await calls[0]?.return?.();
-    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
+    await until(() => contexts[0]?.signal.aborted === true, 'the method is notified');
     expect((await open(connection).next()).done).to.equal(false);
   });
 
@@ -159,18 +160,18 @@ describe('duplex calls', () => {
       await call.next();
       void call.next().catch((error: unknown) => broken.push(error));
     }
-    await until('all have spoken', () => taken === calls.length);
+    await until(() => taken === calls.length, 'all have spoken');
     // This round trip ensures that all earlier messages have been processed.
     await connection.call(queryRequest());
     expect(broken).to.have.length(3);
     for (const error of broken) expect(error).to.include({ code: 'OVERLOADED', outcome: 'unknown', retryable: true });
-    await until('their methods are notified', () => contexts.filter(({ signal }) => signal.aborted).length === 3);
+    await until(() => contexts.filter(({ signal }) => signal.aborted).length === 3, 'their methods are notified');
     for (const call of calls) await call.return?.();
-    await until('all are notified', () => contexts.every(({ signal }) => signal.aborted));
+    await until(() => contexts.every(({ signal }) => signal.aborted), 'all are notified');
     // Their memory has been released.
     const again = Array.from({ length: 5 }, () => open(connection, produce()));
     for (const call of again) await call.next();
-    await until('these have spoken too', () => taken === calls.length + again.length);
+    await until(() => taken === calls.length + again.length, 'these have spoken too');
     await connection.call(queryRequest());
     expect(contexts.filter(({ signal }) => !signal.aborted)).to.have.length(again.length);
   });
@@ -184,7 +185,7 @@ describe('duplex calls', () => {
     const size = 64 * 1024;
     raw.ask({ ...call, request: TALK });
     for (let sent = 0; sent < STREAM_WINDOW; sent += creditFor(new Uint8Array(size))) raw.ask(input(size));
-    await until('it is answered', () => raw.received.some(({ type }) => type === 'server'));
+    await until(() => raw.received.some(({ type }) => type === 'server'), 'it is answered');
     const [first] = raw.received.filter(({ type }) => type === 'server');
     expect(decodeServerFrame(first?.bytes ?? new Uint8Array())[0]).to.include({ type: 'item', id: 1 });
     raw.ask(input(0));

@@ -1,10 +1,11 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { type IncomingHttpHeaders, request } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { WebSocket } from 'ws';
 import type { WsTransportOptions } from '../src/index.js';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { Raw } from './support/raw.js';
 
 interface HttpResponse {
@@ -95,9 +96,9 @@ describe('listener', () => {
     noise.write('\x16\x03\x01 this is not HTTP\r\n\r\n');
     const flood = dial(node);
     flood.write(`GET /lol HTTP/1.1\r\nX: ${'x'.repeat(100_000)}\r\n\r\n`);
-    await until('both are cut off', () => noise.ended && flood.ended);
+    await until(() => noise.ended && flood.ended, 'both are cut off');
     const raw = await Raw.client(node.address);
-    await until('others are served', () => raw.received.length === 1);
+    await until(() => raw.received.length === 1, 'others are served');
     raw.ws.terminate();
   });
 
@@ -109,7 +110,7 @@ describe('listener', () => {
     const dribble = setInterval(() => slow.write('X: y\r\n'), 10);
     const upgraded = await Raw.open(node.address);
     const ping = setInterval(() => upgraded.ws.ping(), 10);
-    await until('all are cut off', () => silent.ended && slow.ended && upgraded.ws.readyState === WebSocket.CLOSED);
+    await until(() => silent.ended && slow.ended && upgraded.ws.readyState === WebSocket.CLOSED, 'all are cut off');
     clearInterval(dribble);
     clearInterval(ping);
     expect(node.refused.filter((reason) => reason === 'the handshake took too long')).to.have.length(3);
@@ -118,13 +119,13 @@ describe('listener', () => {
   it('limits pending connections by evicting the oldest', async () => {
     const node = await start({ limits: { maxPendingConnections: 2 }, timings: { handshakeTimeout: 60_000 } });
     const first = [dial(node), dial(node)];
-    await until('both are connected', () => first.every(({ readyState }) => readyState === 'open'));
+    await until(() => first.every(({ readyState }) => readyState === 'open'), 'both are connected');
     const third = dial(node);
-    await until('one is cut off', () => first.some(({ ended }) => ended));
+    await until(() => first.some(({ ended }) => ended), 'one is cut off');
     expect(node.refused).to.deep.equal(['too many connections with a pending handshake']);
     const raw = await Raw.client(node.address);
-    await until('another is let in', () => raw.received.length === 1);
-    await until('it has taken the place of the other', () => first.every(({ ended }) => ended));
+    await until(() => raw.received.length === 1, 'another is let in');
+    await until(() => first.every(({ ended }) => ended), 'it has taken the place of the other');
     expect(third.ended).to.equal(false);
     raw.ws.terminate();
   });
@@ -132,12 +133,12 @@ describe('listener', () => {
   it('limits the total number of connections', async () => {
     const node = await start({ limits: { maxConnections: 2 } });
     const clients = [await Raw.client(node.address), await Raw.client(node.address)];
-    await until('both are accepted', () => clients.every(({ received }) => received.length === 1));
+    await until(() => clients.every(({ received }) => received.length === 1), 'both are accepted');
     const third = await Raw.client(node.address);
     expect(await third.closed).to.deep.equal({ code: 4003, reason: 'too many connections' });
     expect(node.refused).to.deep.equal(['too many connections']);
     const peer = await Raw.peer(node.address, 'b');
-    await until('a node is accepted', () => node.up.size === 1);
+    await until(() => node.up.size === 1, 'a node is accepted');
     peer.ws.terminate();
     for (const { ws } of clients) ws.terminate();
   });

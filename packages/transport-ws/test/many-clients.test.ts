@@ -1,4 +1,5 @@
 import { decodeHelloReply } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { type ChildProcess, fork } from 'node:child_process';
@@ -6,7 +7,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Node, until } from './support/node.js';
+import { Node } from './support/node.js';
 import { Raw } from './support/raw.js';
 
 const PROGRAM = fileURLToPath(new URL('support/many-clients-main.js', import.meta.url));
@@ -54,7 +55,7 @@ describe('many clients', function () {
       const raw = await Raw.client(node.address);
       const isRefused = await Promise.race([
         raw.closed.then(() => true),
-        until('it has a response', () => raw.received.length > 0).then(() => false),
+        until(() => raw.received.length > 0, 'it has a response').then(() => false),
       ]);
       const [reply] = raw.received;
       raw.ws.terminate();

@@ -1,12 +1,13 @@
 import { type NodeId, nodeId, clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
 import { encodePeerBatch } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { WsTransport, type TimingOptions, type WsTransportOptions } from '../src/index.js';
 import { Child } from './support/child.js';
-import { chunk, heartbeat, Node, until } from './support/node.js';
+import { chunk, heartbeat, Node } from './support/node.js';
 import { Proxy } from './support/proxy.js';
 import { Raw } from './support/raw.js';
 
@@ -47,15 +48,15 @@ describe('peers', () => {
   it('have at most a few MiB of snapshot chunks queued, regardless of other limits', async () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     const length = 128 * 1024;
     const offsets = Array.from({ length: 100 }, (_, i) => i * length);
     const taken = offsets.filter((offset) => a.transport.send(b.id, [chunk(offset, length)]));
     expect(taken.length * length).to.be.within(3 * 1024 * 1024, 4 * 1024 * 1024);
     expect(a.transport.send(b.id, [heartbeat(1)])).to.equal(true);
-    await until('what was taken has arrived', () => b.chunks.length === taken.length && b.rounds.length === 1);
+    await until(() => b.chunks.length === taken.length && b.rounds.length === 1, 'what was taken has arrived');
     expect(b.chunks).to.deep.equal(taken);
-    await until('the others are counted', () => a.dropped === offsets.length - taken.length);
+    await until(() => a.dropped === offsets.length - taken.length, 'the others are counted');
   });
 
   it('that dial each other keep exactly one connection, and stay up', async () => {
@@ -64,18 +65,18 @@ describe('peers', () => {
       const [a, b] = [await start(`a${String(round)}`), await start(`b${String(round)}`)];
       a.setPeers([b.id, b.address]);
       b.setPeers([a.id, a.address]);
-      await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
       // Both ends of the connection are in this process.
-      await until('one connection is left', () => sockets() === before + 2);
+      await until(() => sockets() === before + 2, 'one connection is left');
       for (let i = 0; i < 3; i++) {
         expect(a.transport.send(b.id, [heartbeat(i)])).to.equal(true);
         expect(b.transport.send(a.id, [heartbeat(i)])).to.equal(true);
-        await until('both receive messages', () => a.rounds.length === i + 1 && b.rounds.length === i + 1);
+        await until(() => a.rounds.length === i + 1 && b.rounds.length === i + 1, 'both receive messages');
       }
       expect(sockets()).to.equal(before + 2);
       for (const node of [a, b]) expect([node.ups.length, node.downs.length, node.dropped]).to.deep.equal([1, 0, 0]);
       await Promise.all([a.close(), b.close()]);
-      await until('nothing is left', () => sockets() === before);
+      await until(() => sockets() === before, 'nothing is left');
     }
   }).timeout(30_000);
 
@@ -85,7 +86,7 @@ describe('peers', () => {
     others.push(dead);
     a.setPeers([b.id, dead.address]);
     b.setPeers([a.id, a.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
   });
 
   it('reconnect a thousand times without leaks', async () => {
@@ -95,13 +96,13 @@ describe('peers', () => {
     const [a, b] = [await start('a', { timings }), await start('b')];
     const between = await proxy(b);
     a.setPeers([b.id, between.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     const once = async (): Promise<void> => {
       const seen = [a.ups.length, b.ups.length] as const;
       between.cut();
-      await until('they are up again', () => a.ups.length > seen[0] && b.ups.length > seen[1] && a.up.has(b.id));
+      await until(() => a.ups.length > seen[0] && b.ups.length > seen[1] && a.up.has(b.id), 'they are up again');
     };
-    const settle = (): Promise<void> => until('old sockets are gone', () => sockets() === 4);
+    const settle = (): Promise<void> => until(() => sockets() === 4, 'old sockets are gone');
     for (let i = 0; i < 100; i++) await once();
     await settle();
     gc();
@@ -113,18 +114,18 @@ describe('peers', () => {
     expect(grown, 'bytes of heap after 900 more').to.be.below(2 * 1024 * 1024);
     expect(a.ups.length).to.be.at.least(1001);
     expect(a.transport.send(b.id, [heartbeat(1)])).to.equal(true);
-    await until('it arrives', () => b.rounds.length === 1);
+    await until(() => b.rounds.length === 1, 'it arrives');
   }).timeout(60_000);
 
   it('go down during a partition, and reconnect once it heals', async () => {
     const [a, b] = [await start('a'), await start('b')];
     const between = await proxy(b);
     a.setPeers([b.id, between.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     between.freeze();
-    await until('both have noticed', () => a.downs.length > 0 && b.downs.length > 0);
+    await until(() => a.downs.length > 0 && b.downs.length > 0, 'both have noticed');
     expect(a.downs[0]).to.include('silent');
-    await until('they are up again', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'they are up again');
   });
 
   it('that do not read do not keep us from closing, nor do clients', async () => {
@@ -132,9 +133,9 @@ describe('peers', () => {
     const [a, b] = [await start('a', { timings }), await start('b', { timings })];
     const [toA, toB] = [await proxy(a), await proxy(b)];
     a.setPeers([b.id, toB.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     const client = await Raw.client(toA.address);
-    await until('the client is accepted', () => client.received.length === 1);
+    await until(() => client.received.length === 1, 'the client is accepted');
     toA.freeze();
     toB.freeze();
     // More than sockets hold, so that the close frame cannot leave.
@@ -155,7 +156,7 @@ describe('peers', () => {
     const raw = await Raw.peer(a.address, 'b');
     let pings = 0;
     raw.ws.on('ping', () => pings++);
-    await until('it was pinged for longer than it may be silent', () => pings > 10);
+    await until(() => pings > 10, 'it was pinged for longer than it may be silent');
     expect([a.ups.length, a.downs.length]).to.deep.equal([1, 0]);
     raw.ws.terminate();
   });
@@ -163,8 +164,8 @@ describe('peers', () => {
   it('that do not respond to pings are disconnected', async () => {
     const a = await start('a');
     const raw = await Raw.peer(a.address, 'b', { autoPong: false });
-    await until('it is up', () => a.up.size === 1);
-    await until('it is found out', () => a.up.size === 0);
+    await until(() => a.up.size === 1, 'it is up');
+    await until(() => a.up.size === 0, 'it is found out');
     await raw.closed;
     expect(a.downs).to.deep.equal(['it was silent for too long']);
   });
@@ -172,11 +173,11 @@ describe('peers', () => {
   it('are not considered dead because this process was paused', async () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     // Three time-outs in which nothing in this process runs.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900);
     expect(a.transport.send(b.id, [heartbeat(1)])).to.equal(true);
-    await until('it arrives', () => b.rounds.length === 1);
+    await until(() => b.rounds.length === 1, 'it arrives');
     expect([...a.downs, ...b.downs]).to.deep.equal([]);
   });
 
@@ -185,15 +186,15 @@ describe('peers', () => {
     const killed = await child('killed');
     const stopped = await child('stopped');
     a.setPeers(['killed', killed.address], ['stopped', stopped.address]);
-    await until('both are up', () => a.up.size === 2);
+    await until(() => a.up.size === 2, 'both are up');
     killed.process.kill('SIGKILL');
-    await until('its death is seen', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'its death is seen');
     expect(a.downs[0], 'not by its silence').to.equal('the connection broke');
     stopped.process.kill('SIGSTOP');
-    await until('its silence is noticed', () => a.up.size === 0);
+    await until(() => a.up.size === 0, 'its silence is noticed');
     expect(a.downs.at(-1)).to.include('silent');
     stopped.process.kill('SIGCONT');
-    await until('it is up again', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'it is up again');
   }).timeout(20_000);
 
   it('are redialled slowly after a refusal, and quickly if they are not listening yet', async () => {
@@ -203,12 +204,12 @@ describe('peers', () => {
     const between = await proxy(b);
     // Another node responds there, so the next retry has a random delay of up to a minute.
     a.setPeers(['c', between.address]);
-    await until('it was refused', () => a.refused.length > 0);
+    await until(() => a.refused.length > 0, 'it was refused');
     const other = await start('d');
     const gone = await Proxy.start(1);
     other.setPeers(['e', gone.address]);
     await gone.close();
-    await until('another has been asked often', () => other.refused.length > 20);
+    await until(() => other.refused.length > 20, 'another has been asked often');
     expect(between.connections).to.be.at.most(2);
   });
 
@@ -216,7 +217,7 @@ describe('peers', () => {
     const timings: TimingOptions = { ...QUICK, idleTimeout: 200 };
     const [a, b] = [await start('a', { timings }), await start('b', { timings })];
     a.setPeers([b.id, b.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     a.setPeers();
     const since = performance.now();
     for (let i = 0; performance.now() - since < 500; i++) {
@@ -224,7 +225,7 @@ describe('peers', () => {
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
     expect(a.up.has(b.id), 'still up while it is used').to.equal(true);
-    await until('it is left', () => !a.up.has(b.id) && !b.up.has(a.id));
+    await until(() => !a.up.has(b.id) && !b.up.has(a.id), 'it is left');
     expect(b.downs).to.deep.equal(['no longer needed']);
   });
 
@@ -232,14 +233,14 @@ describe('peers', () => {
     const [a, b] = [await start('a'), await start('b')];
     const [first, second] = [await proxy(b), await proxy(b)];
     a.setPeers([b.id, first.address]);
-    await until('it is up', () => a.ups.length === 1);
+    await until(() => a.ups.length === 1, 'it is up');
     a.setPeers([b.id, second.address]);
-    await until('it is up again', () => a.ups.length === 2 && a.up.has(b.id));
+    await until(() => a.ups.length === 2 && a.up.has(b.id), 'it is up again');
     expect([first.connections, second.connections]).to.deep.equal([1, 1]);
     a.setPeers([b.id, second.address]);
     a.setPeers([b.id, second.address]);
     a.setPeers([b.id, 'not an address']);
-    await until('the bad address is reported', () => a.refused.some((reason) => reason.includes('not an address')));
+    await until(() => a.refused.some((reason) => reason.includes('not an address')), 'the bad address is reported');
   });
 
   it('that had dialled us are dialled at their new address, and stay up', async () => {
@@ -252,22 +253,22 @@ describe('peers', () => {
       await free.close();
       const b = await start(other, { timings: QUICK, listen, advertise: first.address });
       b.setPeers([a.id, a.address]);
-      await until('it is up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'it is up');
       a.setPeers([b.id, first.address]);
       a.setPeers([b.id, first.address]);
-      await until('both receive messages', () => {
+      await until(() => {
         a.transport.send(b.id, [heartbeat(1)]);
         return b.rounds.length > 0;
-      });
+      }, 'both receive messages');
       expect(first.connections, 'it is connected already').to.equal(0);
       a.setPeers([b.id, second.address]);
-      await until('it is dialled there', () => second.connections === 1);
+      await until(() => second.connections === 1, 'it is dialled there');
       b.rounds.length = 0;
-      await until('both still receive messages', () => {
+      await until(() => {
         a.transport.send(b.id, [heartbeat(2)]);
         b.transport.send(a.id, [heartbeat(2)]);
         return b.rounds.includes(2) && a.rounds.includes(2);
-      });
+      }, 'both still receive messages');
       expect([a.downs, b.downs]).to.deep.equal([[], []]);
     }
   });
@@ -276,11 +277,11 @@ describe('peers', () => {
     const a = await start('a', { timings: { reconnect: { first: 5, cap: 20 } } });
     const stopped = await child('b');
     a.setPeers(['b', stopped.address]);
-    await until('it is up', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'it is up');
     stopped.process.kill('SIGSTOP');
     const restarted = await start('b', {}, 2);
     restarted.setPeers([a.id, a.address]);
-    await until('the new process is up', () => a.ups.length === 2);
+    await until(() => a.ups.length === 2, 'the new process is up');
     expect(a.downs).to.deep.equal(['it has restarted']);
     expect([restarted.refusedAsCopy, restarted.downs]).to.deep.equal([[], []]);
   });
@@ -288,18 +289,18 @@ describe('peers', () => {
   it('cannot prove their liveness with an old pong', async () => {
     const a = await start('a', {});
     const former = await Raw.peer(a.address, 'b', { autoPong: false });
-    await until('it is up', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'it is up');
     former.ws.once('ping', () => former.ws.pong());
     const restarted = await start('b', {}, 2);
     restarted.setPeers([a.id, a.address]);
-    await until('it is decided', () => a.ups.length + restarted.downs.length > 1);
+    await until(() => a.ups.length + restarted.downs.length > 1, 'it is decided');
     expect([a.downs, restarted.refusedAsCopy]).to.deep.equal([['it has restarted'], []]);
   });
 
   it('of an older build get an ordinary refusal if they are a copy', async () => {
     const [a, b] = [await start('a', {}), await start('b', {})];
     b.setPeers([a.id, a.address]);
-    await until('it is up', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'it is up');
     const copy = await Raw.peer(a.address, 'b', {}, 2);
     expect((await copy.closed).code).to.equal(4003);
     expect([a.ups.length, a.downs.length]).to.deep.equal([1, 0]);
@@ -308,11 +309,11 @@ describe('peers', () => {
   it('that the cluster knows keep their connection if another store dials under their id', async () => {
     const [a, b] = [await start('a'), await start('b')];
     b.setPeers([a.id, a.address]);
-    await until('b is up', () => a.up.has(b.id));
+    await until(() => a.up.has(b.id), 'b is up');
     const other = await Node.start('b', { timings: QUICK }, 2, { store: storeId('e'.repeat(32)) });
     nodes.push(other);
     other.setPeers([a.id, a.address]);
-    await until('the other has dialled', () => a.refused.length + a.downs.length > 0);
+    await until(() => a.refused.length + a.downs.length > 0, 'the other has dialled');
     expect(a.downs).to.deep.equal([]);
     expect(a.refused[0]).to.include('knows another data directory');
   });
@@ -322,7 +323,7 @@ describe('peers', () => {
     const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
     nodes.push(other);
     a.setPeers([other.id, other.address], ['c', (await start('d')).address]);
-    await until('it was reported three times', () => a.otherClusters.length >= 3);
+    await until(() => a.otherClusters.length >= 3, 'it was reported three times');
     expect(new Set(a.otherClusters)).to.deep.equal(new Set([`b at ${other.address}`]));
     expect(other.otherClusters).to.deep.equal([]);
   });
@@ -332,7 +333,7 @@ describe('peers', () => {
     const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
     nodes.push(other);
     a.setPeers([b.id, b.address]);
-    await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+    await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     const isAt = (id?: NodeId) => Promise.all([a, b, other].map(({ address }) => a.transport.isOpen(address, id)));
     expect(await isAt(a.id)).to.deep.equal([true, false, false]);
     expect(await isAt(b.id)).to.deep.equal([false, true, false]);
@@ -351,19 +352,19 @@ describe('peers', () => {
     a.setPeers(['b', from]);
     const b = await start('b', { listen, advertise: to });
     b.setPeers([a.id, a.address]);
-    await until('both addresses have failed', () => a.refused.some((reason) => reason.includes(`:${String(port)}`)));
+    await until(() => a.refused.some((reason) => reason.includes(`:${String(port)}`)), 'both addresses have failed');
     others.push(await Proxy.start(listen, port));
-    await until('it is found', () => a.found.includes(`b at ${to}`), 30_000);
+    await until(() => a.found.includes(`b at ${to}`), 'it is found', 30_000);
   });
 
   it('that have moved are found although they dialled before their former address was known', async () => {
     const [a, b, former] = [await start('a'), await start('b'), await start('x')];
     b.setPeers([a.id, a.address]);
-    await until('b is up', () => a.up.has(b.id));
+    await until(() => a.up.has(b.id), 'b is up');
     const from = former.address;
     await former.close();
     a.setPeers([b.id, from]);
-    await until('it is found', () => a.found.includes(`b at ${b.address}`));
+    await until(() => a.found.includes(`b at ${b.address}`), 'it is found');
   });
 
   it('have dialled within the redial time, if they can know the address', () => {
@@ -377,13 +378,13 @@ describe('peers', () => {
   it('whose connection is replaced by a newer one of the same process go down and up', async () => {
     const a = await start('a');
     const first = await Raw.peer(a.address, 'b');
-    await until('it is up', () => a.ups.length === 1);
+    await until(() => a.ups.length === 1, 'it is up');
     const second = await Raw.peer(a.address, 'b');
-    await until('it is up again', () => a.ups.length === 2);
+    await until(() => a.ups.length === 2, 'it is up again');
     expect((await first.closed).reason).to.include('replaced');
     expect(a.downs).to.deep.equal(['it has opened a newer connection']);
     second.send('peer', 'control', encodePeerBatch([heartbeat(5)]));
-    await until('the message arrives', () => a.rounds.length === 1);
+    await until(() => a.rounds.length === 1, 'the message arrives');
     second.ws.terminate();
   });
 
@@ -393,9 +394,9 @@ describe('peers', () => {
     a.setPeers([b.id, b.address]);
     b.setPeers([a.id, a.address]);
     for (let round = 1; round <= 3; round++) {
-      await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
       expect(a.transport.send(b.id, [heartbeat(round), chunk(0, 1000)])).to.equal(true);
-      await until('it has arrived', () => b.rounds.length === round && b.chunks.length === round);
+      await until(() => b.rounds.length === round && b.chunks.length === round, 'it has arrived');
       const sent = a.transport.traffic().get(b.id);
       const received = b.transport.traffic().get(a.id);
       expect(sent).to.include({ messagesSent: 2 * round, messagesReceived: 0, bytesReceived: 0 });
@@ -406,7 +407,7 @@ describe('peers', () => {
       // They remain peers, so that their counters are kept.
       b.setPeers([a.id, 'ws://127.0.0.1:1']);
       a.setPeers([b.id, 'ws://127.0.0.1:1']);
-      await until('it is gone', () => a.downs.length > downs && !b.up.has(a.id));
+      await until(() => a.downs.length > downs && !b.up.has(a.id), 'it is gone');
       a.setPeers([b.id, b.address]);
       b.setPeers([a.id, a.address]);
     }
@@ -415,7 +416,7 @@ describe('peers', () => {
   it('get the messages of one turn together, in one frame for each class', async () => {
     const a = await start('a');
     const raw = await Raw.peer(a.address, 'b');
-    await until('it is up', () => a.up.size === 1 && raw.received.length === 1);
+    await until(() => a.up.size === 1 && raw.received.length === 1, 'it is up');
     let frames = 0;
     raw.ws.on('message', () => frames++);
     const append: PeerEnvelope = {
@@ -423,7 +424,7 @@ describe('peers', () => {
       message: { type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 0, entries: undefined },
     };
     for (let i = 0; i < 100; i++) a.transport.send('b' as never, [heartbeat(i), append]);
-    await until('all have arrived', () => raw.received.length === 3);
+    await until(() => raw.received.length === 3, 'all have arrived');
     expect(frames).to.equal(2);
     raw.ws.terminate();
   });
@@ -433,7 +434,7 @@ describe('peers', () => {
     const broken = await child('broken', { THROW: '1' });
     const exit = broken.exit();
     a.setPeers(['broken', broken.address]);
-    await until('it is up', () => a.up.size === 1);
+    await until(() => a.up.size === 1, 'it is up');
     a.transport.send('broken' as never, [heartbeat(1)]);
     const { code, errors } = await exit;
     expect(code).to.not.equal(0);

@@ -7,10 +7,11 @@ import {
   type WriteRequest,
 } from '@lolraft/raft-core';
 import { decodeServerFrame, encodeHello, encodePeerBatch, PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { CloseCode, WsClientTransport, type WsTransportOptions } from '../src/index.js';
-import { chunk, heartbeat, identity, Node, until } from './support/node.js';
+import { chunk, heartbeat, identity, Node } from './support/node.js';
 import { query, queryRequest, Raw } from './support/raw.js';
 
 const KIB = 1024;
@@ -25,7 +26,7 @@ describe('a node that receives untrusted input', () => {
   async function start(options: WsTransportOptions = {}): Promise<void> {
     node = await Node.start('a', options);
     bystander = await Raw.client(node.address);
-    await until('the bystander is accepted', () => bystander.received.length === 1);
+    await until(() => bystander.received.length === 1, 'the bystander is accepted');
   }
 
   beforeEach(() => start());
@@ -33,7 +34,7 @@ describe('a node that receives untrusted input', () => {
   afterEach(async () => {
     const before = bystander.received.length;
     bystander.ask(query(1_000_000));
-    await until('the bystander is answered', () => bystander.received.length > before);
+    await until(() => bystander.received.length > before, 'the bystander is answered');
     bystander.ws.terminate();
     await node.close();
   });
@@ -60,7 +61,7 @@ describe('a node that receives untrusted input', () => {
     const early = await Raw.open(node.address);
     early.send('peer', 'bulk', encodePeerBatch([heartbeat(1)]));
     await refusal(early, CloseCode.Protocol, 'not expected');
-    await until('all three are reported', () => node.refused.length === 3);
+    await until(() => node.refused.length === 3, 'all three are reported');
   });
 
   it('closes a connection whose hello is damaged, or comes twice', async () => {
@@ -96,11 +97,11 @@ describe('a node that receives untrusted input', () => {
 
   it('disconnects a peer that sends an invalid batch, and reports it', async () => {
     const raw = await Raw.peer(node.address, 'b');
-    await until('it is up', () => node.ups.length === 1);
+    await until(() => node.ups.length === 1, 'it is up');
     raw.send('peer', 'control', encodePeerBatch([heartbeat(1)]));
     raw.send('peer', 'control', new Uint8Array([1, 2, 3]));
     await refusal(raw, CloseCode.Protocol, '');
-    await until('it is down', () => node.downs.length === 1);
+    await until(() => node.downs.length === 1, 'it is down');
     expect(node.rounds).to.deep.equal([1]);
     const client = await Raw.client(node.address);
     client.send('peer', 'control', encodePeerBatch([heartbeat(2)]));
@@ -110,14 +111,14 @@ describe('a node that receives untrusted input', () => {
 
   it('delivers a corrupt snapshot chunk to the handler, and keeps the connection', async () => {
     const raw = await Raw.peer(node.address, 'b');
-    await until('it is up', () => node.ups.length === 1);
+    await until(() => node.ups.length === 1, 'it is up');
     raw.send('peer', 'background', encodePeerBatch([chunk(7, 100, 12345)]));
     raw.send('peer', 'control', encodePeerBatch([heartbeat(1)]));
-    await until('both have arrived', () => node.rounds.length === 1);
+    await until(() => node.rounds.length === 1, 'both have arrived');
     expect(node.chunks).to.deep.equal([7]);
     expect(node.downs).to.deep.equal([]);
     raw.ws.terminate();
-    await until('it is down', () => node.downs.length === 1);
+    await until(() => node.downs.length === 1, 'it is down');
   });
 
   it('ends only the stream whose item exceeds the message limit', async () => {
@@ -140,7 +141,7 @@ describe('a node that receives untrusted input', () => {
     };
     const code = await read().then(() => 'fine', codeOf);
     expect([code, seen.length]).to.deep.equal(['OVERLOADED', 1]);
-    await until('the source is put away', () => ended);
+    await until(() => ended, 'the source is put away');
     expect((await connection.call(queryRequest())).type).to.equal('query');
     await connection.close();
   });
@@ -168,11 +169,11 @@ describe('a node that receives untrusted input', () => {
           .catch((error: unknown) => codes.push(codeOf(error)));
       });
     const many = sendCalls(15, 10);
-    await until('those over the bound are refused', () => codes.length === 5);
+    await until(() => codes.length === 5, 'those over the bound are refused');
     for (const respond of responders.splice(0)) respond();
     await Promise.all(many);
     const large = sendCalls(4, 40 * KIB);
-    await until('those over the bound of bytes are refused', () => codes.length === 7);
+    await until(() => codes.length === 7, 'those over the bound of bytes are refused');
     for (const answer of responders.splice(0)) answer();
     await Promise.all(large);
     expect(new Set(codes)).to.deep.equal(new Set(['OVERLOADED']));
@@ -183,7 +184,7 @@ describe('a node that receives untrusted input', () => {
   it('is not blocked by a burst of calls, and responds to them in order', async () => {
     const peer = await Node.start('b');
     peer.setPeers(['a', node.address]);
-    await until('the peer is there', () => node.up.has(peer.id));
+    await until(() => node.up.has(peer.id), 'the peer is there');
     const total = 600;
     let seenAfter: number | undefined;
     node.onCallWith = async (): Promise<QueryResponse> => {
@@ -199,7 +200,7 @@ describe('a node that receives untrusted input', () => {
       raw.received.flatMap(({ type, bytes }) =>
         type === 'server' ? decodeServerFrame(bytes).map(({ id }) => id) : [],
       );
-    await until('all have responses', () => responded().length === total, 20_000);
+    await until(() => responded().length === total, 'all have responses', 20_000);
     expect(seenAfter, 'calls before the heartbeat came').to.be.within(2, total - 1);
     expect(responded()).to.deep.equal(Array.from({ length: total }, (_, i) => i + 1));
     raw.ws.terminate();
@@ -211,7 +212,7 @@ describe('a node that receives untrusted input', () => {
     const value = new Uint8Array(64 * KIB);
     node.onCallWith = async (): Promise<QueryResponse> => ({ type: 'query', index: 1, value });
     const raw = await Raw.client(node.address);
-    await until('it is accepted', () => raw.received.length === 1);
+    await until(() => raw.received.length === 1, 'it is accepted');
     raw.ws.pause();
     const total = 20_000;
     let sent = 0;
@@ -233,8 +234,8 @@ describe('a node that receives untrusted input', () => {
     raw.ws.resume();
     const responded = (): number =>
       raw.received.reduce((sum, { type, bytes }) => sum + (type === 'server' ? decodeServerFrame(bytes).length : 0), 0);
-    await until('all that were sent are asked for', () => raw.received.length > 1 && node.calls >= sent, 20_000);
-    await until('every response has arrived', () => responded() === sent, 20_000);
+    await until(() => raw.received.length > 1 && node.calls >= sent, 'all that were sent are asked for', 20_000);
+    await until(() => responded() === sent, 'every response has arrived', 20_000);
     raw.ws.terminate();
   }).timeout(60_000);
 

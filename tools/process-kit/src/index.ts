@@ -7,4 +7,4 @@ export { type Change, changedProgram, quickProgram } from './quick-program.js';
 export { Random } from './random.js';
 export { ServerProcess } from './server-process.js';
 export { prepareSqlite, SQLITE_BINDING } from './sqlite-binding.js';
-export { ends, until } from './wait.js';
+export { type Condition, ends, until } from './wait.js';

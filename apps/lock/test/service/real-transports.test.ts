@@ -13,6 +13,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, RaftHost, type Transport } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport, GrpcTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { credentials, loadPackageDefinition } from '@grpc/grpc-js';
@@ -21,7 +22,6 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { LockApp, LockFeed, LockService } from '../../src/index.js';
 import { sessionOf } from './support/cluster.js';
@@ -90,14 +90,6 @@ async function start(kind: Kind): Promise<{ nodes: Map<string, Running>; address
     nodes.set(id, { host, service: service! });
   }
   return { nodes, addresses };
-}
-
-async function until(holds: () => boolean, what: string): Promise<void> {
-  for (let i = 0; i < 6_000; i++) {
-    if (holds()) return;
-    await pause(5);
-  }
-  throw new Error(`timed out after 30 s waiting until ${what}`);
 }
 
 for (const kind of KINDS)

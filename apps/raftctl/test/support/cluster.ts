@@ -8,7 +8,6 @@ import {
   type RaftApp,
   RaftHost,
   type RaftStorage,
-  systemClock,
   type VersionRange,
 } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
@@ -16,6 +15,7 @@ import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { run } from '../../src/index.js';
 import { listApp } from './list-app.js';
 
@@ -96,7 +96,7 @@ export class TestCluster implements AsyncDisposable {
     const members = Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
     await Promise.all(members.map(({ id }) => cluster.#start(id, 'new', members)));
     cluster.#endpoints = members.map(({ address }) => address);
-    await until('all know each other’s directories', () => [...cluster.nodes.values()].every(isSettled));
+    await until(() => [...cluster.nodes.values()].every(isSettled), 'all know each other’s directories');
     return cluster;
   }
 
@@ -197,14 +197,4 @@ function isSettled(node: RaftHost): boolean {
   const { leader, membership } = node.group('main').status();
   const { members, committed, joint } = membership;
   return leader !== undefined && committed && !joint && members.every(({ store }) => store !== undefined);
-}
-
-/** Waits until something holds. */
-export async function until(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
-  const clock = systemClock();
-  const end = clock.now() + 120_000;
-  while (!(await holds())) {
-    if (clock.now() > end) throw new Error(`timed out waiting until: ${what}`);
-    await new Promise<void>((resolve) => void clock.setTimer(10, resolve));
-  }
 }

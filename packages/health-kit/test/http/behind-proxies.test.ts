@@ -1,10 +1,10 @@
 import { request } from 'node:http';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { HttpServer, jsonHttpResponse, type Route } from '../../src/index.js';
-import { until } from '../support/wait.js';
 
 /** The default idle timeout of load balancers, in seconds. */
 const BALANCERS_KEEP = 60;
@@ -74,10 +74,10 @@ describe('the HTTP server behind proxies and load balancers', () => {
       AbortSignal.any = any;
     }
     expect(combined).to.equal(0);
-    await until('they are collected', () => {
+    await until(() => {
       collectGarbage();
       // The last request may still be on the connection.
       return signals.filter((signal) => signal.deref() !== undefined).length <= 1;
-    });
+    }, 'they are collected');
   });
 });

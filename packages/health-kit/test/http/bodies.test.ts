@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { type ClientRequest, request } from 'node:http';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { HttpServer, type Route } from '../../src/index.js';
-import { until } from '../support/wait.js';
 
 const MIB = 1024 * 1024;
 
@@ -75,15 +75,15 @@ describe('large bodies of the HTTP server', () => {
     const getRoute: Route = { method: 'GET', path: '/', handle: () => ({ status: 200, body: 'ok' }) };
     server = await HttpServer.start({ listen: '0', routes: [route, getRoute] });
     const first = begin(server.url, 100 * MIB);
-    await until('the first is admitted', () => admitted === 1);
+    await until(() => admitted === 1, 'the first is admitted');
     expect(await begin(server.url, MIB).status).to.equal(503);
     expect(await (await fetch(server.url)).text()).to.equal('ok');
     expect((await fetch(server.url, { method: 'PUT', body: 'small' })).status).to.equal(200);
     // The first client disconnects, which frees capacity.
     first.sent.destroy();
-    await until('there is capacity', async () => {
+    await until(async () => {
       const reply = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(MIB) });
       return reply.status === 200;
-    });
+    }, 'there is capacity');
   });
 });

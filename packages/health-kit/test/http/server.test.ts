@@ -3,6 +3,7 @@ import { request as httpsRequest } from 'node:https';
 import { connect } from 'node:net';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import {
@@ -13,7 +14,6 @@ import {
   listenAddress,
   type Route,
 } from '../../src/index.js';
-import { until } from '../support/wait.js';
 
 const echo: Route = {
   method: 'POST',
@@ -104,11 +104,13 @@ describe('the HTTP server', () => {
     // The third connection is closed before its request is read.
     expect(await raw(url, 'GET /hello HTTP/1.1\r\nhost: x\r\n\r\n')).to.equal('');
     for (const socket of idle) socket.destroy();
-    await until('there is capacity again', () =>
-      fetch(`${url}/hello`, { headers: { connection: 'close' } }).then(
-        ({ ok }) => ok,
-        () => false,
-      ),
+    await until(
+      () =>
+        fetch(`${url}/hello`, { headers: { connection: 'close' } }).then(
+          ({ ok }) => ok,
+          () => false,
+        ),
+      'there is capacity again',
     );
     const huge = await raw(url, `GET /hello HTTP/1.1\r\nhost: x\r\nfiller: ${'x'.repeat(20_000)}\r\n\r\n`);
     expect(huge).to.match(/^HTTP\/1\.1 431 /);
@@ -167,7 +169,7 @@ describe('the HTTP server', () => {
       leaving.abort();
     }, 20);
     expect(await left).to.have.property('name', 'AbortError');
-    await until('both know', () => ended.includes('/slow') && ended.includes('/long'));
+    await until(() => ended.includes('/slow') && ended.includes('/long'), 'both know');
   });
 
   it('ends pending requests and stops listening when it closes', async () => {
@@ -187,7 +189,7 @@ describe('the HTTP server', () => {
     ]);
     const silent = connect(Number(new URL(url).port), '127.0.0.1');
     const pending = fetch(`${url}/hello`);
-    await until('the request arrives', () => isRequested);
+    await until(() => isRequested, 'the request arrives');
     await server?.close();
     silent.destroy();
     expect((await pending).status).to.equal(503);

@@ -1,28 +1,14 @@
-import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 import { afterEach, beforeEach } from 'mocha';
 import { RaftError, start, type App, type AppNode, type NodeOptions } from '../../src/index.js';
 
 /** Addresses of `ids` at ports that were free a moment ago. */
 export async function freeMembers(ids: readonly string[]): Promise<Record<string, string>> {
-  const servers = ids.map(() => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  const ports = await freePorts(ids.length);
   return Object.fromEntries(ids.map((id, i) => [id, `ws://127.0.0.1:${ports[i]}`]));
-}
-
-/** Resolves when the condition holds. */
-export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-  const end = performance.now() + 120_000;
-  while (!(await condition())) {
-    if (performance.now() > end) throw new Error(`still not: ${what}`);
-    await sleep(5);
-  }
 }
 
 /** The error with which a call rejects. */
@@ -71,6 +57,6 @@ class TestNodes {
   }
 
   logged(text: string): Promise<void> {
-    return until(`a line with "${text}"`, () => this.hasLogged(text));
+    return until(() => this.hasLogged(text), `a line with "${text}"`);
   }
 }

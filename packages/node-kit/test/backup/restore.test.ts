@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { pino } from 'pino';
@@ -11,7 +12,6 @@ import { findFreePorts } from '../../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../../src/node.js';
 import { firstDrop, PotApp, readPot } from '../support/pot-app.js';
 import { PLAIN } from '../support/plain-app.js';
-import { until } from '../support/until.js';
 
 /** Stored on disk, so that the restored state survives a restart. */
 const POT: NodeApp<{ readonly colour: string }> = {

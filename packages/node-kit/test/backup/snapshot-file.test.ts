@@ -18,13 +18,13 @@ import path from 'node:path';
 import { RaftHost, type SnapshotPart } from '@lolraft/raft-core';
 import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 import { LocalFileError } from '@lolraft/cli-kit';
 import { readFile } from '../../src/backup/read-file.js';
 import { inspectFile, saveFile, type SavedFile } from '../../src/backup/snapshot-file.js';
 import { PotApp, readPot } from '../support/pot-app.js';
-import { until } from '../support/until.js';
 
 async function failure(promise: Promise<unknown>): Promise<unknown> {
   try {

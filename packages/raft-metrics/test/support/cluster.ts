@@ -11,7 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import { FaultyStorage, MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { until } from './wait.js';
+import { until } from '@lolraft/tool-process-kit';
 
 /** Fast elections, with timeouts long enough for a busy machine. */
 const CONSENSUS: Partial<ConsensusOptions> = {
@@ -121,12 +121,12 @@ export class Cluster implements AsyncDisposable {
 
   /** The leader that all nodes agree on. */
   async leader(): Promise<Node> {
-    return until('there is one leader', () => {
+    return until(() => {
       const [leader, ...others] = this.nodes.filter((node) => node.isLeader);
       if (leader === undefined || others.length > 0) return undefined;
       const agreed = this.nodes.every((node) => node.group().status().leader === leader.host.id);
       return agreed ? leader : undefined;
-    });
+    }, 'there is one leader');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,4 +1,5 @@
 import { DEFAULT_GROUP, UnavailableError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
@@ -11,7 +12,6 @@ import {
   MetricsPage,
 } from '../../src/index.js';
 import { barrier, Cluster } from '../support/cluster.js';
-import { until } from '../support/wait.js';
 
 const failed = (results: readonly CheckResult[]): string[] =>
   results.filter(({ problem }) => problem !== undefined).map(({ name }) => name);
@@ -35,27 +35,27 @@ describe('health', () => {
   it('shows a diverged replica, which stays ready if it keeps serving', async () => {
     await using cluster = await Cluster.start(3);
     const healths = watched(cluster);
-    await until('all are ready', () => healths.every(isReady) && cluster.leader !== undefined);
+    await until(() => healths.every(isReady) && cluster.leader !== undefined, 'all are ready');
     for (const { app } of cluster.nodes.slice(0, 1)) app.count = 50;
     await cluster.leader?.host.group(DEFAULT_GROUP).write(new Uint8Array(1));
     const notes = (): (boolean | undefined)[] =>
       healths.map((health) => health.ready().find(({ name }) => name === 'group/main/replica')?.isNote);
-    await until('the difference is found', () => notes()[0] !== undefined);
+    await until(() => notes()[0] !== undefined, 'the difference is found');
     expect(notes()).to.deep.equal([true, undefined, undefined]);
   });
 
   it('is ready once a leader is known and its commits are applied; a node in a minority is alive but not ready', async () => {
     await using cluster = await Cluster.start(3);
     const healths = watched(cluster);
-    for (const health of healths) await until('all are ready', () => isReady(health));
+    for (const health of healths) await until(() => isReady(health), 'all are ready');
     cluster.network.cut(['mem:n1'], ['mem:n2', 'mem:n3']);
     const [first, ...others] = healths as [Health, Health, Health];
-    await until('n1 notices', () => !isReady(first));
+    await until(() => !isReady(first), 'n1 notices');
     expect(failed(first.ready())).to.include('group/main/leader');
     expect(failed(first.live())).to.deep.equal([]);
-    await until('the others are ready', () => others.every(isReady));
+    await until(() => others.every(isReady), 'the others are ready');
     cluster.network.heal();
-    for (const health of healths) await until('all are ready again', () => isReady(health));
+    for (const health of healths) await until(() => isReady(health), 'all are ready again');
     for (const { host } of cluster.nodes) await host.close();
     expect(failed(first.ready())).to.include('started');
     expect(failed(first.live())).to.deep.equal([]);
@@ -70,18 +70,18 @@ describe('health', () => {
       if (!isOpen) throw new UnavailableError('not yet', 'not_applied');
       return barrier(...args);
     }) as [Health];
-    await until('there is a leader', () => cluster.leader !== undefined);
-    await until('it was tried again', () => calls > 2);
+    await until(() => cluster.leader !== undefined, 'there is a leader');
+    await until(() => calls > 2, 'it was tried again');
     expect(failed(health.ready())).to.deep.equal(['group/main/applied']);
     isOpen = true;
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     health[Symbol.dispose]();
   });
 
   it('follows groups that come and go', async () => {
     await using cluster = await Cluster.start(1);
     const [health] = watched(cluster) as [Health];
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     const [{ host }] = cluster.nodes as [(typeof cluster.nodes)[number]];
     const names = (): string[] => health.ready().map(({ name }) => name);
     const app = {
@@ -101,25 +101,25 @@ describe('health', () => {
     const health = new Health({ maxApplyLag: 30 });
     const [{ host, app }] = cluster.nodes as [Cluster['nodes'][number]];
     health.attach(host, barrier);
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     let release = (): void => undefined;
     app.held = new Promise((resolve) => {
       release = resolve;
     });
     const write = host.group(DEFAULT_GROUP).write(new Uint8Array(1));
-    await until('it is late', () => failed(health.ready()).includes('group/main/applied'));
+    await until(() => failed(health.ready()).includes('group/main/applied'), 'it is late');
     expect(health.ready().at(-1)?.problem).to.match(/^applied up to \d+; \d+ was committed \d+ ms ago$/);
     expect(failed(health.live())).to.deep.equal([]);
     app.held = undefined;
     release();
     await write;
-    await until('it is ready again', () => isReady(health));
+    await until(() => isReady(health), 'it is ready again');
   });
 
   it('is not alive if the storage is poisoned, since a restart helps', async () => {
     await using cluster = await Cluster.start(1);
     const [health] = watched(cluster) as [Health];
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     const [{ host, storage }] = cluster.nodes as [Cluster['nodes'][number]];
     storage.failWrite(1);
     await host
@@ -145,7 +145,7 @@ describe('health', () => {
     let full: string | undefined;
     const health = new Health({ ready: [{ name: 'cache', problem: () => full }] });
     health.attach((cluster.nodes[0] as Cluster['nodes'][number]).host, barrier);
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     full = 'it is cold';
     expect(failed(health.ready())).to.deep.equal(['cache']);
     full = undefined;
@@ -159,7 +159,7 @@ describe('health', () => {
     const [health] = watched(cluster) as [Health];
     using metrics = new MetricsPage();
     await using http = await HttpServer.start({ listen: '0', routes: [...healthRoutes(health), metrics.route] });
-    await until('it is ready', () => isReady(health));
+    await until(() => isReady(health), 'it is ready');
     const get = async (path: string): Promise<[number, string]> => {
       const response = await fetch(`${http.url}${path}`);
       return [response.status, await response.text()];

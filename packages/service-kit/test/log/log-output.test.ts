@@ -4,11 +4,11 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { createLog } from '../../src/index.js';
 import { LogOutput } from '../../src/log/log-output.js';
-import { until } from '../support/wait.js';
 
 const LINE = `${'x'.repeat(1_023)}\n`;
 
@@ -45,10 +45,10 @@ describe('a log that cannot be written', function () {
     const lines = 4_096;
     for (let i = 0; i < lines; i++) output.write(LINE);
     let read = '';
-    await until('the reader has caught up', () => {
+    await until(() => {
       read += readAll(reader);
       return lost > 0;
-    });
+    }, 'the reader has caught up');
     read += readAll(reader);
     expect(read).to.equal(LINE.repeat(lines - lost));
     expect(lost).to.be.below(lines);

@@ -1,33 +1,33 @@
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { createLog, drainHost } from '../../src/index.js';
 import { Cluster } from '../support/cluster.js';
-import { until } from '../support/wait.js';
 
 const log = createLog({ level: 'silent', node: 'n1' });
 
 describe('draining', () => {
   it('transfers leadership, and lets pending writes finish', async () => {
     await using cluster = await Cluster.start(3);
-    await until('there is a leader', () => cluster.leader !== undefined);
+    await until(() => cluster.leader !== undefined, 'there is a leader');
     const leader = cluster.leader as Cluster['nodes'][number];
     const group = leader.host.group(DEFAULT_GROUP);
     await group.write(Uint8Array.of(0));
     const { lastIndex } = group.status();
     const writes = Array.from({ length: 20 }, (_, i) => group.write(Uint8Array.of(i)));
-    await until('they are under way', () => group.status().lastIndex > lastIndex);
+    await until(() => group.status().lastIndex > lastIndex, 'they are under way');
     await drainHost(leader.host, 20_000, log);
     expect(group.status().role).to.equal('follower');
     expect(group.pending).to.include({ writes: 0, reads: 0 });
     const results = await Promise.allSettled(writes);
     expect(results.map(({ status }) => status)).to.deep.equal(writes.map(() => 'fulfilled'));
-    await until('another one leads', () => cluster.leader !== undefined && cluster.leader !== leader);
+    await until(() => cluster.leader !== undefined && cluster.leader !== leader, 'another one leads');
   });
 
   it('stops waiting for unfinished calls at the time limit', async () => {
     await using cluster = await Cluster.start(1);
-    await until('there is a leader', () => cluster.leader !== undefined);
+    await until(() => cluster.leader !== undefined, 'there is a leader');
     const { host, app } = cluster.leader as Cluster['nodes'][number];
     let release = (): void => undefined;
     app.held = new Promise((resolve) => {

@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { until } from '../support/wait.js';
 
 const PROGRAM = fileURLToPath(new URL('../support/supervised.js', import.meta.url));
 
@@ -16,7 +16,7 @@ describe('the shutdown of a process', () => {
     child.stdout?.on('data', (piece) => (output += String(piece)));
   };
   const waitForLog = (text: string): Promise<void> =>
-    until(`it logs ${text}`, () => output.includes(`"msg":"${text}"`));
+    until(() => output.includes(`"msg":"${text}"`), `it logs ${text}`);
   const ended = async (): Promise<number | string | null> => {
     if (child?.exitCode !== null) return child?.exitCode ?? null;
     const [code, signal] = (await once(child, 'exit')) as [number | null, string | null];

@@ -40,15 +40,6 @@ export const QUERY: ServiceRequest = {
   payload: new Uint8Array(),
 };
 
-/** Resolves once the condition holds; fails after `timeout` milliseconds. */
-export async function until(what: string, condition: () => boolean, timeout = 120_000): Promise<void> {
-  const end = performance.now() + timeout;
-  while (!condition()) {
-    if (performance.now() > end) throw new Error(`waited in vain until ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
-
 type OnCall = (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
 type OnStream = (request: StreamRequest, context: CallContext) => AsyncIterable<StreamItem>;
 

@@ -1,17 +1,10 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { exposureOf, WatchedFiles } from '../../src/index.js';
-
-async function until(condition: () => boolean): Promise<void> {
-  const end = performance.now() + 120_000;
-  while (!condition()) {
-    if (performance.now() >= end) throw new Error('timed out');
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
 
 describe('watched files', () => {
   let folder: string;
@@ -44,9 +37,9 @@ describe('watched files', () => {
     await watched.reload();
     expect(seen).to.equal('1,1');
     await writeFile(file('a'), '22');
-    await until(() => seen === '22,1');
+    await until(() => seen === '22,1', 'the first change is seen');
     await replace('b', '3');
-    await until(() => seen === '22,3');
+    await until(() => seen === '22,3', 'the second change is seen');
   });
 
   it('are reported if invalid, and retried on a change or on demand', async () => {
@@ -59,7 +52,7 @@ describe('watched files', () => {
     watched = new WatchedFiles([file('a')], read, (error) => errors.push(error), 2);
     await watched.reload();
     await replace('a', '22');
-    await until(() => errors.length === 2);
+    await until(() => errors.length === 2, 'two errors are reported');
     await watched.reload();
     expect([reads, errors.length]).to.deep.equal([3, 2]);
   });
@@ -73,7 +66,7 @@ describe('watched files', () => {
     };
     watched = new WatchedFiles([file('a')], read, () => undefined, 60_000);
     const first = watched.reload();
-    await until(() => reads === 1);
+    await until(() => reads === 1, 'the files are read');
     const second = watched.reload();
     release();
     await Promise.all([first, second]);

@@ -42,15 +42,6 @@ export function chunk(offset: number, length: number, checksum?: number): PeerEn
   };
 }
 
-/** Resolves once the condition holds; fails after `timeout` milliseconds. */
-export async function until(what: string, condition: () => boolean, timeout = 120_000): Promise<void> {
-  const end = performance.now() + timeout;
-  while (!condition()) {
-    if (performance.now() > end) throw new Error(`waited in vain until ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
-
 type OnCall = (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
 
 /** A transport that records its events. */

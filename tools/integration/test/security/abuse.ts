@@ -1,5 +1,6 @@
 import type { ClientConnection } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import { createToken, type ClientTlsOptions, type TransportLimits } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, before, beforeEach, describe, it } from 'mocha';
@@ -10,7 +11,7 @@ import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import type { TransportUnderTest } from './transports.js';
-import { codeOf, LegitimateTraffic, QUERY, until, RecordingNode } from './recording-node.js';
+import { codeOf, LegitimateTraffic, QUERY, RecordingNode } from './recording-node.js';
 
 const IDLE = 2_000;
 const IDLERS = fileURLToPath(new URL('./idlers-main.js', import.meta.url));
@@ -82,7 +83,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
       const [a, b] = nodes;
       a.reach(b);
       b.reach(a);
-      await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
       connection = await adapter.client(ca).connect(a.address);
       honest = new LegitimateTraffic(nodes, connection, token);
       await honest.work();
@@ -135,7 +136,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         }, 20);
         try {
           await honest.work();
-          await until('all are cut off', () => unauthenticated.size === 0);
+          await until(() => unauthenticated.size === 0, 'all are cut off');
         } finally {
           clearInterval(dribble);
         }
@@ -175,7 +176,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         await honest.work();
         // End the sockets, in case the node is waiting for the rest of a frame.
         for (const socket of unauthenticated) socket.end();
-        await until('all are gone', () => unauthenticated.size === 0);
+        await until(() => unauthenticated.size === 0, 'all are gone');
         await honest.work();
       });
 
@@ -226,7 +227,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
           expect(await codeOf(late.call(QUERY, { credential: token }))).to.equal('ok');
           await late.close();
           newcomers++;
-          await until('more have come', () => opened >= next);
+          await until(() => opened >= next, 'more have come');
         }
         await honest.work();
         const grown = (process.memoryUsage().rss - before) / MIB;
@@ -244,7 +245,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         const unknownPeer = await RecordingNode.start(adapter, 'c', tls === undefined ? {} : { tls });
         try {
           unknownPeer.reach(a);
-          await until('a node gets in', () => a.up.has(unknownPeer.id));
+          await until(() => a.up.has(unknownPeer.id), 'a node gets in');
         } finally {
           await unknownPeer.transport.close();
         }
@@ -267,7 +268,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         expect(codes).to.deep.equal(['ok', 'ok', 'OVERLOADED', 'OVERLOADED', 'OVERLOADED']);
         const peer = await RecordingNode.start(adapter, 'c', { tls: { ...authority.issue('c'), ca: authority.cert } });
         peer.reach(a);
-        await until('a node gets in', () => a.up.has(peer.id));
+        await until(() => a.up.has(peer.id), 'a node gets in');
         await honest.work();
         await Promise.all(others.map((other) => other.close()));
         await peer.transport.close();

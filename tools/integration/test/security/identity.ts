@@ -1,10 +1,11 @@
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, before, describe, it } from 'mocha';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
 import type { TransportUnderTest } from './transports.js';
-import { codeOf, QUERY, until, RecordingNode, type RecordingNodeOptions } from './recording-node.js';
+import { codeOf, QUERY, RecordingNode, type RecordingNodeOptions } from './recording-node.js';
 
 /** How nodes authenticate each other, and clients authenticate nodes. */
 export function identityScenarios(adapter: TransportUnderTest): void {
@@ -51,7 +52,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       expect(a.address).to.match(new RegExp(`^${adapter.secure}:`));
       a.reach(b);
       b.reach(a);
-      await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
       return [a, b];
     }
 
@@ -69,12 +70,12 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       it(`is not proven by a certificate ${what}, whichever side dials`, async () => {
         const [a, b] = [await start('a', own('a')), await start('b', certificate())];
         b.reach(a);
-        await until('a has refused it', () => a.wasRefused(pattern));
-        await until('b knows', () => b.wasRefused(/certificate/));
+        await until(() => a.wasRefused(pattern), 'a has refused it');
+        await until(() => b.wasRefused(/certificate/), 'b knows');
         b.reach();
         const before = a.refused.length;
         a.reach(b);
-        await until('a does not trust it either', () => a.refused.slice(before).some((why) => pattern.test(why)));
+        await until(() => a.refused.slice(before).some((why) => pattern.test(why)), 'a does not trust it either');
         expect([...a.up]).to.deep.equal([]);
       });
     }
@@ -87,9 +88,9 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       const b = await start('b', { ...named('the b'), nodeName: 'CN:{node}' });
       const impostor = await start('c', { ...named('the b'), nodeName: 'CN:{node}' });
       b.reach(a);
-      await until('the right one is up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'the right one is up');
       impostor.reach(a);
-      await until('the other is not', () => a.wasRefused(/^not the one$/));
+      await until(() => a.wasRefused(/^not the one$/), 'the other is not');
       expect([...a.up]).to.deep.equal(['b']);
     });
 
@@ -97,12 +98,13 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       const [a, plain] = [await start('a', own('a')), await start('b', undefined)];
       plain.transport.setPeers(new Map([[a.id, a.address.replace(adapter.secure, adapter.plain)]]));
       a.transport.setPeers(new Map([[plain.id, plain.address.replace(adapter.plain, adapter.secure)]]));
-      await until('both have tried', () => a.refused.length > 0 && plain.refused.length > 0);
+      await until(() => a.refused.length > 0 && plain.refused.length > 0, 'both have tried');
       // A plaintext address in the configuration does not downgrade a TLS node.
       const before = a.refused.length;
       a.reach(plain);
-      await until('it asks for a certificate all the same', () =>
-        a.refused.slice(before).some((why) => why.includes('there is no TLS')),
+      await until(
+        () => a.refused.slice(before).some((why) => why.includes('there is no TLS')),
+        'it asks for a certificate all the same',
       );
       expect([...a.up]).to.deep.equal([]);
     });
@@ -112,8 +114,8 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       const foreignNode = await start('b', own('b'), { cluster: 'e' });
       foreignNode.reach(a);
       await until(
-        'it is refused',
         () => a.wasRefused(/belongs to cluster/) && foreignNode.wasRefused(/belongs to cluster/),
+        'it is refused',
       );
       expect(a.up.size).to.equal(0);
     });
@@ -123,7 +125,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       // The same identity as b, including store and incarnation, but with another node's certificate.
       const impostor = await start('b', own('c'));
       impostor.reach(a);
-      await until('the impostor is refused', () => a.wasRefused(/not for URI:lol:\/\/node\/b/));
+      await until(() => a.wasRefused(/not for URI:lol:\/\/node\/b/), 'the impostor is refused');
       expect([a.downs, b.downs]).to.deep.equal([[], []]);
     });
 
@@ -141,7 +143,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       await Promise.all(replays);
       a.beat(b, 7);
       b.beat(a, 7);
-      await until('they still exchange messages', () => a.round === 7 && b.round === 7);
+      await until(() => a.round === 7 && b.round === 7, 'they still exchange messages');
       expect([a.downs, b.downs, [...a.up]]).to.deep.equal([[], [], ['b']]);
     });
 
@@ -160,13 +162,13 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       const { port } = proxy.address() as { port: number };
       const twin = await start('z', own('z'));
       twin.transport.setPeers(new Map([[to.id, `${adapter.secure}://127.0.0.1:${String(port)}`]]));
-      await until('it is up', () => twin.up.has(to.id));
+      await until(() => twin.up.has(to.id), 'it is up');
       twin.beat(to, 1);
-      await until('it was received', () => to.round === 1);
+      await until(() => to.round === 1, 'it was received');
       for (const socket of sockets) socket.destroy();
       await twin.transport.close();
       await new Promise((resolve) => proxy.close(resolve));
-      await until('it is gone', () => !to.up.has(twin.id));
+      await until(() => !to.up.has(twin.id), 'it is gone');
       to.downs.length = 0;
       expect(from.downs).to.deep.equal([]);
       return Buffer.concat(chunks);

@@ -11,16 +11,8 @@ import {
   type StreamItem,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import type { NodeOptions, NodeTransport, TransportUnderTest } from './transports.js';
-
-/** Resolves once the condition holds. On timeout, rejects with `what`. */
-export async function until(what: string, condition: () => boolean, timeout = 120_000): Promise<void> {
-  const end = performance.now() + timeout;
-  while (!condition()) {
-    if (performance.now() > end) throw new Error(`waited in vain until ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
 
 export interface RecordingNodeOptions extends NodeOptions {
   readonly cluster?: string;
@@ -163,7 +155,7 @@ export class LegitimateTraffic {
       b.beat(a, round);
       const options = this.#credential === undefined ? {} : { credential: this.#credential };
       await Promise.all([
-        until('heartbeats arrive', () => a.round >= round && b.round >= round),
+        until(() => a.round >= round && b.round >= round, 'heartbeats arrive'),
         this.#connection.call(QUERY, { timeout: 120_000, ...options }),
       ]);
     }

@@ -1,10 +1,11 @@
 import type { ClientConnection } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import type { TransportUnderTest } from './transports.js';
-import { codeOf, QUERY, until, RecordingNode } from './recording-node.js';
+import { codeOf, QUERY, RecordingNode } from './recording-node.js';
 
 /** Replacing certificates without a restart. */
 export function reloadScenarios(adapter: TransportUnderTest): void {
@@ -28,7 +29,7 @@ export function reloadScenarios(adapter: TransportUnderTest): void {
       const a = await start('a', { ...old.issue('a'), ca: old.cert });
       const b = await start('b', { ...old.issue('b'), ca: old.cert });
       a.reach(b);
-      await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
+      await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
       const client = adapter.client({ ca: old.cert });
       const before = await client.connect(a.address);
       connections.push(before);
@@ -47,13 +48,13 @@ export function reloadScenarios(adapter: TransportUnderTest): void {
       // one.
       const late = await start('c', { ...old.issue('c'), ca: old.cert });
       late.reach(a);
-      await until('they do not come together', () => late.refused.length > 0);
+      await until(() => late.refused.length > 0, 'they do not come together');
       expect(a.up.has(late.id)).to.equal(false);
       late.transport.reload({ tls: { ...fresh.issue('c'), ca: fresh.cert } });
-      await until('it is let in', () => late.up.has(a.id));
+      await until(() => late.up.has(a.id), 'it is let in');
       const dialled = await start('d', { ...fresh.issue('d'), ca: fresh.cert });
       a.reach(b, dialled);
-      await until('it is reached', () => dialled.up.has(a.id));
+      await until(() => dialled.up.has(a.id), 'it is reached');
     });
 
     it('stay unchanged if the new ones are unusable', async () => {

@@ -1,10 +1,11 @@
 import { DEFAULT_GROUP, type ClientConnection, type RaftError, type ServiceRequest } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import { createToken, type AccessPolicy, type ClientTlsOptions, type TokenRecord } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import type { TransportUnderTest } from './transports.js';
-import { codeOf, QUERY, TRANSFER, until, RecordingNode, WRITE } from './recording-node.js';
+import { codeOf, QUERY, TRANSFER, RecordingNode, WRITE } from './recording-node.js';
 
 const DAY = 86_400_000;
 
@@ -139,7 +140,7 @@ export function roleScenarios(adapter: TransportUnderTest): void {
       const other = await RecordingNode.start(adapter, 'b', { tls, access: policy() });
       try {
         other.reach(node);
-        await until('both are up', () => other.up.has(node.id) && node.up.has(other.id));
+        await until(() => other.up.has(node.id) && node.up.has(other.id), 'both are up');
       } finally {
         await other.transport.close();
       }
