@@ -332,7 +332,7 @@ describe('raftctl trust', () => {
 
   it('lets a refused directory start again, and gets its rival refused', async () => {
     await using cluster = await TestCluster.start('trust', 3, folder);
-    const { clusterId } = await cluster.leader();
+    const { clusterId } = await cluster.leaderStatus();
     const [original, copy] = [cluster.directory('n3'), path.join(folder, 'copy')];
     /** Starts n3, and stops it once it is refused or all peers have written down its start. */
     const runOnce = async (directory: string): Promise<RaftError | undefined> => {

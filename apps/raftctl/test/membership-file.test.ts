@@ -25,7 +25,7 @@ describe('the output of raftctl about a cluster', function () {
         await writeFile(file, out.replace('mem:n3', 'mem:elsewhere'));
         expect((await cluster.ctl(['plan', file, '--exit-code'])).code, how).to.equal(2);
       }
-      const { clusterId } = await cluster.leader();
+      const { clusterId } = await cluster.leaderStatus();
       expect((await cluster.ctl(['members', '--as-file'])).out.split('\n')).to.deep.equal([
         '{',
         `  "cluster": "${clusterId}",`,

@@ -62,10 +62,7 @@ for (const storage of STORAGE_NAMES)
     }
     /** Also waits for the end of a session: a closing client does not wait until the followers have it. */
     const everywhere = async (index: number): Promise<void> =>
-      until(
-        () => [...cluster.nodes.values()].every((node) => node.group('main').status().appliedIndex >= index),
-        'all have it',
-      );
+      until(() => cluster.running.every((node) => node.group('main').status().appliedIndex >= index), 'all have it');
     const ctl = (...args: string[]): Promise<CommandResult> => cluster.ctl(args);
     const verify = async (id: string): Promise<Verified> =>
       JSON.parse((await ctl('log', 'verify', cluster.directory(id), '--json')).out) as Verified;
@@ -82,7 +79,7 @@ for (const storage of STORAGE_NAMES)
     describe('log', () => {
       it('dump: shows every entry with its kind and contents', async () => {
         await write('one', 'two', 'three');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const { code, out } = await ctl('log', 'dump', cluster.directory('n1'));
         expect(code).to.equal(0);
@@ -106,8 +103,8 @@ for (const storage of STORAGE_NAMES)
       it('verify: passes an intact directory, and shows the figures for choosing a survivor', async () => {
         await write('one', 'two');
         await cluster.nodes.get('n1')?.group('main').takeSnapshot();
-        await everywhere((await cluster.leader()).lastIndex);
-        const { term, clusterId } = await cluster.leader();
+        await everywhere((await cluster.leaderStatus()).lastIndex);
+        const { term, clusterId } = await cluster.leaderStatus();
         await stopAll();
         const found = await verify('n1');
         expect(found).to.deep.include({ sound: true, problems: [], cluster: clusterId, node: 'n1' });
@@ -133,7 +130,7 @@ for (const storage of STORAGE_NAMES)
         await write('the first command of them all', 'the second command of them all');
         await cluster.nodes.get('n1')?.group('main').takeSnapshot();
         await write('the third command of them all', 'the fourth command of them all');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const directory = cluster.directory('n1');
         // RocksDB checks its write-ahead log as a unit, so a first verify flushes it to a table.
@@ -164,15 +161,14 @@ for (const storage of STORAGE_NAMES)
 
       it('skip: a command that the app cannot apply, on every member, and the cluster goes on', async () => {
         await write('one');
-        const { clusterId } = await cluster.leader();
+        const { clusterId } = await cluster.leaderStatus();
         await using client = cluster.client();
         await client.write(bytes('poison'), { timeout: 2_000 }).then(
           () => expect.fail('it was applied'),
           (error: unknown) => expect(error).to.be.instanceOf(RaftError),
         );
         // The last node has no peer left from which to learn that the command is committed.
-        const failures = (): string[] =>
-          [...cluster.nodes.values()].flatMap((node) => node.group('main').status().failure ?? []);
+        const failures = (): string[] => cluster.running.flatMap((node) => node.group('main').status().failure ?? []);
         await until(() => failures().length >= 2, 'a majority has stopped at it');
         const [failure = ''] = failures();
         const [, index = ''] = /at index (\d+)/.exec(failure) ?? [];
@@ -219,13 +215,13 @@ for (const storage of STORAGE_NAMES)
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         await write('two');
         expect(await list()).to.equal('one two');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
       });
 
       it('skip: the copies of a command that its client has sent again, too', async () => {
         await write('one', 'two', 'three', 'four');
-        const { clusterId } = await cluster.leader();
-        await everywhere((await cluster.leader()).lastIndex);
+        const { clusterId } = await cluster.leaderStatus();
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const commands = (await dump('n1')).filter(({ kind }) => kind === 'command').map(({ index }) => index);
         const [one = 0, , three = 0] = commands;
@@ -255,7 +251,7 @@ for (const storage of STORAGE_NAMES)
       /** Stops the cluster with two commands and their report in the log. `index` is that of the first command. */
       async function stopWithReport() {
         await write('one', 'two');
-        const { clusterId, id: leader } = await cluster.leader();
+        const { clusterId, id: leader } = await cluster.leaderStatus();
         // A leader appends a report before it shuts down.
         await cluster.nodes.get(leader)?.shutdown();
         await stopAll();
@@ -273,7 +269,7 @@ for (const storage of STORAGE_NAMES)
         expect(cleared).to.have.length.above(0);
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         expect(await list()).to.equal('two');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
       });
 
@@ -312,14 +308,14 @@ for (const storage of STORAGE_NAMES)
         for (const id of ['n1', 'n2', 'n3']) if (id !== leader) expect((await skip(id)).code).to.equal(0);
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         expect(await list()).to.equal('two');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
       });
 
       it('skip: changes nothing if the directory of the backup cannot be synced', async function () {
         if (process.platform === 'win32') this.skip();
         await write('one');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const command = (await dump('n1')).find(({ kind }) => kind === 'command');
         const backups = await mkdtemp(path.join(folder, 'backups-'));
@@ -344,7 +340,7 @@ for (const storage of STORAGE_NAMES)
 
       it('skip: changes nothing if the backup cannot be written', async () => {
         await write('one');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const command = (await dump('n1')).find(({ kind }) => kind === 'command');
         const file = path.join(folder, 'backup');
@@ -369,7 +365,7 @@ for (const storage of STORAGE_NAMES)
       await write('one', 'two');
       await cluster.nodes.get('n1')?.group('main').takeSnapshot();
       await write('three');
-      const { clusterId } = await cluster.leader();
+      const { clusterId } = await cluster.leaderStatus();
       const [other = ''] = STORAGE_NAMES.filter((name) => name !== storage);
       const directory = cluster.directory('n1');
       const running = await ctl('convert', directory, '--to', other);
@@ -391,7 +387,7 @@ for (const storage of STORAGE_NAMES)
         await write(`with ${to}`);
         expect(await list()).to.match(new RegExp(`^one two three.* with ${to}$`));
         await cluster.resume('n2', clusterId);
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
       }
       const wrong = await ctl('convert', directory, '--to', 'tape');
       expect([wrong.code, wrong.err]).to.deep.equal([2, 'raftctl: to must be one of wal, rocksdb, not "tape"']);
@@ -430,7 +426,7 @@ for (const storage of STORAGE_NAMES)
 
       it('creates a single-node cluster with all data, which old members cannot join', async () => {
         await write('one', 'two', 'three');
-        const { commitIndex, clusterId } = await cluster.leader();
+        const { commitIndex, clusterId } = await cluster.leaderStatus();
         await everywhere(commitIndex);
         const old = await verifyAfterStop();
         const untouched = await readFile(path.join(cluster.directory('n2'), storeFile), 'utf8');
@@ -475,11 +471,11 @@ for (const storage of STORAGE_NAMES)
 
       it('carries the snapshot over, and names learners that start empty', async () => {
         await write('one', 'two');
-        const { commitIndex, clusterId } = await cluster.leader();
+        const { commitIndex, clusterId } = await cluster.leaderStatus();
         await everywhere(commitIndex);
         await cluster.nodes.get('n3')?.group('main').takeSnapshot();
         await write('three');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const members = 'n3=mem:n3,n7=mem:n7';
         const missing = await ctl(...recoverArgs('n3', '--yes-i-know', '--snapshots', path.join(folder, 'none')));
@@ -511,7 +507,7 @@ for (const storage of STORAGE_NAMES)
 
       it('commits the uncommitted tail that only the survivor has', async () => {
         await write('one');
-        const { leader = '', clusterId } = await cluster.leader();
+        const { leader = '', clusterId } = await cluster.leaderStatus();
         for (const id of ['n1', 'n2', 'n3']) if (id !== leader) await cluster.stop(id);
         const alone = cluster.nodes.get(leader)?.group('main');
         const before = alone?.status().lastIndex ?? 0;
@@ -529,7 +525,7 @@ for (const storage of STORAGE_NAMES)
       });
 
       it('rule 15: applies each command under the settings that it was committed under, once', async () => {
-        const { leader = '' } = await cluster.leader();
+        const { leader = '' } = await cluster.leaderStatus();
         const group = cluster.nodes.get(leader)?.group('main');
         if (group === undefined) throw new Error('there is no leader');
         const { session, index } = await group.session('open');
@@ -566,14 +562,14 @@ for (const storage of STORAGE_NAMES)
 
       it('rule 16: accepts a damaged directory only with --damaged, and names the missing entries', async () => {
         await write('one', 'two');
-        const { clusterId } = await cluster.leader();
-        await everywhere((await cluster.leader()).lastIndex);
+        const { clusterId } = await cluster.leaderStatus();
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         // Flushes the entries so far to a table.
         const before = (await verify('n1')).groups[0]?.lastIndex ?? 0;
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         await write('three');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         const last = (await dump('n2')).at(-1)?.index ?? 0;
         const directory = cluster.directory('n1');
@@ -611,7 +607,7 @@ for (const storage of STORAGE_NAMES)
 
       it('rejects invalid input, and leaves no files behind', async () => {
         await write('one');
-        await everywhere((await cluster.leader()).lastIndex);
+        await everywhere((await cluster.leaderStatus()).lastIndex);
         await stopAll();
         await cp(cluster.directory('n1'), path.join(folder, 'recovered'), { recursive: true });
         const there = await ctl(...recoverArgs('n1', '--yes-i-know'));

@@ -34,7 +34,7 @@ describe('commands against a cluster', function () {
   const roles = async (): Promise<Record<string, string>> =>
     Object.fromEntries((await members()).members.map(({ id, role }) => [id, role]));
   const follower = async (): Promise<string> => {
-    const { leader } = await cluster.leader();
+    const { leader } = await cluster.leaderStatus();
     return [...cluster.nodes.keys()].find((id) => id !== leader) ?? '';
   };
   async function succeeds(...args: string[]): Promise<string> {
@@ -54,7 +54,7 @@ describe('commands against a cluster', function () {
       const lines = (await succeeds('members')).split('\n').map((line) => line.split(/ {2,}/));
       expect(lines[0]).to.deep.equal(['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED']);
       expect(lines.slice(1).map(([id]) => id)).to.deep.equal(['n1', 'n2', 'n3']);
-      const { leader } = await cluster.leader();
+      const { leader } = await cluster.leaderStatus();
       for (const [id, role, address, store, priority, , lag, connected] of lines.slice(1)) {
         expect([role, address, priority, lag, connected]).to.deep.equal([
           id === leader ? 'voter, leader' : 'voter',
@@ -68,7 +68,7 @@ describe('commands against a cluster', function () {
     });
 
     it("members: shows one node's view if there is no leader", async () => {
-      const { leader } = await cluster.leader();
+      const { leader } = await cluster.leaderStatus();
       const [left = ''] = [...cluster.nodes.keys()].filter((id) => id !== leader);
       for (const id of [...cluster.nodes.keys()].filter((each) => each !== left)) await cluster.stop(id);
       // A leader that closes hands over, perhaps to this one.
@@ -96,7 +96,7 @@ describe('commands against a cluster', function () {
     });
 
     it('info: shows cluster-wide data', async () => {
-      const { clusterId, leader } = await cluster.leader();
+      const { clusterId, leader } = await cluster.leaderStatus();
       const out = await succeeds('info');
       expect(out)
         .to.contain(clusterId)
@@ -106,7 +106,7 @@ describe('commands against a cluster', function () {
     });
 
     it('metrics: of the leader, of one node or of all, by prefix and group', async () => {
-      const { leader = '' } = await cluster.leader();
+      const { leader = '' } = await cluster.leaderStatus();
       for (let i = 0; i < 4; i++)
         await cluster.nodes
           .get(leader)
@@ -130,7 +130,7 @@ describe('commands against a cluster', function () {
       ]);
       const { node, metrics } = await cluster.json<{ node: string; metrics: Record<string, any>[] }>(['metrics']);
       const named = (name: string) => metrics.find((each) => each['name'] === name);
-      expect(node).to.equal((await cluster.leader()).leader);
+      expect(node).to.equal((await cluster.leaderStatus()).leader);
       expect(named('lol_raft_proposals_total')).to.deep.include({
         type: 'counter',
         series: [{ labels: { group: 'main' }, value: 4 }],
@@ -159,7 +159,7 @@ describe('commands against a cluster', function () {
     });
 
     it('metrics --watch: sample after sample, with rates, and a line of JSON for each', async () => {
-      const { leader = '' } = await cluster.leader();
+      const { leader = '' } = await cluster.leaderStatus();
       const terminal = testTerminal();
       const options = ['metrics', '--watch', '--interval', '100', 'lol_raft_proposals_total'];
       const watching = cluster.ctl([...options, '--node', leader, '--count', '2'], terminal);
@@ -298,7 +298,7 @@ describe('commands against a cluster', function () {
     for (const command of ['renew', 'replace'])
       it(`${command} --voter gives the vote back after the leader has given up`, async () => {
         const lost = await follower();
-        const { id: leader } = await cluster.leader();
+        const { id: leader } = await cluster.leaderStatus();
         expect((await cluster.ctl(['tune', '--all', 'consensus.snapshotPatience=1000'])).code).to.equal(0);
         await cluster.stop(lost);
         const first = await cluster.ctl([command, lost]);
@@ -382,13 +382,13 @@ describe('commands against a cluster', function () {
       await cluster.stop(gone);
       await until(
         async () =>
-          (await cluster.leader()).peers.some(
+          (await cluster.leaderStatus()).peers.some(
             // A peer that is silent for this long counts as unreachable.
             ({ id, replication }) => id === gone && (replication?.lastContact ?? 0) > ELECTION_MS,
           ),
         'the leader has noticed',
       );
-      const { leader } = await cluster.leader();
+      const { leader } = await cluster.leaderStatus();
       const other = [...cluster.nodes.keys()].find((id) => id !== leader) ?? '';
       const { code, err } = await cluster.ctl(['remove', other]);
       expect(code).to.equal(1);
@@ -401,11 +401,11 @@ describe('commands against a cluster', function () {
     });
 
     it('name the missing members if there is no majority', async () => {
-      const { leader } = await cluster.leader();
+      const { leader } = await cluster.leaderStatus();
       const gone = [...cluster.nodes.keys()].filter((id) => id !== leader);
       await Promise.all(gone.map((id) => cluster.stop(id)));
       await until(
-        () => [...cluster.nodes.values()].every((node) => node.status().every(({ role }) => role !== 'leader')),
+        () => cluster.running.every((node) => node.status().every(({ role }) => role !== 'leader')),
         'there is no leader',
       );
       const terminal = testTerminal();
@@ -480,7 +480,7 @@ describe('commands against a cluster', function () {
     });
 
     it('shows changes and steps, and makes them', async () => {
-      const { leader } = await cluster.leader();
+      const { leader } = await cluster.leaderStatus();
       const file = await declare(['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== leader));
       const shown = await succeeds('plan', file);
       const lines = shown.split('\n');
@@ -508,7 +508,7 @@ describe('commands against a cluster', function () {
       const yes = testTerminal(['y']);
       const applied = await cluster.ctl(['apply', file], yes);
       expect(applied.code, applied.err).to.equal(0);
-      await until(async () => (await cluster.leader()).leader !== leader, 'the new leader responds');
+      await until(async () => (await cluster.leaderStatus()).leader !== leader, 'the new leader responds');
       const after = await roles();
       expect(Object.keys(after).sort()).to.deep.equal(['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== leader));
       expect(await succeeds('apply', file, '--yes')).to.equal('the membership is as declared');
@@ -520,7 +520,7 @@ describe('commands against a cluster', function () {
       expect(code).to.equal(2);
       expect(err).to.match(/is about cluster abab.*, and this is/);
       expect((await cluster.ctl(['plan', other, '--exit-code'])).code).to.equal(1);
-      const { clusterId } = await cluster.leader();
+      const { clusterId } = await cluster.leaderStatus();
       expect(await succeeds('plan', await declare(['n1', 'n2', 'n3'], { cluster: clusterId }))).to.match(/as declared/);
       const none = await cluster.ctl(['plan', path.join(folder, 'none.json')]);
       expect(none.code).to.equal(1);
@@ -536,7 +536,7 @@ describe('commands against a cluster', function () {
   it('transfer: to the named voter, or to the best candidate', async () => {
     const target = await follower();
     expect(await succeeds('transfer', target)).to.match(new RegExp(`^${target} leads term \\d+$`));
-    expect((await cluster.leader()).leader).to.equal(target);
+    expect((await cluster.leaderStatus()).leader).to.equal(target);
     expect(await succeeds('transfer', target)).to.match(new RegExp(`^${target} leads term \\d+$`));
     expect(await succeeds('transfer')).to.match(/^n\d leads term/);
     const { code, err } = await cluster.ctl(['transfer', 'n9']);
@@ -593,7 +593,7 @@ describe('commands against a cluster', function () {
   });
 
   it('tune: settings of the group, in its log, wherever the leader is', async () => {
-    const { leader, membership } = await cluster.leader();
+    const { leader, membership } = await cluster.leaderStatus();
     const tuned = await succeeds('tune', 'group.leases=true', '--expected', `${membership.index}`);
     expect(tuned).to.match(/^NAME +VALUE\ngroup.leases +true$/);
     await until(async () => {
@@ -644,10 +644,10 @@ describe('commands against a cluster', function () {
     expect(await succeeds('cluster-version', 'show')).to.match(/has version 1; every member supports 2/);
     const prompting = testTerminal(['n']);
     const { code } = await cluster.ctl(['cluster-version', 'raise'], prompting);
-    expect([code, prompting.asked.length, (await cluster.leader()).clusterVersion]).to.deep.equal([1, 1, 1]);
+    expect([code, prompting.asked.length, (await cluster.leaderStatus()).clusterVersion]).to.deep.equal([1, 1, 1]);
     const raised = await cluster.json<{ clusterVersion: number; index: number }>(['cluster-version', 'raise', '--yes']);
     expect(raised.clusterVersion).to.equal(2);
-    const { clusterVersion, membership } = await cluster.leader();
+    const { clusterVersion, membership } = await cluster.leaderStatus();
     expect([clusterVersion, membership.index]).to.deep.equal([2, raised.index]);
     // A node with the old build can no longer join.
     cluster.build = FIRST_BUILD;

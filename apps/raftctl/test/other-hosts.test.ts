@@ -9,17 +9,17 @@ describe('raftctl with hosts that lack the first group', function () {
 
   const service = new ShardService();
   const entriesOf = (id: string): unknown[] =>
-    [...(service.hosts.get(id)?.host.groups.values() ?? [])].map(
+    [...(service.nodes.get(id)?.host.groups.values() ?? [])].map(
       (group) => group.getConfig().find(({ name }) => name === 'compaction.entries')?.value,
     );
 
   // `main` and the directory are on n1 to n3, n4 has another shard, and n5 has no replica.
   before(async () => {
-    await service.start({ automatic: false });
+    await service.startAll({ automatic: false });
     await service.startHost('n5', 'existing', { automatic: false });
-    await service.until(/^(?=[^]*mem:n4)(?=[^]*mem:n5)[^]*shards resume/);
-    await service.hosts.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n4'] });
-    await service.until(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
+    await service.untilListed(/^(?=[^]*mem:n4)(?=[^]*mem:n5)[^]*shards resume/);
+    await service.nodes.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n4'] });
+    await service.untilListed(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
   });
   beforeEach(() => {
     Object.assign(service, { endpoint: 'n5', otherEndpoints: [], transport: service.network.client() });
@@ -39,7 +39,7 @@ describe('raftctl with hosts that lack the first group', function () {
   });
 
   it('adds no member to a shard that the map does not place on that host', async () => {
-    const group = service.hosts.get('n1')?.directory.known.shards[1]?.group ?? '';
+    const group = service.nodes.get('n1')?.directory.known.shards[1]?.group ?? '';
     service.endpoint = 'n1';
     const { code, err } = await service.raftctl(['add', 'n5', 'mem:n5', '--learner', '--group', group]);
     expect(err).to.include(`the map does not place ${group} on n5`);
@@ -94,10 +94,10 @@ describe('raftctl with hosts that lack the first group', function () {
 
   // These two change the service, so they come last.
   it('goes on after the first group is gone, or says which option is missing', async () => {
-    const hosts = [...service.hosts.values()];
+    const hosts = service.running;
     await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });
     await until(() => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')), 'main is gone');
-    await service.until(/^(?![^]*main)/);
+    await service.untilListed(/^(?![^]*main)/);
     for (const args of [['metrics'], ['config'], ['tune', '--node', 'n1', 'compaction.entries=9000'], ['init']])
       await service.succeeds(...args);
     expect((await service.raftctl(['members'])).err).to.include('has no group main: name one');

@@ -7,11 +7,11 @@ describe('raftctl recover --host', function () {
   this.timeout(120_000);
 
   it('asks first, names a shard without a survivor, and serves it again with --allow-empty', async () => {
-    await using service = await new ShardService().start();
-    await service.until(/n4 .*mem:n4/);
-    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    await using service = await new ShardService().startAll();
+    await service.untilListed(/n4 .*mem:n4/);
+    await using admin = new ShardAdmin(service.connection('n1'));
     await admin.split('m', { hosts: ['n4'] });
-    await service.hosts.get('n4')?.close();
+    await service.nodes.get('n4')?.close();
     const args = ['recover', '--host', 'n4'];
     expect((await service.raftctl(args, () => 'yes')).err).to.include('nothing was changed');
     const named = await service.raftctl([...args, '--yes-i-know']);

@@ -15,7 +15,7 @@ for (const storage of STORAGE_NAMES)
       const folder = await mkdtemp(path.join(tmpdir(), 'lol-raftctl-'));
       await using _ = { [Symbol.asyncDispose]: () => rm(folder, { recursive: true }) };
       await using cluster = await TestCluster.start('replicas', 2, folder, { storage, build: BUILD_VERSIONS });
-      const { clusterId } = await cluster.leader();
+      const { clusterId } = await cluster.leaderStatus();
       const directory = cluster.directory('n2');
       const n2 = (): RaftHost => cluster.nodes.get('n2') as RaftHost;
       await cluster.json(['transfer', 'n1']);

@@ -15,10 +15,10 @@ describe('raftctl with the hosts of a sharded service', function () {
 
   /** Two shards on n1 to n3, and n4 without replicas. */
   async function started(): Promise<ShardService> {
-    const service = await new ShardService().start({ automatic: false });
-    await service.until(/n4 .*mem:n4[^]*shards resume/);
-    await service.hosts.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n3'] });
-    await service.until(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
+    const service = await new ShardService().startAll({ automatic: false });
+    await service.untilListed(/n4 .*mem:n4[^]*shards resume/);
+    await service.nodes.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n3'] });
+    await service.untilListed(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
     return service;
   }
 
@@ -45,10 +45,10 @@ describe('raftctl with the hosts of a sharded service', function () {
 
   it('shows the cluster id and version after the first group is gone, through any host', async () => {
     await using service = await started();
-    const hosts = [...service.hosts.values()];
+    const hosts = service.running;
     await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });
     await until(() => hosts.every(({ host }) => host.listGroups().every(({ id }) => id !== 'main')), 'main is gone');
-    await service.until(/^(?![^]*main)/);
+    await service.untilListed(/^(?![^]*main)/);
     for (const endpoint of ['n1', 'n4']) {
       service.endpoint = endpoint;
       expect(await service.succeeds('info'))
@@ -104,14 +104,14 @@ describe('raftctl with the hosts of a sharded service', function () {
 
   it('raises the cluster version of all groups, and of none while a member of one is down', async () => {
     await using service = await started();
-    await service.hosts.get('n1')?.directory.change({ type: 'move', range: { from: 'x' }, to: ['n1', 'n2', 'n4'] });
-    await service.until(/^(?![^]*\nmove )[^]*"x" .* 3\/3 .* healthy/);
+    await service.nodes.get('n1')?.directory.change({ type: 'move', range: { from: 'x' }, to: ['n1', 'n2', 'n4'] });
+    await service.untilListed(/^(?![^]*\nmove )[^]*"x" .* 3\/3 .* healthy/);
     const versions = (): number[] =>
-      [...(service.hosts.get('n1')?.host.groups.values() ?? [])].map((group) => group.status().clusterVersion);
+      [...(service.nodes.get('n1')?.host.groups.values() ?? [])].map((group) => group.status().clusterVersion);
     const before = versions();
     expect(Math.min(...before)).to.be.below(BUILD_VERSIONS.max);
     await service.stop('n4');
-    await service.until(/"x" .* 2\/3 .* under-replicated/);
+    await service.untilListed(/"x" .* 2\/3 .* under-replicated/);
     const refused = await service.raftctl(['cluster-version', 'raise', '--yes']);
     expect(refused.code).to.equal(1);
     expect(refused.err).to.match(/no group was raised, because n4 of group shard-\d+ is not connected/);

@@ -25,11 +25,11 @@ describe('raftctl shards', function () {
   const { network } = service;
   const shards = service.shards.bind(service);
 
-  before(() => service.start());
+  before(() => service.startAll());
   after(() => service[Symbol.asyncDispose]());
 
   it('splits, moves and merges shards, and shows them', async () => {
-    await service.until(/n4 .*mem:n4/);
+    await service.untilListed(/n4 .*mem:n4/);
     await using client = new KeyedClient(stock, { transport: network.client(), endpoints: ['mem:n1'] });
     for (const item of ['apple', 'melon']) await client.write({ item, add: 1 });
     const split = await shards(['split', 'm']);
@@ -81,7 +81,7 @@ describe('raftctl shards', function () {
     await using other = new ShardService();
     const TimeToLive = { kind: 'unary', role: 'read', handle: async () => new Uint8Array() } as const;
     other.services = [{ name: 'lol.kvs.v1.Lessor', methods: { TimeToLive } }];
-    await (await other.start()).until(/n4 .*mem:n4/);
+    await (await other.startAll()).untilListed(/n4 .*mem:n4/);
     const { code, err } = await other.raftctl(['snapshot', 'save', '-']);
     expect(code).to.equal(2);
     expect(err).to.include('run "kvs snapshot save"');
@@ -104,9 +104,9 @@ describe('raftctl shards, while others change the service', function () {
   this.timeout(120_000);
 
   it('plans again if the plan is stale by the time it is confirmed', async () => {
-    await using service = await new ShardService().start();
-    await service.until(/n4 .*mem:n4/);
-    await using other = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    await using service = await new ShardService().startAll();
+    await service.untilListed(/n4 .*mem:n4/);
+    await using other = new ShardAdmin(service.connection('n1'));
     await other.drain('n3');
     const applied = await service.shards(['apply'], async () => {
       if ((await other.map()).hosts.n3?.isLeaving !== true) return 'yes';
@@ -126,12 +126,12 @@ describe('raftctl shards, while others change the service', function () {
   });
 
   it('makes all possible leadership transfers, and reports the others', async () => {
-    await using service = await new ShardService().start();
-    await service.until(/n4 .*mem:n4/);
-    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    await using service = await new ShardService().startAll();
+    await service.untilListed(/n4 .*mem:n4/);
+    await using admin = new ShardAdmin(service.connection('n1'));
     for (const at of ['c', 'f', 'i', 'l', 'o']) await admin.split(at, { hosts: ['n1', 'n2', 'n3'] });
-    await service.hosts.get('n2')?.close();
-    service.hosts.delete('n2');
+    await service.nodes.get('n2')?.close();
+    service.nodes.delete('n2');
     const balanced = await service.shards(['balance', '--yes']);
     expect(balanced.code, balanced.out).to.equal(1);
     expect(balanced.err)
@@ -165,7 +165,7 @@ describe('raftctl shards, while others change the service', function () {
       groups: { [DIRECTORY]: { app: directoryApp() } },
     });
     try {
-      await using directory = new DirectoryClient({ transport: service.network.client(), endpoints: ['mem:n1'] });
+      await using directory = new DirectoryClient(service.connection('n1'));
       expect((await directory.read()).epoch).to.equal(0);
       const early = await service.shards(['--timeout', '2s', 'move', '', 'main', '--yes'], undefined, 2_000);
       expect(early.code).to.equal(1);
@@ -184,8 +184,8 @@ describe('raftctl shards apply', function () {
   this.timeout(120_000);
 
   async function started(): Promise<ShardService> {
-    const service = await new ShardService().start({ automatic: false });
-    await service.until(/n4 .*mem:n4[^]*shards resume/);
+    const service = await new ShardService().startAll({ automatic: false });
+    await service.untilListed(/n4 .*mem:n4[^]*shards resume/);
     return service;
   }
 
@@ -201,7 +201,7 @@ describe('raftctl shards apply', function () {
     await using service = await started();
     await service.succeeds('shards', 'policy', 'replicas=4');
     await service.stop('n4');
-    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
+    await using admin = new ShardAdmin(service.connection('n1'));
     const restart = async (): Promise<void> => {
       await service.startHost('n4', 'existing', { automatic: false });
       await until(async () => (await admin.health()).hosts.every(({ problem }) => problem === undefined), 'n4 is up');

@@ -100,11 +100,11 @@ describe('metrics through a meter of OpenTelemetry', function () {
     const reader = new PullReader();
     const provider = new MeterProvider({ readers: [reader] });
     const meter = provider.getMeter('lol');
-    for (const { host } of cluster.nodes)
+    for (const { host } of cluster.running)
       OpenTelemetryMetrics.attach(host, { meter, attributes: { instance: host.id } });
     await cluster.leader();
     const all = await metricsOf(reader);
-    for (const { host } of cluster.nodes)
+    for (const { host } of cluster.running)
       expect(valueOf(all, 'lol.raft.has_leader', { instance: host.id }), host.id).to.equal(1);
     await provider.shutdown();
   });

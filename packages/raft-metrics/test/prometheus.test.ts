@@ -1,5 +1,4 @@
 import { nodeId } from '@lolraft/raft-core';
-import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Registry } from 'prom-client';
@@ -62,7 +61,7 @@ const DIRECTED = new Set(
 const alive = new Set<string>();
 
 async function watch(cluster: Cluster): Promise<{ leader: Watched; followers: Watched[]; all: Watched[] }> {
-  const all = cluster.nodes.map((node) => new Watched(node));
+  const all = cluster.running.map((node) => new Watched(node));
   const { host } = await cluster.leader();
   const leader = all.find(({ id }) => id === host.id) as Watched;
   return { leader, followers: all.filter((each) => each !== leader), all };
@@ -87,8 +86,8 @@ const failureOf = (promise: Promise<unknown>): Promise<{ code: string }> =>
 /** Waits until every node has applied everything. */
 async function allApplied(cluster: Cluster): Promise<void> {
   const last = (await cluster.leader()).group().status().lastIndex;
-  await until(
-    () => (cluster.nodes.every((node) => node.group().status().appliedIndex === last) ? true : undefined),
+  await cluster.until(
+    () => (cluster.running.every((node) => node.group().status().appliedIndex === last) ? true : undefined),
     'everything is applied',
   );
 }
@@ -164,7 +163,7 @@ describe('metrics in a registry of prom-client', function () {
       followed.value('lol_raft_writes_failed_total', { ...group, code: 'NOT_LEADER', outcome: 'not_applied' }),
     ).to.equal(2);
     expect(followed.find('lol_raft_peer_match_index'), 'only leaders know').to.equal(undefined);
-    await until(
+    await cluster.until(
       async () => (((await scrapeNode(first)).find('lol_raft_leader_suspicion', group) ?? 0) > 0 ? true : undefined),
       'the leader is silent for a moment',
     );
@@ -184,11 +183,11 @@ describe('metrics in a registry of prom-client', function () {
     }
 
     // The second follower is cut off until the entries it lacks are compacted.
-    const others = cluster.addresses.filter((address) => address !== second.node.host.address);
+    const others = cluster.connection().endpoints.filter((address) => address !== second.node.host.address);
     cluster.network.cut([second.node.host.address], others);
     await writes(first.node, 20);
     const taken = await first.node.group().takeSnapshot();
-    await until(
+    await cluster.until(
       () => (first.node.group().status().firstIndex > second.node.group().status().lastIndex + 1 ? true : undefined),
       'the log is compacted',
     );
@@ -197,12 +196,12 @@ describe('metrics in a registry of prom-client', function () {
     expect(cut.value('lol_raft_peer_disconnects_total', { peer: second.id })).to.be.at.least(1);
     await scrapeNode(second);
     cluster.network.heal();
-    await until(
+    await cluster.until(
       () => (second.node.group().status().appliedIndex >= taken.index ? true : undefined),
       'the snapshot has arrived',
     );
     await allApplied(cluster);
-    await until(
+    await cluster.until(
       async () =>
         ((await scrapeNode(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
           ? true
@@ -228,14 +227,14 @@ describe('metrics in a registry of prom-client', function () {
     const { leader } = await watch(cluster);
     await writes(leader.node, 1);
     await allApplied(cluster);
-    for (const node of cluster.nodes) await node.group().tune(new Map([['consensus.checkInterval', 10]]));
+    for (const node of cluster.running) await node.group().tune(new Map([['consensus.checkInterval', 10]]));
     const values = async (): Promise<number[]> => {
       const scrape = await scrapeNode(leader);
       return ['replica_diverged', 'divergences_total'].map((name) => scrape.value(`lol_raft_${name}`, group));
     };
     expect(await values()).to.deep.equal([0, 0]);
     await writes(leader.node, 1);
-    await until(() => leader.node.group().status().divergence, 'the difference is found');
+    await cluster.until(() => leader.node.group().status().divergence, 'the difference is found');
     expect(await values()).to.deep.equal([1, 1]);
   });
 
@@ -252,7 +251,7 @@ describe('metrics in a registry of prom-client', function () {
     await writes(leader.node, 1);
     isSlow = true;
     const open = writes(leader.node, 2);
-    await until(() => {
+    await cluster.until(() => {
       const { appliedIndex, commitIndex, lastIndex } = leader.node.group().status();
       return commitIndex === lastIndex && commitIndex >= appliedIndex + 2 ? true : undefined;
     }, 'they are committed');
@@ -291,7 +290,7 @@ describe('metrics in a registry of prom-client', function () {
     expect(scrape.value('lol_raft_peer_lag_entries', { ...group, peer: other.id })).to.equal(0);
     other.node.storage.hold('before');
     const change = leader.node.group().changeMembership([{ type: 'demote', id: slow.node.host.id }]);
-    await until(
+    await cluster.until(
       async () => ((await scrapeNode(leader)).value('lol_raft_membership_joint', group) === 1 ? true : undefined),
       'it is joint',
     );
@@ -319,7 +318,7 @@ describe('metrics in a registry of prom-client', function () {
     await storage.whenHeld();
     // More than half of electionTimeoutMin, and less than what makes a leader step down.
     const held = Date.now();
-    await until(() => (Date.now() - held > 210 ? true : undefined), 'half of electionTimeoutMin is over');
+    await cluster.until(() => (Date.now() - held > 210 ? true : undefined), 'half of electionTimeoutMin is over');
     storage.resume();
     await slow.catch(() => undefined);
     expect((await scrapeNode(only)).value('lol_raft_slow_disk_writes_total')).to.be.at.least(1);
@@ -327,7 +326,7 @@ describe('metrics in a registry of prom-client', function () {
 
     storage.full = true;
     const waiting = writes(only.node, 1);
-    await until(
+    await cluster.until(
       async () => ((await scrapeNode(only)).value('lol_raft_storage_full') === 1 ? true : undefined),
       'it is full',
     );
@@ -338,7 +337,7 @@ describe('metrics in a registry of prom-client', function () {
     ).to.equal(1);
     storage.full = false;
     await waiting.catch(() => undefined);
-    await until(
+    await cluster.until(
       async () => ((await scrapeNode(only)).value('lol_raft_storage_full') === 0 ? true : undefined),
       'there is capacity',
     );
@@ -346,7 +345,7 @@ describe('metrics in a registry of prom-client', function () {
 
     storage.failWrite(1);
     await failureOf(writes(only.node, 1));
-    await until(() => only.node.group().failure, 'it has failed');
+    await cluster.until(() => only.node.group().failure, 'it has failed');
     const failed = await scrapeNode(only);
     expect(failed.value('lol_raft_group_failed', group)).to.equal(1);
     expect(failed.value('lol_raft_has_leader', group)).to.equal(0);
@@ -371,7 +370,7 @@ describe('metrics in a registry of prom-client', function () {
     abort.abort();
     expect(await failureOf(calls[1] as Promise<unknown>)).to.include({ code: 'ABORTED' });
     leader.node.storage.resume();
-    await until(
+    await cluster.until(
       () => (leader.node.group().status().appliedIndex >= 4 ? true : undefined),
       'both are applied all the same',
     );
@@ -412,7 +411,7 @@ describe('metrics in a registry of prom-client', function () {
     const { host } = leader.node;
     const members = [{ id: host.id, address: host.address }];
     const late = await host.createGroup('late', { initial: 'new', members, app: new CountingApp() });
-    await until(() => late.status().role === 'leader', 'it leads');
+    await cluster.until(() => late.status().role === 'leader', 'it leads');
     await late.write(payload);
     expect(await leader.registry.metrics()).to.include('group="late"');
     await host.removeGroup('late');

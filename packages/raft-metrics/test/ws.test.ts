@@ -10,13 +10,14 @@ import { freePorts } from '@lolraft/tool-process-kit';
 describe('metrics of a cluster over WebSockets', function () {
   it('have the traffic with each peer, as the transport counts it', async () => {
     const ports = await freePorts(3);
+    const portOf = (id: string): number => ports[Number(id.slice(1)) - 1] as number;
     await using cluster = await Cluster.start({
-      transport: (at) => ({
-        transport: new WsTransport({ listen: ports[at] as number }),
-        address: `ws://127.0.0.1:${ports[at]}`,
-      }),
+      world: {
+        transport: (id) => new WsTransport({ listen: portOf(id) }),
+        address: (id) => `ws://127.0.0.1:${portOf(id)}`,
+      },
     });
-    const registries = cluster.nodes.map(({ host }) => {
+    const registries = cluster.running.map(({ host }) => {
       const registry = new Registry();
       PrometheusMetrics.attach(host, { registry });
       return registry;
@@ -25,7 +26,7 @@ describe('metrics of a cluster over WebSockets', function () {
     const large = new Uint8Array(10_000);
     for (let i = 0; i < 10; i++) await leader.group().write(i % 2 === 0 ? large : payload);
     const scrapes = await Promise.all(registries.map(async (registry) => new Scrape(await registry.metrics())));
-    const at = cluster.nodes.indexOf(leader);
+    const at = cluster.running.indexOf(leader);
     const total = (scrape: Scrape, what: string): number =>
       (scrape.families.get(`lol_raft_peer_${what}_total`)?.series ?? []).reduce((sum, { value }) => sum + value, 0);
     const led = scrapes[at] as Scrape;

@@ -21,9 +21,9 @@ describe('docs/operations.md', () => {
   });
 
   it('lists each health check', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     const health = new Health();
-    for (const { host } of cluster.nodes) health.attach(host, barrier);
+    for (const { host } of cluster.running) health.attach(host, barrier);
     for (const [page, results] of [
       ['/livez', health.live()],
       ['/readyz', health.ready()],

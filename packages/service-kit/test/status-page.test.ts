@@ -12,16 +12,16 @@ describe('the status page of a host', () => {
   };
 
   it('names the members for which a new cluster waits, and says that a joining node is no member', async () => {
-    await using cluster = new Cluster();
-    const first = await cluster.add(1, 3);
+    await using cluster = new Cluster(3);
+    const first = await cluster.startNode('n1');
     expect(await problemsAt(cluster, first)).to.deep.equal(['n1 reaches no majority', 'n2 is down', 'n3 is down']);
-    expect(await problemsAt(cluster, await cluster.add(4, 0))).to.deep.equal(['n4 is not a member']);
+    expect(await problemsAt(cluster, await cluster.startNode('n4'))).to.deep.equal(['n4 is not a member']);
   });
 
   it('shows a stopped replica without the error of its app', async () => {
-    await using cluster = new Cluster();
-    const { host, app } = await cluster.add(1, 1);
-    await until(() => cluster.leader !== undefined, 'a node leads');
+    await using cluster = new Cluster(1);
+    const { host, app } = await cluster.startNode('n1');
+    await cluster.leader();
     app.apply = () => Promise.reject(new Error('secret'));
     await Promise.allSettled([host.group('main').write(Uint8Array.of(1))]);
     const report = await groupStatusSource(host, { transport: cluster.network.client() })(new AbortController().signal);
@@ -29,8 +29,8 @@ describe('the status page of a host', () => {
   });
 
   it('does not call a node down that only lacks the group', async () => {
-    await using cluster = new Cluster();
-    const { host } = await cluster.add(1, 2);
+    await using cluster = new Cluster(2);
+    const { host } = await cluster.startNode('n1');
     const transport = { connect: (): Promise<never> => Promise.reject(new GroupNotFoundError('main')) };
     const { problems } = await groupStatusSource(host, { transport })(new AbortController().signal);
     expect(problems.map(({ text }) => text)).to.deep.equal(['n1 reaches no majority', 'n2 runs no replica']);
@@ -38,8 +38,8 @@ describe('the status page of a host', () => {
 
   it('is not healthy while an app hangs', async function () {
     this.timeout(120_000);
-    await using cluster = new Cluster();
-    const { host, app } = await cluster.add(1, 1);
+    await using cluster = new Cluster(1);
+    const { host, app } = await cluster.startNode('n1');
     using page = new StatusPage({ node: 'n1' });
     page.attach(host, groupStatusSource(host, { transport: cluster.network.client() }));
     await using server = await HttpServer.start({ listen: '0', routes: [page.route], onError: console.error });
@@ -53,8 +53,8 @@ describe('the status page of a host', () => {
   });
 
   it('is no longer healthy while a survey hangs, has a strict policy, and checks its query', async () => {
-    await using cluster = new Cluster();
-    const { host } = await cluster.add(1, 1);
+    await using cluster = new Cluster(1);
+    const { host } = await cluster.startNode('n1');
     using page = new StatusPage({ node: 'n1' });
     let surveys = 0;
     const healthy = { problems: [], summary: [], members: [] };

@@ -43,17 +43,17 @@ describe('a sharded service', function () {
     epoch > 0 && moves.length === 0 && Object.values(groups).every(({ wanted }) => wanted === undefined);
 
   async function change(service: MapService, layout: MapChange): Promise<MapChanged> {
-    await service.until('nothing is under way', settled);
-    const [host] = service.hosts.values();
+    await service.untilMap('nothing is under way', settled);
+    const [host] = service.nodes.values();
     return host!.directory.change(layout);
   }
 
   it('splits its keys over groups while clients write, and merges them again', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
-    await service.until('it is bootstrapped', settled);
+    await service.untilMap('it is bootstrapped', settled);
     await change(service, { type: 'move', range: { from: 'k' }, to: placeNew(await service.client.map()) });
-    const apart = await service.until('it is split', settled);
+    const apart = await service.untilMap('it is split', settled);
     expect(apart.shards).to.have.length(2);
     const crossing = await service.client.write({ from: 'a' }, new Uint8Array()).catch((error: unknown) => error);
     expect(crossing).to.be.instanceOf(CrossShardError);
@@ -70,36 +70,34 @@ describe('a sharded service', function () {
     expect(seen).to.deep.equal(['fig', 'kiwi', 'melon', 'pear']);
 
     await change(service, { type: 'move', range: { from: 'k' }, to: 'main' });
-    await service.until('the group without keys is gone', ({ groups }) => !Object.hasOwn(groups, later));
-    await service.until('no host has it', () =>
-      [...service.hosts.values()].every(({ host }) => !host.groups.has(groupId(later))),
+    await service.untilMap('the group without keys is gone', ({ groups }) => !Object.hasOwn(groups, later));
+    await service.untilMap('no host has it', () =>
+      service.running.every(({ host }) => !host.groups.has(groupId(later))),
     );
     await check();
   });
 
   it('is split and merged by several administrators at once, each against the current map', async () => {
     await using service = await new MapService().start();
-    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1'] });
+    await using admin = new ShardAdmin(service.connection('h1'));
     // All read the map before the first split begins, and the source group makes one move at a time.
     const keys = ['p', 'b', 'k', 'f'];
     await Promise.all(keys.map((at) => admin.split(at)));
     const froms = ({ shards }: ShardMap): string[] => shards.map(({ from }) => from);
     expect(froms(await admin.map())).to.deep.equal(['', ...keys.toSorted()]);
     await Promise.all(['p', 'b', 'f'].map((at) => admin.merge(at)));
-    const map = await service.until('nothing moves', settled);
+    const map = await service.untilMap('nothing moves', settled);
     expect(froms(map)).to.deep.equal(['', 'k']);
   });
 
   it('spreads its leaders, also if some of them have changed since that was planned', async () => {
     await using service = await new MapService().start();
-    await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1'] });
-    await service.until('it is bootstrapped', settled);
+    await using admin = new ShardAdmin(service.connection('h1'));
+    await service.untilMap('it is bootstrapped', settled);
     const leaderOf = async (): Promise<string> => {
       let leader: string | undefined;
-      await service.until('it has a leader', () => {
-        leader = [...service.hosts.values()].find(
-          ({ host }) => host.group('main').consensusState.role === 'leader',
-        )?.id;
+      await service.untilMap('it has a leader', () => {
+        leader = service.running.find(({ host }) => host.group('main').consensusState.role === 'leader')?.id;
         return leader !== undefined;
       });
       return leader ?? '';
@@ -118,18 +116,15 @@ describe('a sharded service', function () {
   it('makes the possible leadership transfers, even if one has no available target', async () => {
     await using service = await new MapService().start();
     await using admin = new ShardAdmin({
-      transport: service.network.client(),
-      endpoints: ['mem:h1', 'mem:h2', 'mem:h3'],
+      ...service.connection('h1', 'h2', 'h3'),
     });
     const { shards } = await admin.split('m');
     const leaders = async (): Promise<(string | undefined)[]> => {
       let found: (string | undefined)[] = [];
-      await service.until('all groups have leaders', () => {
+      await service.untilMap('all groups have leaders', () => {
         found = shards.map(
           ({ group }) =>
-            [...service.hosts.values()].find(
-              ({ host }) => host.groups.get(groupId(group))?.consensusState.role === 'leader',
-            )?.id,
+            service.running.find(({ host }) => host.groups.get(groupId(group))?.consensusState.role === 'leader')?.id,
         );
         return !found.includes(undefined);
       });
@@ -154,12 +149,12 @@ describe('a sharded service', function () {
     const cuts = ['b', 'f', 'k', 'l', 'p', 'q'];
     await using service = await new MapService().start(['h1', 'h2', 'h3'], { cuts: () => cuts });
     const check = appending(service);
-    const { shards } = await service.until('it is cut', (map) => settled(map) && map.cuts?.length === 0);
+    const { shards } = await service.untilMap('it is cut', (map) => settled(map) && map.cuts?.length === 0);
     expect(shards.map(({ from }) => from)).to.deep.equal(['', ...cuts]);
     expect(new Set(shards.map(({ group }) => group)).size).to.equal(7);
     await service.start(['h4']);
-    await service.until('the host is known', ({ hosts }) => Object.hasOwn(hosts, 'h4'));
-    await using stranger = new ShardClient({ transport: service.network.client(), endpoints: ['mem:h4'] });
+    await service.untilMap('the host is known', ({ hosts }) => Object.hasOwn(hosts, 'h4'));
+    await using stranger = new ShardClient(service.connection('h4'));
     expect((await stranger.map()).shards).to.deep.equal(shards);
     await check();
   });
@@ -168,13 +163,13 @@ describe('a sharded service', function () {
     await using service = await new MapService().start();
     const check = appending(service);
     await service.start(['h4']);
-    await service.until('the host is known', (map) => settled(map) && Object.hasOwn(map.hosts, 'h4'));
+    await service.untilMap('the host is known', (map) => settled(map) && Object.hasOwn(map.hosts, 'h4'));
     await change(service, { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] });
-    const map = await service.until('the group is there', settled);
+    const map = await service.untilMap('the group is there', settled);
     expect(map.groups['main']).to.deep.include({ hosts: ['h1', 'h2', 'h4'], left: ['h3'] });
-    await service.until(
+    await service.untilMap(
       'the former host has deleted it',
-      () => !service.hosts.get('h3')!.host.groups.has(groupId('main')),
+      () => !service.nodes.get('h3')!.host.groups.has(groupId('main')),
     );
     await check();
   });
@@ -182,31 +177,32 @@ describe('a sharded service', function () {
   it('has its directory on other hosts too, and a host that left it starts again', async () => {
     await using service = await new MapService().start();
     await service.start(['h4']);
-    await service.until('the host is known', (map) => settled(map) && Object.hasOwn(map.hosts, 'h4'));
+    await service.untilMap('the host is known', (map) => settled(map) && Object.hasOwn(map.hosts, 'h4'));
     await change(service, { type: 'place', group: 'directory', hosts: ['h2', 'h3', 'h4'] });
-    await service.until('the directory is there', (map) => settled(map) && map.groups['directory']!.left[0] === 'h1');
-    await service.until(
+    await service.untilMap(
+      'the directory is there',
+      (map) => settled(map) && map.groups['directory']!.left[0] === 'h1',
+    );
+    await service.untilMap(
       'the former host has deleted it',
-      () => !service.hosts.get('h1')!.host.groups.has(groupId('directory')),
+      () => !service.nodes.get('h1')!.host.groups.has(groupId('directory')),
     );
     await service.stop('h1');
     await service.start(['h1']);
     await change(service, { type: 'move', range: { from: 'k' }, to: ['h1', 'h2', 'h4'] });
-    expect((await service.until('it is split', settled)).shards).to.have.length(2);
+    expect((await service.untilMap('it is split', settled)).shards).to.have.length(2);
   });
 
   it('continues a move whose coordinator is gone', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
-    await service.until('it is bootstrapped', settled);
+    await service.untilMap('it is bootstrapped', settled);
     await change(service, { type: 'move', range: { from: 'k' }, to: ['h1', 'h2', 'h3'] });
-    await service.until('it is split', settled);
+    await service.untilMap('it is split', settled);
     await change(service, { type: 'move', range: { from: 'p' }, to: 'main' });
-    const leader = [...service.hosts.values()].find(
-      ({ host }) => host.group('directory').consensusState.role === 'leader',
-    );
+    const leader = service.running.find(({ host }) => host.group('directory').consensusState.role === 'leader');
     await service.stop(leader!.id);
-    expect((await service.until('the move is over', settled)).shards).to.have.length(3);
+    expect((await service.untilMap('the move is over', settled)).shards).to.have.length(3);
     await check();
   });
 });

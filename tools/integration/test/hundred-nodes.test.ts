@@ -1,6 +1,5 @@
-import { type MemberChange, nodeId, RaftError, type RaftGroup, RaftHost } from '@lolraft/raft-core';
-import { MemoryNetwork } from '@lolraft/raft-testkit';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { type MemberChange, nodeId, RaftError, type RaftGroup, RaftHost, waitFor } from '@lolraft/raft-core';
+import { MemoryCluster, type NodeDefaults, type SkippingClock } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { bytes, Journal } from './support/journal.js';
@@ -10,58 +9,35 @@ import { until } from './support/wait.js';
 const INITIAL_MEMBER = 'n1';
 
 interface Node {
-  readonly id: string;
   readonly host: RaftHost;
   readonly group: RaftGroup;
   readonly journal: Journal;
 }
 
 /** An in-process cluster that grows from one initial member. */
-class GrowingCluster implements AsyncDisposable {
-  readonly nodes: Node[] = [];
+class GrowingCluster extends MemoryCluster<Node> {
+  declare readonly clock: SkippingClock;
   readonly acknowledged: string[] = [];
-  readonly #network = new MemoryNetwork();
   readonly #unknown: string[] = [];
-  #cluster: string | undefined;
   #writing = true;
   #writes: Promise<void> | undefined;
 
   static async found(): Promise<GrowingCluster> {
-    const cluster = new GrowingCluster();
-    const { host } = await cluster.#start(INITIAL_MEMBER);
-    cluster.#cluster = host.clusterId;
+    const cluster = await new GrowingCluster({ name: 'crowd', ids: [INITIAL_MEMBER] }).start();
     await cluster.leader();
     cluster.#writes = cluster.#write();
     return cluster;
   }
 
-  async #start(id: string): Promise<Node> {
+  protected async createNode(defaults: NodeDefaults): Promise<Node> {
     const journal = new Journal();
-    const how =
-      this.#cluster === undefined
-        ? ({
-            cluster: { name: 'crowd', token: '' },
-            initial: 'new',
-            members: [{ id, address: `mem:${id}` }],
-          } as const)
-        : ({ cluster: { id: this.#cluster }, initial: 'existing' } as const);
-    const transport = this.#network.transport(`mem:${id}`);
+    const first = this.nodes.get(INITIAL_MEMBER);
     const host = await RaftHost.start({
-      id,
-      ...how,
+      ...defaults,
+      ...(first && { cluster: { id: first.host.clusterId }, members: [] }),
       groups: { main: { app: journal } },
-      transport,
-      storage: new MemoryStorage(),
     });
-    const node = { id, host, group: host.group('main'), journal };
-    this.nodes.push(node);
-    return node;
-  }
-
-  async leader(): Promise<Node> {
-    const find = (): Node | undefined => this.nodes.find(({ group }) => group.status().role === 'leader');
-    await until(() => find() !== undefined, 'a leader');
-    return find() ?? this.leader();
+    return { host, group: host.group('main'), journal };
   }
 
   /** Writes continuously while members join. */
@@ -77,16 +53,16 @@ class GrowingCluster implements AsyncDisposable {
         if (error.outcome === 'unknown') this.#unknown.push(name);
       }
       // All nodes share a core, and have to join as well.
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await waitFor(this.clock, 20);
     }
   }
 
   /** Adds these nodes in one membership change. */
   async join(ids: readonly string[], role: (id: string) => 'voter' | 'learner'): Promise<void> {
-    await Promise.all(ids.map((id) => this.#start(id)));
+    await this.start(ids);
     const before = this.acknowledged.length;
-    for (let made = false; !made; ) made = await this.#add(ids, role);
-    await until(() => this.acknowledged.length > before, 'writes go on');
+    await this.until(() => this.#add(ids, role), 'all are members');
+    await this.until(() => this.acknowledged.length > before, 'writes go on');
   }
 
   /** Returns whether all are members now. The caller retries a change that came too early or was interrupted. */
@@ -105,9 +81,8 @@ class GrowingCluster implements AsyncDisposable {
       await group.changeMembership(missing.map(change));
       return true;
     } catch (error) {
-      // All nodes share one process, so on a busy machine half of them may respond too late.
+      // The new members may not have responded yet.
       if (!(error instanceof RaftError && (error.retryable || error.code === 'QUORUM_AT_RISK'))) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 5));
       return false;
     }
   }
@@ -117,12 +92,12 @@ class GrowingCluster implements AsyncDisposable {
     this.#writing = false;
     await this.#writes;
     const { commitIndex } = (await this.leader()).group.status();
-    await until(
-      () => this.nodes.every(({ group }) => group.status().appliedIndex >= commitIndex),
+    await this.until(
+      () => this.running.every(({ group }) => group.status().appliedIndex >= commitIndex),
       'all nodes have caught up',
     );
-    const [first] = this.nodes;
-    const digests = new Set(this.nodes.map(({ journal }) => journal.digest));
+    const [first] = this.running;
+    const digests = new Set(this.running.map(({ journal }) => journal.digest));
     expect(digests.size, 'different states').to.equal(1);
     const entries = new Set(first?.journal.entries);
     expect(this.acknowledged.filter((name) => !entries.has(name))).to.deep.equal([]);
@@ -131,10 +106,11 @@ class GrowingCluster implements AsyncDisposable {
     expect(first?.journal.entries, 'nothing was applied twice').to.have.lengthOf(entries.size);
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  override async close(): Promise<void> {
     this.#writing = false;
     await this.#writes;
-    await Promise.all(this.nodes.map(({ host }) => host.close()));
+    await super.close();
+    expect(this.clock.pendingTimers, 'leaked timers').to.equal(0);
   }
 }
 

@@ -1,4 +1,4 @@
 import { clusterScenarios } from './scenarios/index.js';
-import { memory } from './support/memory-surroundings.js';
+import { memory } from './support/surroundings.js';
 
 clusterScenarios(memory);

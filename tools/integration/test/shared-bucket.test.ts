@@ -10,7 +10,7 @@ import path from 'node:path';
 import { Cluster, type ClusterOptions, type Running } from './support/cluster.js';
 import { fill } from './support/fill.js';
 import { bytes } from './support/journal.js';
-import { memory } from './support/memory-surroundings.js';
+import { memory } from './support/surroundings.js';
 import { ends, until } from './support/wait.js';
 
 /** A leak per snapshot shows after a few. A soak run takes a thousand. */
@@ -61,13 +61,13 @@ describe('clusters that share a bucket', function () {
     await using blue = await Cluster.start(memory, { snapshots: store, compaction: SMALL, token: 'blue' });
     await using green = await Cluster.start(memory, { snapshots: store, compaction: SMALL, token: 'green' });
     const leader = await blue.leader();
-    const [away] = blue.followersOf(leader) as [Running];
+    const [away] = blue.others(leader) as [Running];
     await blue.stop(away.id);
     await Promise.all([fill(blue, 200), fill(green, 200, 'g')]);
     await until(() => leader.status().firstIndex > 100, 'the leader has compacted');
     let served = 0;
     leader.host.events.on('snapshotServed', (event) => (served += event.bytes));
-    const back = await blue.start(away.id);
+    const back = await blue.startNode(away.id);
     let installed = 0;
     back.host.events.on('snapshotInstalled', ({ index }) => (installed = index));
     expect(await blue.agree()).to.have.length(200);

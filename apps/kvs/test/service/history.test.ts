@@ -25,7 +25,7 @@ describe('the history of a store', function () {
     await cluster.done(client.setRetention({ revisions: 5, bytes: 1_000 }));
     const first = await cluster.leader();
     cluster.isolate(first);
-    const next = await cluster.leader(first);
+    const next = await cluster.nextLeader(first);
     await cluster.done(cluster.client(next.id).put('b', '1'));
     expect(commandsOf(next)).to.deep.equal(['setRetention', 'put', 'setRetention', 'put']);
     expect(next.app.store.retention).to.deep.equal({ revisions: 5, bytes: 1_000 });
@@ -77,7 +77,7 @@ describe('the history of a store', function () {
     await cluster.clock.advance(2_500);
     const refused = await cluster.fails(client.get('a', { revision }));
     expect(refused).to.include({ code: 'COMPACTED' });
-    const oldest = [...cluster.nodes.values()].map(({ app }) => app.store.compactRevision);
+    const oldest = cluster.running.map(({ app }) => app.store.compactRevision);
     expect(new Set(oldest).size).to.equal(1);
     await cluster.clock.advance(20_000);
     const before = commandsOf(await cluster.leader()).length;

@@ -8,7 +8,7 @@ const groupOf = ({ host }: Node) => host.group('main');
 
 async function hasVersion(cluster: Cluster, version: number): Promise<void> {
   const has = (node: Node): boolean => groupOf(node).status().clusterVersion === version;
-  await cluster.clock.until(() => [...cluster.nodes.values()].every(has), `all have version ${version}`);
+  await cluster.clock.until(() => cluster.running.every(has), `all have version ${version}`);
 }
 
 describe('a leader that prepares a handover', () => {
@@ -40,7 +40,7 @@ describe('a lease that nobody renews', function () {
       await cluster.clock.advance(10_000);
       const old = await cluster.leader();
       await cluster.done<unknown>(how === 'shutdown' ? old.host.handOver() : groupOf(old).transferLeadership());
-      await cluster.leader(old);
+      await cluster.nextLeader(old);
       expect((await cluster.done(client.leases.timeToLive(id)))?.left).to.be.within(19_000, 20_100);
     });
   }
@@ -56,7 +56,7 @@ describe('a lease that nobody renews', function () {
       const old = await cluster.leader();
       await cluster.stop(old.id);
       await cluster.leader();
-      await cluster.upgrade(old.id);
+      await cluster.restart(old.id);
     }
     const { leases } = (await cluster.leader()).app.store;
     expect([leases.has(idle.id), leases.has(held.id), held.isAlive]).to.deep.equal([false, true, true]);
@@ -66,7 +66,7 @@ describe('a lease that nobody renews', function () {
     await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 4 } } });
     await hasVersion(cluster, 3);
     await cluster.done(cluster.client().leases.grant(TTL));
-    await cluster.upgrade('n2');
+    await cluster.restart('n2');
     await cluster.clock.advance(20_000);
     const leader = await cluster.leader();
     const { checkpoints } = leader.app.store.leases;

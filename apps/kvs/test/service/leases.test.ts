@@ -61,7 +61,7 @@ describe('leases', function () {
     cluster.isolate(old);
     // It still believes that it leads, and must not promise time of which its successor does not know.
     const refused = cluster.fails(old.service.leases().keepAlive([id]), 'a renewal at the old leader');
-    const next = await cluster.leader(old);
+    const next = await cluster.nextLeader(old);
     const since = cluster.clock.now();
     expect(await refused).to.be.instanceOf(NotLeaderError);
     await cluster.clock.advance(4_900 - (cluster.clock.now() - since));
@@ -77,7 +77,7 @@ describe('leases', function () {
     await using cluster = await Cluster.start(3, { forward: true });
     const client = cluster.client();
     const { id } = await cluster.done(client.leases.grant(3_000));
-    const [follower] = cluster.followers(await cluster.leader());
+    const [follower] = cluster.others(await cluster.leader());
     const own = cluster.client(follower!.id);
     await cluster.clock.advance(2_000);
     const level = { node: `mem:${follower!.id}` };
@@ -168,7 +168,7 @@ describe('the first use of leases', function () {
   it('raises the cluster version of an upgraded store, if every member knows them', async () => {
     await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } } });
     await cluster.done(cluster.client().put('a', '0'));
-    await cluster.upgrade('n2');
+    await cluster.restart('n2');
     await cluster.clock.advance(5_000);
     const leader = await cluster.leader();
     const version = (): number => leader.host.group('main').status().clusterVersion;
@@ -180,23 +180,23 @@ describe('the first use of leases', function () {
 
   it('needs only a majority in a new store', async () => {
     await using cluster = await Cluster.start(3);
-    const nodes = [...cluster.nodes.values()];
+    const nodes = cluster.running;
     await cluster.clock.until(() => nodes.every((node) => versionOf(node) === 6), 'the version is raised');
     const leader = await cluster.leader();
-    await cluster.stop(cluster.followers(leader)[0]!.id);
+    await cluster.stop(cluster.others(leader)[0]!.id);
     await cluster.done(cluster.client(leader.id).leases.grant(1_000));
   });
 
   it('finds the version of an upgraded store as it was, also under a leader that began with an empty log', async () => {
     await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } }, absent: 'n3' });
     await cluster.done(cluster.client('n1', 'n2').put('a', '1'));
-    for (const id of ['n1', 'n2', 'n3']) await cluster.upgrade(id);
+    for (const id of ['n1', 'n2', 'n3']) await cluster.restart(id);
     const client = cluster.client();
     await cluster.done(client.put('a', '2'));
     await cluster.done((await cluster.leader()).host.group('main').transferLeadership(nodeId('n3')));
     await cluster.clock.advance(5_000);
     expect((await cluster.leader()).id).to.equal('n3');
-    expect([...cluster.nodes.values()].map(versionOf)).to.deep.equal([1, 1, 1]);
+    expect(cluster.running.map(versionOf)).to.deep.equal([1, 1, 1]);
   });
 
   it('is rejected while a member lacks support, and works as soon as all have it', async () => {

@@ -7,7 +7,7 @@ describe('a watch at a node whose repair begins', () => {
   it('goes on at another node', async () => {
     await using cluster = await StoreCluster.start();
     const leader = await cluster.leader();
-    const odd = cluster.nodes.find((node) => node !== leader) ?? leader;
+    const odd = cluster.running.find((node) => node !== leader) ?? leader;
     const writer = cluster.clientOf(leader);
     const watch = cluster.client(odd.id).watch({ prefix: '' }, { fromRevision: 2 });
     await writer.put('a', '1');

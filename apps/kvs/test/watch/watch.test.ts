@@ -65,7 +65,7 @@ describe('a watch', function () {
     await until(() => revisions.length === 1, 'the watch has the change');
     // Its id differs, because its members do.
     ({ network } = cluster);
-    await old.nodes[0]?.host.close();
+    await old.running[0]?.host.close();
     expect(await ended).to.include({ code: 'IDENTITY_MISMATCH' });
   });
 
@@ -149,7 +149,7 @@ describe('a watch', function () {
     for (let i = 0; i < 10; i++) await client.put('a', String(i));
     await client.compact(6);
     // A node that has not applied the compaction still has the changes.
-    await until(() => cluster.nodes.every(({ app }) => app.store.compactRevision === 6), 'all have compacted');
+    await until(() => cluster.running.every(({ app }) => app.store.compactRevision === 6), 'all have compacted');
     const error = await failure(client.watch('all', { fromRevision: 6 }).next());
     expect(error).to.be.instanceOf(CompactedError).and.include({ code: 'COMPACTED', oldestRevision: 7 });
     expect(await take(client.watch('all', { fromRevision: 7 }), 1)).to.deep.equal(['7 a=5']);
@@ -218,7 +218,7 @@ describe('a watch', function () {
 
   it('fails over to a discovered node when its own is closed', async () => {
     // A client with only one endpoint.
-    const [first] = cluster.nodes;
+    const [first] = cluster.running;
     const watcher = cluster.client(first!.id);
     const watch = watcher.watch('all');
     await watch.started();
@@ -234,15 +234,15 @@ describe('a watch', function () {
   it('leaves a node that is cut off from the cluster, which its client still reaches', async () => {
     await client.put('a', 'first');
     const leader = await cluster.leader();
-    for (const node of cluster.nodes) {
+    for (const node of cluster.running) {
       if (node === leader) continue;
       // One watch starts at each of the three nodes, so this node has one.
-      const watchers = cluster.nodes.map(({ id }) => cluster.client(id).watch('all'));
+      const watchers = cluster.running.map(({ id }) => cluster.client(id).watch('all'));
       const from = (await Promise.all(watchers.map((watch) => watch.started())))[0]!;
       const all = watchers.map(collect);
       await client.put('a', 'before');
       await until(() => all.every(({ revisions }) => revisions.length > 0), 'all have begun');
-      const others = cluster.nodes.filter((one) => one !== node).map(({ address }) => address);
+      const others = cluster.running.filter((one) => one !== node).map(({ address }) => address);
       cluster.network.cut([node.address], others);
       for (let i = 0; i < 20; i++) await client.put('a', String(i));
       const { revision } = await client.stats();
@@ -256,8 +256,8 @@ describe('a watch', function () {
   it('goes on after a snapshot on its node, as far back as its history goes', async () => {
     await client.put('a', 'first');
     const leader = await cluster.leader();
-    const behind = cluster.nodes.find((node) => node !== leader)!;
-    const others = cluster.nodes.filter((node) => node !== behind);
+    const behind = cluster.running.find((node) => node !== leader)!;
+    const others = cluster.running.filter((node) => node !== behind);
     const own = cluster.clientOf(behind);
     const watch = collect(own.watch('all', { fromRevision: 2 }));
     await until(() => watch.revisions.length === 1, 'it has begun');

@@ -23,13 +23,13 @@ async function withIdleHolder(version: number): Promise<Cluster> {
 async function replaceLeader(cluster: Cluster): Promise<Node> {
   const former = await cluster.leader();
   cluster.isolate(former);
-  return cluster.leader(former);
+  return cluster.nextLeader(former);
 }
 
 async function handOver(cluster: Cluster): Promise<Node> {
   const former = await cluster.leader();
   await cluster.done(former.group.transferLeadership());
-  return cluster.leader(former);
+  return cluster.nextLeader(former);
 }
 
 /** The time at which session 1 ends. */

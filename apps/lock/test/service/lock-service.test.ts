@@ -233,7 +233,7 @@ describe('LockService', () => {
     const { token } = await cluster.done(cluster.acquire(first, 1, 1, 'a'));
     cluster.isolate(first);
     const repeated = cluster.acquire(first, 1, 1, 'a');
-    const second = await cluster.leader(first);
+    const second = await cluster.nextLeader(first);
     await cluster.request(second, 'Break', { name: 'a', token: token! });
     expect((await cluster.fails(repeated, 'the repetition', 60_000)).code).to.be.oneOf([
       'NOT_LEADER',
@@ -249,7 +249,7 @@ describe('LockService', () => {
     const ends = [2, 3].map((n) => cluster.acquire(first, n, 1, 'a', { waitOpen: true }));
     await cluster.clock.until(() => first.service.status().waitingRequests === 2, 'both wait');
     const handed = first.group.transferLeadership();
-    const second = await cluster.leader(first);
+    const second = await cluster.nextLeader(first);
     await cluster.done(handed);
     for (const end of ends) expect(await cluster.fails(end)).to.be.instanceOf(NotLeaderError);
     expect(await cluster.fails(cluster.acquire(first, 2, 1, 'a'))).to.include({ code: 'NOT_LEADER' });

@@ -41,7 +41,7 @@ describe('a restored lock service', () => {
       for (let n = 0; n < 50; n++) await old.open(leader, 100 + n);
     }
 
-    await using restored = await Cluster.start(3, {}, source);
+    await using restored = await Cluster.start(3, { restore: source });
     const leader = await restored.leader();
     expect(leader.app.store.trees.sessions.size).to.equal(0);
     // Sessions from before and after the backup are all reported as gone, and never regain their holds.
@@ -58,7 +58,7 @@ describe('a restored lock service', () => {
       newest: token,
     });
     await restored.clock.until(
-      () => [...restored.nodes.values()].every(({ app }) => app.digest() === leader.app.digest()),
+      () => restored.running.every(({ app }) => app.digest() === leader.app.digest()),
       'all have the same state',
     );
   });

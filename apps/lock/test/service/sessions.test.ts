@@ -60,8 +60,7 @@ describe('sessions of the lock service', () => {
         numbers.map((n) => cluster.call(leader, 'OpenSession', { session: sessionOf(n), owner: '', ttl: 60_000 })),
       ),
     );
-    const disk = cluster.disks.get(leader.id);
-    if (disk === undefined) throw new Error('the node has no disk');
+    const { disk } = leader;
     const write = disk.write.bind(disk);
     let writes = 0;
     disk.write = (batch) => {
@@ -115,7 +114,7 @@ describe('sessions of the lock service', () => {
     await cluster.open(first, 1, 5_000);
     await cluster.clock.advance(4_000);
     const handed = first.group.transferLeadership();
-    const second = await cluster.leader(first);
+    const second = await cluster.nextLeader(first);
     await cluster.done(handed);
     await cluster.clock.advance(4_500);
     expect(second.app.session(sid(1))).not.to.equal(undefined);
@@ -134,7 +133,7 @@ describe('sessions of the lock service', () => {
     void first.group
       .write(encodeCommand({ type: 'expireSessions', term, sessions: [{ session: sid(1), epoch }] }))
       .catch(() => undefined);
-    const second = await cluster.leader(first);
+    const second = await cluster.nextLeader(first);
     for (let i = 0; i < 20; i++) {
       expect(await cluster.keep(second, 1)).to.deep.equal([1_000]);
       await cluster.clock.advance(400);
@@ -154,7 +153,7 @@ describe('sessions of the lock service', () => {
     await cluster.open(first, 1, 600_000);
     cluster.isolate(first);
     const kept = cluster.call(first, 'KeepAlive', { sessions: [sessionOf(1)] });
-    await cluster.leader(first);
+    await cluster.nextLeader(first);
     const error = await cluster.fails(kept, 'a keep-alive', 60_000);
     expect(error.code).to.be.oneOf(['NOT_LEADER', 'DEADLINE_EXCEEDED']);
   });
@@ -166,10 +165,10 @@ describe('sessions of the lock service', () => {
     const former = first.group.consensusState.term;
     const { epoch } = first.app.session(sid(1))!;
     const handed = first.group.transferLeadership();
-    const second = await cluster.leader(first);
+    const second = await cluster.nextLeader(first);
     await cluster.done(handed);
     const back = second.group.transferLeadership(first.id);
-    await cluster.clock.until(() => cluster.find() === first, 'the first one leads again');
+    await cluster.clock.until(() => cluster.findLeader() === first, 'the first one leads again');
     await cluster.done(back);
     const late = first.group.write(
       encodeCommand({ type: 'expireSessions', term: former, sessions: [{ session: sid(1), epoch }] }),

@@ -15,7 +15,7 @@ function tunnelTo({ clock, network }: Cluster, { id }: Node): () => LockClient {
 
 describe('a lock client that reaches only a tunnel to a follower', () => {
   it('keeps its session, and waits for a lock', async () => {
-    await using cluster = await Cluster.forwarding();
+    await using cluster = await Cluster.start(3, { forward: true });
     const { clock } = cluster;
     const connect = tunnelTo(cluster, cluster.others(await cluster.leader())[0]!);
     const [one, other] = [connect(), connect()];
@@ -30,7 +30,7 @@ describe('a lock client that reaches only a tunnel to a follower', () => {
   });
 
   it('observes an election, and learns that its lock is broken', async () => {
-    await using cluster = await Cluster.forwarding();
+    await using cluster = await Cluster.start(3, { forward: true });
     const leader = await cluster.leader();
     const connect = tunnelTo(cluster, cluster.others(leader)[0]!);
     const [one, other] = [connect(), connect()];

@@ -8,13 +8,14 @@ import {
   type RaftApp,
   RaftHost,
   type RaftStorage,
+  systemClock,
   type VersionRange,
 } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
 import { MetricsService } from '@lolraft/raft-metrics/service';
-import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { until } from '@lolraft/tool-process-kit';
 import { run } from '../../src/index.js';
 import { listApp } from './list-app.js';
@@ -63,12 +64,15 @@ export function testTerminal(answers?: readonly string[]): TestTerminal {
 /** Shorter than usual, so that a leader is there soon. */
 export const ELECTION_MS = 500;
 
-/** Nodes of one process, and a raftctl that reaches them. */
-export class TestCluster implements AsyncDisposable {
-  readonly network = new MemoryNetwork();
-  readonly nodes = new Map<string, RaftHost>();
-  readonly #name: string;
-  readonly #folder: string | undefined;
+interface Joining {
+  /** The id of the cluster that the node joins or belongs to. */
+  readonly cluster?: string;
+  readonly directory?: string;
+}
+
+/** Nodes of one process, and a raftctl that reaches them. They run in real time, because raftctl pauses in it. */
+export class TestCluster extends MemoryCluster<RaftHost, Joining> {
+  #folder: string | undefined;
   /** The cluster versions of nodes that are started from now on. */
   build: VersionRange = FIRST_BUILD;
   /** The storage of directories that are created from now on. */
@@ -77,11 +81,6 @@ export class TestCluster implements AsyncDisposable {
   app: (directory: string) => RaftApp = listApp;
   #endpoints: string[] = [];
 
-  private constructor(name: string, folder: string | undefined) {
-    this.#name = name;
-    this.#folder = folder;
-  }
-
   /** @param folder Where the nodes keep their data, each in a directory of its name; undefined: in memory. */
   static async start(
     name: string,
@@ -89,55 +88,46 @@ export class TestCluster implements AsyncDisposable {
     folder?: string,
     { build = FIRST_BUILD, storage, app = listApp }: Partial<Pick<TestCluster, 'build' | 'storage' | 'app'>> = {},
   ): Promise<TestCluster> {
-    const cluster = new TestCluster(name, folder);
+    const cluster = new TestCluster({ name, ids: nodeIds(size), clock: systemClock() });
+    cluster.#folder = folder;
     cluster.build = build;
     cluster.storage = storage;
     cluster.app = app;
-    const members = Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
-    await Promise.all(members.map(({ id }) => cluster.#start(id, 'new', members)));
-    cluster.#endpoints = members.map(({ address }) => address);
-    await until(() => [...cluster.nodes.values()].every(isSettled), 'all know each other’s directories');
+    await cluster.start();
+    cluster.pointTo(...cluster.ids);
+    await until(() => cluster.running.every(isSettled), 'all know each other’s directories');
     return cluster;
   }
 
   /** Starts a node that waits to be added. */
   async join(id: string): Promise<RaftHost> {
+    await this.world.wipe(id);
     const [any] = this.nodes.values();
     if (any === undefined) throw new Error('there is no cluster');
-    return this.#start(id, 'existing', [], any.clusterId);
+    return this.startNode(id, { cluster: any.clusterId });
   }
 
   /** Starts the node of a directory that belongs to the cluster `id` already. */
   async resume(id: string, cluster: string, directory = this.directory(id)): Promise<RaftHost> {
-    return this.#start(id, 'existing', [], cluster, directory);
+    return this.startNode(id, { cluster, directory });
   }
 
   directory(id: string): string {
     return path.join(this.#folder ?? '', id);
   }
 
-  async #start(
-    id: string,
-    initial: 'new' | 'existing',
-    members: readonly { id: string; address: string }[],
-    cluster?: string,
-    directory = this.#folder === undefined ? undefined : this.directory(id),
-  ): Promise<RaftHost> {
+  protected async createNode(defaults: NodeDefaults, joining: Joining = {}): Promise<RaftHost> {
+    const { cluster, directory = this.#folder === undefined ? undefined : this.directory(defaults.id) } = joining;
     const options: MountingHostOptions = {
-      id,
-      initial,
-      members,
-      cluster: cluster === undefined ? { name: this.#name, token: '' } : { id: cluster },
+      ...defaults,
+      ...(cluster !== undefined && { cluster: { id: cluster }, initial: 'existing', members: [] }),
       groups: { main: { app: this.app(directory ?? '') } },
-      transport: this.network.transport(`mem:${id}`),
       consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },
-      storage: directory === undefined ? new MemoryStorage() : await this.#open(directory),
+      storage: directory === undefined ? defaults.storage : await this.#open(directory),
       services: (host) => [new MetricsService(host).mounted],
       snapshots: directory === undefined ? new MemorySnapshots() : new FsSnapshots(path.join(directory, 'snapshots')),
     };
-    const node = await RaftHost.start(options, this.build);
-    this.nodes.set(id, node);
-    return node;
+    return RaftHost.start(options, this.build);
   }
 
   #open(directory: string): Promise<RaftStorage> {
@@ -148,7 +138,7 @@ export class TestCluster implements AsyncDisposable {
     return new RaftClient({ transport: this.network.client(), endpoints: this.#endpoints });
   }
 
-  async leader(): Promise<NodeStatus> {
+  async leaderStatus(): Promise<NodeStatus> {
     await using client = this.client();
     return await client.status();
   }
@@ -156,13 +146,6 @@ export class TestCluster implements AsyncDisposable {
   /** Uses only these nodes as endpoints from now on. */
   pointTo(...ids: string[]): void {
     this.#endpoints = ids.map((id) => `mem:${id}`);
-  }
-
-  /** Stops a node without notifying its peers. */
-  async stop(id: string): Promise<void> {
-    const node = this.nodes.get(id);
-    this.nodes.delete(id);
-    await node?.close();
   }
 
   /** Runs a command line against the cluster. */
@@ -184,11 +167,6 @@ export class TestCluster implements AsyncDisposable {
     const { code, out, err } = await this.ctl([...args, '--json']);
     if (code !== 0) throw new Error(`${args.join(' ')} ended with ${code}: ${err}`);
     return JSON.parse(out) as T;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.nodes.values()].map((node) => node.close()));
-    this.nodes.clear();
   }
 }
 

@@ -1,8 +1,8 @@
-import type { ClientTransport, MountedService } from '@lolraft/raft-core';
+import { type ClientTransport, type MountedService, systemClock } from '@lolraft/raft-core';
 import { MetricsService } from '@lolraft/raft-metrics/service';
-import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
-import { keyedApp, type KeyedApp, ShardHost, type ShardPolicy } from '@lolraft/sharding';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
+import { keyedApp, type KeyedApp, ShardHost, type ShardHostOptions, type ShardPolicy } from '@lolraft/sharding';
+import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { run } from '../../src/index.js';
 import { testTerminal } from './cluster.js';
@@ -18,9 +18,7 @@ export const stock: KeyedApp<Add, number, number> = {
 };
 
 /** Four hosts of a sharded service, three of them initial members, and a raftctl that reaches them. */
-export class ShardService implements AsyncDisposable {
-  readonly network = new MemoryNetwork();
-  readonly hosts = new Map<string, ShardHost>();
+export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOptions>> {
   /** The host that raftctl is given. */
   endpoint = 'n1';
   /** More endpoints that raftctl is given. */
@@ -30,34 +28,37 @@ export class ShardService implements AsyncDisposable {
   /** What the hosts mount, from their next start on. */
   services: readonly MountedService[] = [];
 
-  async start(policy: Partial<ShardPolicy> = {}): Promise<this> {
-    await Promise.all(
-      ['n1', 'n2', 'n3', 'n4'].map((id) => this.startHost(id, id === 'n4' ? 'existing' : 'new', policy)),
-    );
-    return this;
+  constructor() {
+    // raftctl pauses in real time.
+    super({ name: 'stock', ids: nodeIds(3), clock: systemClock() });
+  }
+
+  startAll(policy: Partial<ShardPolicy> = {}): Promise<this> {
+    return this.start(nodeIds(4), { policy });
   }
 
   /** With an empty directory. */
   async startHost(id: string, initial: 'new' | 'existing', policy: Partial<ShardPolicy> = {}): Promise<void> {
-    const members = ['n1', 'n2', 'n3'].map((each) => ({ id: each, address: `mem:${each}` }));
-    const host = await ShardHost.start({
-      ...{ id, members, initial, policy, cluster: { name: 'stock', token: '' } },
-      ...{ transport: this.network.transport(`mem:${id}`), storage: new MemoryStorage() },
-      ...{
-        app: () => keyedApp(stock),
-        zone: `zone-${id}`,
-        times: { interval: 20, removeAfter: 500 },
-        clients: this.network.client(),
-      },
+    await this.wipe(id);
+    await this.startNode(id, { initial, policy });
+  }
+
+  protected createNode(defaults: NodeDefaults, options?: Partial<ShardHostOptions>): Promise<ShardHost> {
+    return ShardHost.start({
+      ...defaults,
+      app: () => keyedApp(stock),
+      zone: `zone-${defaults.id}`,
+      times: { interval: 50, removeAfter: 500 },
+      clients: this.network.client(),
       snapshots: new MemorySnapshots(),
       services: (owner) => [new MetricsService(owner).mounted, ...this.services],
       log: () => undefined,
+      ...options,
     });
-    this.hosts.set(id, host);
   }
 
-  async stop(...ids: readonly string[]): Promise<void> {
-    for (const id of ids) await this.hosts.get(id)?.close();
+  protected override closeNode(host: ShardHost): Promise<void> {
+    return host.close();
   }
 
   shards(args: readonly string[], answer?: () => string | Promise<string>, timeout?: number) {
@@ -87,15 +88,14 @@ export class ShardService implements AsyncDisposable {
     return out;
   }
 
-  async until(what: RegExp): Promise<string> {
-    for (;;) {
-      const { code, out, err } = await this.shards(['ls']);
-      if (err !== '' && code !== 0) throw new Error(err);
-      if (what.test(out)) return out;
-    }
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.hosts.values()].map((host) => host.close()));
+  untilListed(what: RegExp): Promise<string> {
+    return this.until(
+      async () => {
+        const { code, out, err } = await this.shards(['ls']);
+        if (err !== '' && code !== 0) throw new Error(err);
+        return what.test(out) && out;
+      },
+      `the list matches ${String(what)}`,
+    );
   }
 }

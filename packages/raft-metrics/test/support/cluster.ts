@@ -5,13 +5,11 @@ import {
   type RaftApp,
   type RaftGroup,
   RaftHost,
-  type RaftStorage,
   type StoredSnapshot,
-  type Transport,
+  systemClock,
 } from '@lolraft/raft-core';
-import { FaultyStorage, MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
-import { MemoryStorage } from '@lolraft/storage-memory';
-import { until } from '@lolraft/tool-process-kit';
+import { FaultyStorage, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryCluster, type NodeDefaults, nodeIds, type World } from '@lolraft/tool-cluster-kit';
 
 /** Fast elections, with timeouts long enough for a busy machine. */
 const CONSENSUS: Partial<ConsensusOptions> = {
@@ -70,67 +68,37 @@ export class Node {
 export interface ClusterOptions
   extends Partial<Pick<MountingHostOptions, 'groups' | 'limits' | 'compaction' | 'services'>> {
   readonly size?: number;
-  /** The transport of each node and where it listens; in memory by default. */
-  readonly transport?: (index: number) => { readonly transport: Transport; readonly address: string };
-  readonly storage?: () => RaftStorage;
+  readonly world?: Partial<World>;
 }
 
-export class Cluster implements AsyncDisposable {
-  readonly network: MemoryNetwork;
-  readonly nodes: readonly Node[];
-  readonly addresses: readonly string[];
-
-  private constructor(network: MemoryNetwork, nodes: readonly Node[], addresses: readonly string[]) {
-    this.network = network;
-    this.nodes = nodes;
-    this.addresses = addresses;
+/** Runs in real time, which the metrics measure. */
+export class Cluster extends MemoryCluster<Node, ClusterOptions> {
+  static start({ size = 3, world, ...options }: ClusterOptions = {}): Promise<Cluster> {
+    const ids = nodeIds(size);
+    return new Cluster({ name: 'metrics', ids, world, clock: systemClock() }).start(ids, options);
   }
 
-  static async start({ size = 3, transport, storage, ...options }: ClusterOptions = {}): Promise<Cluster> {
-    const network = new MemoryNetwork();
-    const ends = Array.from(
-      { length: size },
-      (_, at) => transport?.(at) ?? { transport: network.transport(`mem:n${at + 1}`), address: `mem:n${at + 1}` },
-    );
-    const members = ends.map(({ address }, at) => ({ id: `n${at + 1}`, address }));
-    const nodes = await Promise.all(
-      ends.map(async (end, at) => {
-        const disk = new FaultyStorage(storage?.() ?? new MemoryStorage());
-        const bucket = new MemorySnapshotBucket();
-        const host = await RaftHost.start({
-          id: `n${at + 1}`,
-          cluster: { name: 'metrics', token: '' },
-          initial: 'new',
-          members,
-          groups: { [DEFAULT_GROUP]: { app: new CountingApp() } },
-          transport: end.transport,
-          storage: disk,
-          snapshots: new MemorySnapshots({ place: bucket }),
-          consensus: CONSENSUS,
-          ...options,
-        });
-        return new Node(host, disk, bucket);
-      }),
-    );
-    return new Cluster(
-      network,
-      nodes,
-      ends.map(({ address }) => address),
-    );
+  protected async createNode(defaults: NodeDefaults, options?: ClusterOptions): Promise<Node> {
+    const storage = new FaultyStorage(defaults.storage);
+    const bucket = new MemorySnapshotBucket();
+    const host = await RaftHost.start({
+      ...defaults,
+      groups: { [DEFAULT_GROUP]: { app: new CountingApp() } },
+      storage,
+      snapshots: new MemorySnapshots({ place: bucket }),
+      consensus: CONSENSUS,
+      ...options,
+    });
+    return new Node(host, storage, bucket);
   }
 
-  /** The leader that all nodes agree on. */
-  async leader(): Promise<Node> {
-    return until(() => {
-      const [leader, ...others] = this.nodes.filter((node) => node.isLeader);
-      if (leader === undefined || others.length > 0) return undefined;
-      const agreed = this.nodes.every((node) => node.group().status().leader === leader.host.id);
-      return agreed ? leader : undefined;
-    }, 'there is one leader');
+  protected override closeNode({ storage, host }: Node): Promise<void> {
+    storage.resume();
+    return host.close();
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    for (const { storage } of this.nodes) storage.resume();
-    await Promise.all(this.nodes.map(({ host }) => host.close()));
+  /** All nodes must agree on the leader. */
+  protected override leads({ isLeader, host }: Node): boolean {
+    return isLeader && this.running.every((node) => node.group().status().leader === host.id);
   }
 }

@@ -18,7 +18,7 @@ const failed = (results: readonly CheckResult[]): string[] =>
 const isReady = (health: Health): boolean => failed(health.ready()).length === 0;
 
 function watched(cluster: Cluster, how: Barrier = barrier): Health[] {
-  return cluster.nodes.map(({ host }) => {
+  return cluster.running.map(({ host }) => {
     const health = new Health();
     health.attach(host, how);
     return health;
@@ -33,11 +33,11 @@ describe('health', () => {
   });
 
   it('shows a diverged replica, which stays ready if it keeps serving', async () => {
-    await using cluster = await Cluster.start(3);
+    await using cluster = await new Cluster(3).start();
     const healths = watched(cluster);
-    await until(() => healths.every(isReady) && cluster.leader !== undefined, 'all are ready');
-    for (const { app } of cluster.nodes.slice(0, 1)) app.count = 50;
-    await cluster.leader?.host.group(DEFAULT_GROUP).write(new Uint8Array(1));
+    await until(() => healths.every(isReady) && cluster.findLeader() !== undefined, 'all are ready');
+    for (const { app } of cluster.running.slice(0, 1)) app.count = 50;
+    await cluster.findLeader()?.host.group(DEFAULT_GROUP).write(new Uint8Array(1));
     const notes = (): (boolean | undefined)[] =>
       healths.map((health) => health.ready().find(({ name }) => name === 'group/main/replica')?.isNote);
     await until(() => notes()[0] !== undefined, 'the difference is found');
@@ -45,7 +45,7 @@ describe('health', () => {
   });
 
   it('is ready once a leader is known and its commits are applied; a node in a minority is alive but not ready', async () => {
-    await using cluster = await Cluster.start(3);
+    await using cluster = await new Cluster(3).start();
     const healths = watched(cluster);
     for (const health of healths) await until(() => isReady(health), 'all are ready');
     cluster.network.cut(['mem:n1'], ['mem:n2', 'mem:n3']);
@@ -56,13 +56,13 @@ describe('health', () => {
     await until(() => others.every(isReady), 'the others are ready');
     cluster.network.heal();
     for (const health of healths) await until(() => isReady(health), 'all are ready again');
-    for (const { host } of cluster.nodes) await host.close();
+    for (const { host } of cluster.running) await host.close();
     expect(failed(first.ready())).to.include('started');
     expect(failed(first.live())).to.deep.equal([]);
   });
 
   it('is not ready until a linearizable read succeeds, and retries the read', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     let isOpen = false;
     let calls = 0;
     const [health] = watched(cluster, async (...args) => {
@@ -70,7 +70,7 @@ describe('health', () => {
       if (!isOpen) throw new UnavailableError('not yet', 'not_applied');
       return barrier(...args);
     }) as [Health];
-    await until(() => cluster.leader !== undefined, 'there is a leader');
+    await cluster.leader();
     await until(() => calls > 2, 'it was tried again');
     expect(failed(health.ready())).to.deep.equal(['group/main/applied']);
     isOpen = true;
@@ -79,10 +79,10 @@ describe('health', () => {
   });
 
   it('follows groups that come and go', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     const [health] = watched(cluster) as [Health];
     await until(() => isReady(health), 'it is ready');
-    const [{ host }] = cluster.nodes as [(typeof cluster.nodes)[number]];
+    const { host } = cluster.node('n1');
     const names = (): string[] => health.ready().map(({ name }) => name);
     const app = {
       apply: (all: readonly unknown[]) => all.map(() => new Uint8Array(0)),
@@ -97,9 +97,9 @@ describe('health', () => {
   });
 
   it('is not ready if the app lags behind the commit index', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     const health = new Health({ maxApplyLag: 30 });
-    const [{ host, app }] = cluster.nodes as [Cluster['nodes'][number]];
+    const { host, app } = cluster.node('n1');
     health.attach(host, barrier);
     await until(() => isReady(health), 'it is ready');
     let release = (): void => undefined;
@@ -117,10 +117,10 @@ describe('health', () => {
   });
 
   it('is not alive if the storage is poisoned, since a restart helps', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     const [health] = watched(cluster) as [Health];
     await until(() => isReady(health), 'it is ready');
-    const [{ host, storage }] = cluster.nodes as [Cluster['nodes'][number]];
+    const { host, storage } = cluster.node('n1');
     storage.failWrite(1);
     await host
       .group(DEFAULT_GROUP)
@@ -131,8 +131,8 @@ describe('health', () => {
   });
 
   it('is alive and not ready while a node waits to be added', async () => {
-    await using cluster = await Cluster.start(1);
-    const { host } = await cluster.add(2, 0);
+    await using cluster = await new Cluster(1).start();
+    const { host } = await cluster.startNode('n2');
     const health = new Health();
     health.attach(host, barrier);
     const problem = health.ready().find(({ name }) => name === 'group/main/leader')?.problem;
@@ -141,10 +141,10 @@ describe('health', () => {
   });
 
   it('is not ready once the server drains, and has the checks of the app', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     let full: string | undefined;
     const health = new Health({ ready: [{ name: 'cache', problem: () => full }] });
-    health.attach((cluster.nodes[0] as Cluster['nodes'][number]).host, barrier);
+    health.attach(cluster.node('n1').host, barrier);
     await until(() => isReady(health), 'it is ready');
     full = 'it is cold';
     expect(failed(health.ready())).to.deep.equal(['cache']);
@@ -155,7 +155,7 @@ describe('health', () => {
   });
 
   it('is served in the format of Kubernetes, along with metrics', async () => {
-    await using cluster = await Cluster.start(1);
+    await using cluster = await new Cluster(1).start();
     const [health] = watched(cluster) as [Health];
     using metrics = new MetricsPage();
     await using http = await HttpServer.start({ listen: '0', routes: [...healthRoutes(health), metrics.route] });
@@ -177,7 +177,7 @@ describe('health', () => {
     expect(calls).to.deep.equal({ isPassed: false, report: text });
 
     expect((await get('/metrics'))[1]).to.match(/^process_cpu_seconds_total /m);
-    metrics.attach((cluster.nodes[0] as Cluster['nodes'][number]).host);
+    metrics.attach(cluster.node('n1').host);
     const [, page] = await get('/metrics');
     expect(page).to.match(/^lol_raft_has_leader\{group="main"\} 1$/m);
     expect(page).to.match(/^nodejs_eventloop_lag_seconds /m);

@@ -9,9 +9,8 @@ const log = createLog({ level: 'silent', node: 'n1' });
 
 describe('draining', () => {
   it('transfers leadership, and lets pending writes finish', async () => {
-    await using cluster = await Cluster.start(3);
-    await until(() => cluster.leader !== undefined, 'there is a leader');
-    const leader = cluster.leader as Cluster['nodes'][number];
+    await using cluster = await new Cluster(3).start();
+    const leader = await cluster.leader();
     const group = leader.host.group(DEFAULT_GROUP);
     await group.write(Uint8Array.of(0));
     const { lastIndex } = group.status();
@@ -22,13 +21,12 @@ describe('draining', () => {
     expect(group.pending).to.include({ writes: 0, reads: 0 });
     const results = await Promise.allSettled(writes);
     expect(results.map(({ status }) => status)).to.deep.equal(writes.map(() => 'fulfilled'));
-    await until(() => cluster.leader !== undefined && cluster.leader !== leader, 'another one leads');
+    await until(() => cluster.findLeader() !== undefined && cluster.findLeader() !== leader, 'another one leads');
   });
 
   it('stops waiting for unfinished calls at the time limit', async () => {
-    await using cluster = await Cluster.start(1);
-    await until(() => cluster.leader !== undefined, 'there is a leader');
-    const { host, app } = cluster.leader as Cluster['nodes'][number];
+    await using cluster = await new Cluster(1).start();
+    const { host, app } = await cluster.leader();
     let release = (): void => undefined;
     app.held = new Promise((resolve) => {
       release = resolve;

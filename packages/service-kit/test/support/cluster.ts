@@ -1,6 +1,6 @@
-import { DEFAULT_GROUP, type RaftApp, RaftHost } from '@lolraft/raft-core';
-import { FaultyStorage, MemoryNetwork } from '@lolraft/raft-testkit';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { DEFAULT_GROUP, type RaftApp, RaftHost, systemClock } from '@lolraft/raft-core';
+import { FaultyStorage } from '@lolraft/raft-testkit';
+import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import type { Barrier } from '../../src/index.js';
 
 /** Responds with the number of commands. `hold` pauses it during a command. */
@@ -28,43 +28,28 @@ export interface Node {
   readonly storage: FaultyStorage;
 }
 
-/** Nodes in memory, of one group. */
-export class Cluster implements AsyncDisposable {
-  readonly network = new MemoryNetwork();
-  readonly nodes: Node[] = [];
-
-  static async start(size: number, initialMembers = size): Promise<Cluster> {
-    const cluster = new Cluster();
-    for (let n = 1; n <= size; n++) await cluster.add(n, initialMembers);
-    return cluster;
+/** Nodes of one group. They run in real time, as health checks and draining do. */
+export class Cluster extends MemoryCluster<Node> {
+  /** @param size The number of initial members. */
+  constructor(size: number) {
+    super({ name: 'service', ids: nodeIds(size), clock: systemClock() });
   }
 
-  /** @param initialMembers The number of initial members, running or not. With 0, the node joins. */
-  async add(n: number, initialMembers: number): Promise<Node> {
+  protected async createNode(defaults: NodeDefaults): Promise<Node> {
     const app = new CountingApp();
-    const storage = new FaultyStorage(new MemoryStorage());
-    const members = Array.from({ length: initialMembers }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
+    const storage = new FaultyStorage(defaults.storage);
     const host = await RaftHost.start({
-      id: `n${n}`,
-      cluster: initialMembers === 0 ? { id: this.nodes[0]?.host.clusterId ?? '' } : { name: 'service', token: '' },
-      initial: initialMembers === 0 ? 'existing' : 'new',
-      members,
+      ...defaults,
+      ...(defaults.initial === 'existing' && { cluster: { id: this.node('n1').host.clusterId }, members: [] }),
       groups: { [DEFAULT_GROUP]: { app } },
-      transport: this.network.transport(`mem:n${n}`),
       storage,
       consensus: { heartbeatInterval: 50, electionTimeoutMin: 400, electionTimeoutMax: 1200 },
     });
-    const node = { host, app, storage };
-    this.nodes.push(node);
-    return node;
+    return { host, app, storage };
   }
 
-  get leader(): Node | undefined {
-    return this.nodes.find(({ host }) => host.group(DEFAULT_GROUP).status().role === 'leader');
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    for (const { storage } of this.nodes) storage.resume();
-    await Promise.all(this.nodes.map(({ host }) => host.close()));
+  protected override closeNode({ storage, host }: Node): Promise<void> {
+    storage.resume();
+    return host.close();
   }
 }

@@ -1,4 +1,11 @@
-import { encodeResource, groupId, openResource, type RaftError, type RestoreSource } from '@lolraft/raft-core';
+import {
+  encodeResource,
+  groupId,
+  openResource,
+  type RaftError,
+  type RestoreSource,
+  systemClock,
+} from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
@@ -76,8 +83,8 @@ async function restored(file: Uint8Array): Promise<Record<string, string>> {
   return Object.fromEntries(JSON.parse(String(await collect(state))) as [string, string][]);
 }
 
-function adminOf({ network }: MapService): ShardAdmin {
-  return new ShardAdmin({ transport: network.client(), endpoints: HOSTS.map((id) => `mem:${id}`) });
+function adminOf(service: MapService): ShardAdmin {
+  return new ShardAdmin(service.connection());
 }
 
 describe('the backup of a sharded service', function () {
@@ -107,12 +114,12 @@ describe('the backup of a sharded service', function () {
     const options = { restore: sourceOf(file), cuts: () => ['g'], log: (line: string) => lines.push(line) };
     await using service = await new MapService().start(HOSTS, options);
     await using admin = adminOf(service);
-    await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    await service.untilMap('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
     // Only the first group shows that there was a backup.
     await admin.move({ from: '', to: 'g' }, HOSTS);
     const hasFirst = (): boolean =>
-      [...service.hosts.values()].some(({ host }) => host.listGroups().some(({ id }) => id === 'main'));
-    await until(() => !hasFirst(), 'the first group is removed');
+      service.running.some(({ host }) => host.listGroups().some(({ id }) => id === 'main'));
+    await service.until(() => !hasFirst(), 'the first group is removed');
     for (const id of HOSTS) await service.stop(id);
     await Promise.all([service.start(['h1'], options), service.start(['h2', 'h3'])]);
     for (const [key, value] of Object.entries(values)) expect(await service.get(key), key).to.equal(value);
@@ -124,8 +131,8 @@ describe('the backup of a sharded service', function () {
     const lines: string[] = [];
     const log = (line: string): number => lines.push(line);
     await Promise.all([service.start(['h1', 'h2'], { restore: sourceOf(file), log }), service.start(['h3'], { log })]);
-    await until(() => lines.some((line) => line.includes('h3 has another cluster id')), 'a host says so');
-    const [a, b, c] = HOSTS.map((id) => service.hosts.get(id)?.host.clusterId);
+    await service.until(() => lines.some((line) => line.includes('h3 has another cluster id')), 'a host says so');
+    const [a, b, c] = HOSTS.map((id) => service.nodes.get(id)?.host.clusterId);
     expect(a).to.equal(b).and.not.equal(c);
   });
 
@@ -133,14 +140,17 @@ describe('the backup of a sharded service', function () {
     it(`is no data for a recovery ${hasSurvivor ? 'with' : 'without'} a surviving replica`, async () => {
       const options = { restore: sourceOf(file), policy: { automatic: false }, log: () => undefined };
       await using service = await new MapService().start(HOSTS, options);
-      const cluster = { id: service.hosts.get('h1')?.host.clusterId ?? '' };
+      const cluster = { id: service.nodes.get('h1')?.host.clusterId ?? '' };
       await service.start(['h4'], { ...options, restore: undefined, cluster });
-      await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1', 'mem:h4'] });
-      await service.until('has h4', ({ id, hosts }) => id !== undefined && hosts['h4']?.store !== undefined);
+      await using admin = new ShardAdmin(service.connection('h1', 'h4'));
+      await service.untilMap('has h4', ({ id, hosts }) => id !== undefined && hosts['h4']?.store !== undefined);
       await admin.split('m', { hosts: ['h4'] });
       await service.write({ op: 'put', key: 'fig', value: 'new' });
-      const mainOf = (id: string) => service.hosts.get(id)?.host.groups.get(groupId('main'));
-      await until(() => new Set(HOSTS.map((id) => mainOf(id)?.status().lastIndex)).size === 1, 'all have the write');
+      const mainOf = (id: string) => service.nodes.get(id)?.host.groups.get(groupId('main'));
+      await service.until(
+        () => new Set(HOSTS.map((id) => mainOf(id)?.status().lastIndex)).size === 1,
+        'all have the write',
+      );
       for (const id of hasSurvivor ? ['h2', 'h3'] : HOSTS) await service.stop(id);
       // h2 has lost its disk, and is started by its first command.
       await service.start(['h2'], { ...options, storage: new MemoryStorage(), snapshots: new MemorySnapshots() });
@@ -160,15 +170,18 @@ describe('the backup of a sharded service', function () {
   it('lets an initial member be renewed after a lost disk, with the backup or with the cluster id', async () => {
     const lines: string[] = [];
     const log = (line: string): number => lines.push(line);
-    const logged = (text: string) => until(() => lines.some((line) => line.includes(text)), text);
+    const logged = (text: string) => service.until(() => lines.some((line) => line.includes(text)), text);
     await using service = await new MapService().start(HOSTS, { restore: sourceOf(file), cuts: () => ['g'] });
     await using admin = adminOf(service);
-    const before = await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    const before = await service.untilMap(
+      'it is cut',
+      ({ shards, moves }) => shards.length === 2 && moves.length === 0,
+    );
     // An automatic repair could renew the member before its group refuses the new store.
-    await service.until('it has a policy', ({ policy }) => policy !== undefined);
+    await service.untilMap('it has a policy', ({ policy }) => policy !== undefined);
     await admin.configure({ automatic: false });
     await service.write({ op: 'put', key: 'fig', value: 'new' });
-    const id = service.hosts.get('h1')?.host.clusterId ?? '';
+    const id = service.nodes.get('h1')?.host.clusterId ?? '';
     const loseDisk = async (options: Partial<ShardHostOptions>): Promise<void> => {
       await service.stop('h3');
       lines.length = 0;
@@ -183,7 +196,7 @@ describe('the backup of a sharded service', function () {
     await logged('group main has stopped');
     await admin.renew('h3', { timeout: 60_000 });
     const query = mapCodec.query.encode({ key: 'fig' });
-    const local = await service.hosts.get('h3')?.host.group('main').read(query);
+    const local = await service.nodes.get('h3')?.host.group('main').read(query);
     expect(local && mapCodec.answer.decode(local.value)).to.equal('new');
 
     await loseDisk({ initial: 'existing', cluster: { id } });
@@ -209,11 +222,11 @@ describe('the backup of a sharded service', function () {
       expect(message).to.include(`group ${group} alone`).and.include('without --group');
     }
     await oldAdmin.merge('m');
-    const { shards } = await old.until('it is merged', (map) => map.shards.length === 1 && map.moves.length === 0);
+    const { shards } = await old.untilMap('it is merged', (map) => map.shards.length === 1 && map.moves.length === 0);
     const merged = await saveGroup(old, shards[0]?.group ?? '');
     for (const bytes of [neverSplit, merged]) expect(await restored(bytes)).to.have.all.keys(KEYS);
     await service.start(HOSTS, { restore: sourceOf(merged), cuts: () => ['g'] });
-    await service.until('it is cut', (map) => map.shards.length === 2 && map.moves.length === 0);
+    await service.untilMap('it is cut', (map) => map.shards.length === 2 && map.moves.length === 0);
     for (const key of KEYS) expect(await service.get(key)).to.equal(key);
   });
 
@@ -284,7 +297,7 @@ describe('the backup of a sharded service', function () {
     const restore = sourceOf(await save(old.service));
 
     const mailed = new Set<string>();
-    await using cluster = new DeclaredService();
+    await using cluster = new DeclaredService(systemClock());
     for (const id of HOSTS) {
       const app = hostShardedApp(sharded1);
       app.handle('mail', ({ owner }) => void mailed.add(owner));
@@ -296,7 +309,7 @@ describe('the backup of a sharded service', function () {
     expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
 
     const next = version2();
-    await using upgraded = new DeclaredService();
+    await using upgraded = new DeclaredService(systemClock());
     for (const id of HOSTS)
       await upgraded.service.start([id], { app: hostShardedApp(next, { log: () => undefined }), restore });
     expect(await upgraded.connect(next).queries.balance('pear')).to.equal(10);

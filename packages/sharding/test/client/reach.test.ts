@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { HostMaps } from '../../src/client/host-maps.js';
 import { fetchMap } from '../../src/directory/map-service.js';
 import { DirectoryClient, ShardAdmin, ShardClient, type ShardMap } from '../../src/index.js';
-import { Hosts, until } from '../support/hosts.js';
+import { Hosts } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 
 const get = async (client: ShardClient, key: string): Promise<unknown> =>
@@ -13,13 +13,13 @@ const get = async (client: ShardClient, key: string): Promise<unknown> =>
 /** Resolves when a host gives a map of this epoch, or a newer one. */
 async function knows(hosts: Hosts, id: string, { epoch }: ShardMap): Promise<void> {
   let known = 0;
-  const maps = new HostMaps({ transport: hosts.network.client(), endpoints: [`mem:${id}`] }, (map) => {
+  const maps = new HostMaps(hosts.connection(id), (map) => {
     known = map.epoch;
   });
-  await until(`${id} knows the map`, async () => {
+  await hosts.until(async () => {
     await maps.poll({ ...(await hosts.admin.map()), hosts: {} });
     return known >= epoch;
-  });
+  }, `${id} knows the map`);
 }
 
 describe('the route of a client to the shards', function () {
@@ -33,7 +33,7 @@ describe('the route of a client to the shards', function () {
     for (const id of ['h2', 'h3']) await knows(hosts, id, await hosts.admin.map());
     await hosts.stop('h1');
     for (const endpoints of [['mem:h2'], ['mem:h3'], ['mem:h1', 'mem:h3']]) {
-      await using client = new ShardClient({ transport: hosts.network.client(), endpoints });
+      await using client = new ShardClient({ ...hosts.connection(), endpoints });
       expect(await get(client, 'z')).to.equal('kept');
       expect(await client.inGroup(group, (raft) => raft.status())).to.include({ id: 'h3' });
     }
@@ -51,7 +51,7 @@ describe('the route of a client to the shards', function () {
       await hosts.stop('h2', 'h3', 'h4', 'h5');
       await hosts.start(hasOldMap ? ['h1', 'h4', 'h5'] : ['h4', 'h5']);
 
-      const options = { transport: hosts.network.client(), endpoints: ['mem:h4'], timeout: 30_000 };
+      const options = { ...hosts.connection('h4'), timeout: 30_000 };
       await using client = new ShardClient(options);
       expect([await get(client, 'n'), await get(client, 'z')]).to.deep.equal(['n', 'z']);
       await using admin = new ShardAdmin(options);
@@ -70,7 +70,7 @@ describe('the route of a client to the shards', function () {
     await hosts.start(['h1', 'h2', 'h3']);
     await hosts.untilMap('has all hosts', (map) => Object.keys(map.hosts).length === 3);
     await hosts.put('a', 'kept');
-    const options = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    const options = hosts.connection('h1');
     await using directory = new DirectoryClient(options);
     await using client = new ShardClient(options);
     // Neither has called a leader that could name the later members.
@@ -88,7 +88,7 @@ describe('the route of a client to the shards', function () {
     await hosts.start(['h1', 'h2']);
     const group = await hosts.split('m', ['h2']);
     await hosts.put('z', 'kept');
-    await using client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await using client = new ShardClient(hosts.connection('h1'));
     await client.map();
     await hosts.admin.merge('m');
     await hosts.untilMap('has lost the group', ({ groups }) => !(group in groups));
@@ -102,9 +102,7 @@ describe('the route of a client to the shards', function () {
     const map = await hosts.untilMap('has the store', (each) => each.hosts['h1']?.store !== undefined);
     await knows(hosts, 'h1', map);
     const received: ShardMap[] = [];
-    const maps = new HostMaps({ transport: hosts.network.client(), endpoints: ['mem:gone'] }, (one) =>
-      received.push(one),
-    );
+    const maps = new HostMaps(hosts.connection('gone'), (one) => received.push(one));
     await maps.poll({ ...map, hosts: { h1: { address: 'mem:h1', store: 'another' } } });
     expect(received).to.have.length(0);
     await maps.poll(map);

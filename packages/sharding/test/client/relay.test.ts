@@ -19,7 +19,7 @@ import { encodeRequest, RELAY_SERVICE } from '../../src/relay/messages.js';
 import { RelayTransport } from '../../src/relay/relay-transport.js';
 import { relayedRole } from '../../src/relay/relayed-role.js';
 import { RelayedConnection } from '../../src/relay/relayed-connection.js';
-import { Hosts, until } from '../support/hosts.js';
+import { Hosts } from '../support/hosts.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
 const put = (key: string, value: string): Uint8Array => mapCodec.command.encode({ op: 'put', key, value });
@@ -49,8 +49,8 @@ describe('a client that reaches one host', function () {
       await hosts.start(['h1', 'h2', 'h3', 'h4']);
       await hosts.untilMap('has h4', (map) => 'h4' in map.hosts);
       const transport = outside(hosts.network.client(), 'mem:h4', firewall);
-      await using admin = new ShardAdmin({ transport, endpoints: ['tunnel'], timeout: 30_000 });
-      await using client = new ShardClient({ transport, endpoints: ['tunnel'], timeout: 30_000 });
+      await using admin = new ShardAdmin({ transport, endpoints: ['tunnel'], clock: hosts.clock, timeout: 30_000 });
+      await using client = new ShardClient({ transport, endpoints: ['tunnel'], clock: hosts.clock, timeout: 30_000 });
 
       await Promise.all(Array.from({ length: 50 }, (_, i) => client.write('z', put('z', String(i)))));
       await admin.split('m', { hosts: ['h1', 'h2', 'h3'] });
@@ -60,7 +60,7 @@ describe('a client that reaches one host', function () {
 
       await client.write('a', put('a', 'before'));
       const leads = (id: string): boolean => hosts.replica(id, 'main')?.consensusState.role === 'leader';
-      await hosts.stop(await until('main has a leader', () => ['h1', 'h2', 'h3'].find(leads)));
+      await hosts.stop(await hosts.until(() => ['h1', 'h2', 'h3'].find(leads), 'main has a leader'));
       await client.write('a', put('a', 'after'));
       expect(JSON.stringify(await hosts.get('a'))).to.include('after');
     });
@@ -76,7 +76,7 @@ describe('a client that reaches one host', function () {
       if (address !== 'mem:h1') await firewall;
       return inside.connect(address);
     };
-    const transport = new RelayTransport({ transport: { connect } });
+    const transport = new RelayTransport({ transport: { connect }, clock: hosts.clock });
     await (await transport.connect('mem:h1')).close();
     const relayed = await transport.connect('mem:h2');
     expect(relayed).to.be.instanceOf(RelayedConnection);
@@ -96,14 +96,14 @@ describe('a client that reaches one host', function () {
     const services = [{ name: 'test.Slow', methods: { Wait: { kind: 'unary', role: 'read', handle } } }] as const;
     await using hosts = new Hosts(['h1', 'h2'], { app: Object.assign(() => mapApp(), { services }) });
     await hosts.start(['h1', 'h2']);
-    await until('h1 has the map', () => 'h2' in hosts.directory('h1').known.hosts);
+    await hosts.until(() => 'h2' in hosts.directory('h1').known.hosts, 'h1 has the map');
     const relay = await hosts.network.client().connect('mem:h1');
     const options = { signal: new AbortController().signal, credential: undefined };
     const connection = await RelayedConnection.open(relay, 'mem:h2', options);
     expect(connection.received).to.equal(relay.received);
     const wait = { type: 'invoke', service: 'test.Slow', method: 'Wait', payload: new Uint8Array() } as const;
     const failure = failureOf(connection.call(wait));
-    await until('the call has arrived', () => isWaiting);
+    await hosts.until(() => isWaiting, 'the call has arrived');
     await hosts.stop('h1');
     expect(await failure).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
   });

@@ -13,7 +13,6 @@ import { describe, it } from 'mocha';
 import { MovedHosts } from '../../src/client/moved-hosts.js';
 import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { ShardClient, SharedConnections } from '../../src/index.js';
-import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
 
@@ -55,7 +54,7 @@ describe('a client of shards', function () {
   it('does not send a command elsewhere that may have been applied', async () => {
     await using service = await new MapService(['h1']).start();
     const tap = new Tap(service.network.client());
-    await using client = new ShardClient({ transport: tap, endpoints: ['mem:h1'], session: false });
+    await using client = new ShardClient({ ...service.connection(), transport: tap, session: false });
     await service.write({ op: 'append', key: 'a', value: 'x' });
     tap.losesResponses = true;
     const error = await client.write('a', append).catch((thrown: unknown) => thrown);
@@ -66,10 +65,10 @@ describe('a client of shards', function () {
   it('withdraws no command from a group that may have applied it', async () => {
     await using service = await new MapService(['h1']).start();
     const tap = new Tap(service.network.client());
-    await using client = new RaftClient({ transport: tap, endpoints: ['mem:h1'] });
+    await using client = new RaftClient({ ...service.connection(), transport: tap });
     tap.losesResponses = true;
     const written = client.write(append);
-    await until('the command is applied', async () => (await service.get('a')) === 'x');
+    await service.until(async () => (await service.get('a')) === 'x', 'the command is applied');
     client.withdraw(new UnavailableError('withdrawn', 'not_applied'), () => true);
     tap.losesResponses = false;
     await written;
@@ -82,7 +81,7 @@ describe('a client of shards', function () {
     const transport: ClientTransport = {
       connect: (address, options) => inner.connect(address === 'mem:tunnel' ? 'mem:h1' : 'mem:nobody', options),
     };
-    await using client = new ShardClient({ transport, endpoints: ['mem:tunnel'] });
+    await using client = new ShardClient({ ...service.connection('tunnel'), transport });
     await client.write('a', append);
     expect(await service.get('a')).to.equal('x');
   });

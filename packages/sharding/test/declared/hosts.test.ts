@@ -1,4 +1,5 @@
 import { defineApp, Table } from '@lolraft/app';
+import { type Clock, systemClock, waitFor } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
@@ -16,7 +17,7 @@ const VALUES = [
 ];
 
 /** Deposits 1 for each owner, again and again. The function that it returns stops that, and gives the balances. */
-function depositing(client: ShardedAppClient<typeof bank1>): () => Promise<number[]> {
+function depositing(client: ShardedAppClient<typeof bank1>, clock: Clock): () => Promise<number[]> {
   let isOver = false;
   const writers = Promise.all(
     OWNERS.map(async (owner) => {
@@ -24,7 +25,7 @@ function depositing(client: ShardedAppClient<typeof bank1>): () => Promise<numbe
       while (!isOver) {
         expect(await client.commands.deposit({ owner, amount: 1 }), owner).to.equal(++count);
         // The memory network would otherwise leave no time for anything else.
-        await new Promise((resolve) => setTimeout(resolve, 1));
+        await waitFor(clock, 1);
       }
       return count;
     }),
@@ -49,7 +50,7 @@ describe('a declared app on shards', function () {
       expect(await client.status()).to.include({ version: 1, timers: 1, failures: 0 });
     };
 
-    const stop = depositing(client);
+    const stop = depositing(client, cluster.service.clock);
     await cluster.admin.split('m');
     await cluster.admin.split('p');
     await expectValues();
@@ -57,7 +58,7 @@ describe('a declared app on shards', function () {
     const balances = await stop();
     await expectValues();
 
-    for (const { host } of cluster.service.hosts.values())
+    for (const { host } of cluster.service.nodes.values())
       for (const { group } of (await cluster.admin.map()).shards) await host.group(group).takeSnapshot();
     await cluster.deploy(sharded1);
     await expectValues();
@@ -77,7 +78,10 @@ describe('a declared app on shards', function () {
     const sharded = shardApp(app, { count: (key) => key });
     await using service = await new DeclaredService().deploy(sharded);
     await service.connect(sharded).commands.count('fig');
-    await until(() => service.lines.filter((line) => line.includes('no majority agrees')).length === 3, 'three logs');
+    await service.service.until(
+      () => service.lines.filter((line) => line.includes('no majority agrees')).length === 3,
+      'three logs',
+    );
     expect(service.divergences.splice(0)).to.have.lengthOf(3);
   });
 
@@ -128,7 +132,7 @@ describe('a declared app on shards', function () {
 
   it('fires each timer once and runs each effect while keys move, and a watch follows its key', async () => {
     const mailed = new Map<string, string>();
-    await using cluster = await new DeclaredService().deploy(sharded1, undefined, (app) =>
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1, undefined, (app) =>
       app.handle('mail', ({ owner, id }, { key }) => mailed.set(key, `${owner} ${id}`)),
     );
     const client = cluster.connect(sharded1);
@@ -170,7 +174,7 @@ describe('a declared app on shards', function () {
     let isDown = true;
     const mailed: string[] = [];
     const runs: string[] = [];
-    await using cluster = await new DeclaredService().deploy(sharded1, undefined, (app) => {
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1, undefined, (app) => {
       const mail = ({ owner }: { owner: string }): void => {
         if (isDown) throw new Error('the mail server is down');
         mailed.push(owner);
@@ -208,10 +212,10 @@ describe('a declared app on shards', function () {
   });
 
   it('survives a rolling deploy under load, with a split and a rollback in the middle', async () => {
-    await using cluster = await new DeclaredService().deploy(sharded1);
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
     const sharded2 = version2();
     const client = cluster.connect(sharded2);
-    const stop = depositing(cluster.connect(sharded1));
+    const stop = depositing(cluster.connect(sharded1), cluster.service.clock);
 
     await cluster.deploy(sharded2, ['h1']);
     await cluster.deploy(sharded2, ['h2']);
@@ -230,7 +234,7 @@ describe('a declared app on shards', function () {
   });
 
   it('migrates keys that move to a newer group, and holds back keys that would stop older code', async () => {
-    await using cluster = await new DeclaredService().deploy(sharded1);
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
     const sharded2 = version2();
     const client = cluster.connect(sharded2);
     const { admin, service } = cluster;
@@ -260,7 +264,7 @@ describe('a declared app on shards', function () {
   });
 
   it('keeps the old version if a migration moves rows to another key', async () => {
-    await using cluster = await new DeclaredService().deploy(sharded1);
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
     const client = cluster.connect(sharded1);
     for (const owner of ['apple', 'fig']) await client.commands.deposit({ owner, amount: owner.length });
     await cluster.deploy(version2((owner, cents) => [owner === 'fig' ? 'apple' : 'fig', { cents }]));

@@ -2,7 +2,7 @@ import { BUILD_VERSIONS, type RaftGroup, type RaftHost, type RestoreSource } fro
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { ShardMap } from '../../src/index.js';
-import { Hosts, RELEASED, until } from '../support/hosts.js';
+import { Hosts, RELEASED } from '../support/hosts.js';
 
 const THREE = ['h1', 'h2', 'h3'];
 const hasStores = ({ epoch, hosts }: ShardMap): boolean =>
@@ -10,8 +10,9 @@ const hasStores = ({ epoch, hosts }: ShardMap): boolean =>
 /** A replica without members never campaigns. */
 const isBlank = (group: RaftGroup): boolean => group.consensusState.configuration.voters.length === 0;
 const leaderOf = (hosts: Hosts, group: string): Promise<RaftGroup> =>
-  until(`a leader of ${group}`, () =>
-    THREE.map((id) => hosts.replica(id, group)).find((replica) => replica?.consensusState.role === 'leader'),
+  hosts.until(
+    () => THREE.map((id) => hosts.replica(id, group)).find((replica) => replica?.consensusState.role === 'leader'),
+    `a leader of ${group}`,
   );
 
 describe('the bootstrap of a shard', function () {
@@ -54,7 +55,7 @@ describe('the bootstrap of a shard', function () {
       { host: 'h3', problem: 'its host has another data directory' },
     ]);
     await hosts.stop('h1');
-    await until('h3 follows or leads', () => (hosts.replica('h3', newer)?.consensusState.commitIndex ?? 0) > 0);
+    await hosts.until(() => (hosts.replica('h3', newer)?.consensusState.commitIndex ?? 0) > 0, 'h3 follows or leads');
   });
 
   it('has no record while a member of the directory is of a released build, and one after its upgrade', async () => {
@@ -111,7 +112,7 @@ describe('a host that has lost its data directory', function () {
       await hosts.wipe('h1');
       await hosts.start(['h1'], { initial: 'existing' });
       for (const group of ['main', 'directory', shard])
-        expect(isBlank(await until(group, () => hosts.replica('h1', group))), group).to.equal(true);
+        expect(isBlank(await hosts.until(() => hosts.replica('h1', group), group)), group).to.equal(true);
     });
 
   it('bootstraps nothing by its first command, even if only a shard has members that know it', async () => {
@@ -120,7 +121,7 @@ describe('a host that has lost its data directory', function () {
     await hosts.wipe('h1');
     await hosts.start(['h1'], { redialTime: 60_000 });
     for (const group of ['main', 'directory'])
-      await until(`${group} gives up its bootstrap`, () => hosts.replica('h1', group)?.consensusState.late);
+      await hosts.until(() => hosts.replica('h1', group)?.consensusState.late, `${group} gives up its bootstrap`);
     expect(hosts.warnings.join()).to.include('h1 has an empty data directory');
   });
 
@@ -130,7 +131,7 @@ describe('a host that has lost its data directory', function () {
     await hosts.place(shard, ['h2', 'h3']);
     await hosts.wipe('h1');
     await hosts.start(['h1'], { initial: 'existing' });
-    await until('h1 has the first group', () => hosts.replica('h1', 'main'));
+    await hosts.until(() => hosts.replica('h1', 'main'), 'h1 has the first group');
     await hosts.stop('h1');
     await hosts.start(['h1']);
     // The leader of the directory may still have been sending to its former member.
@@ -204,7 +205,7 @@ describe('the explicit bootstrap of a sharded service', function () {
     const prepare = (host: RaftHost): void => void host.events.on('groupMissing', ({ group }) => requested.add(group));
     await hosts.start(['h2'], { initial: 'existing', prepare });
     await hosts.start(['h1'], { initial: 'new' });
-    await until('h1 has asked for both groups', () => requested.size === 2);
+    await hosts.until(() => requested.size === 2, 'h1 has asked for both groups');
     await hosts.stop('h2');
     await hosts.start(['h2'], { initial: 'new' });
     await hosts.put('a', 'new');

@@ -1,7 +1,7 @@
 import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Hosts, RELEASED, type StartOptions, until } from '../support/hosts.js';
+import { Hosts, RELEASED, type StartOptions } from '../support/hosts.js';
 import { mapApp } from '../support/map-app.js';
 
 const THREE = ['h1', 'h2', 'h3'];
@@ -16,7 +16,7 @@ const add = (id: string, role: 'voter' | 'learner' = 'voter'): MemberChange => (
 async function grow(hosts: Hosts, ids: readonly string[], changes: readonly MemberChange[]): Promise<void> {
   await hosts.start(ids, { withoutShards: true });
   const main = hosts.replica('h1', 'main')!;
-  await until('h1 leads', () => main.status().role === 'leader' && main.status().appliedIndex > 0);
+  await hosts.until(() => main.status().role === 'leader' && main.status().appliedIndex > 0, 'h1 leads');
   await main.changeMembership(changes);
 }
 
@@ -44,11 +44,17 @@ describe('the conversion of a service without shards', function () {
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble });
     await grow(hosts, THREE, [add('h2'), add('h3')]);
     await restart(hosts, ['h1', 'h2']);
-    await until('a host waits for h3', () => has('h3 still runs without shards') || hosts.replica('h1', 'directory'));
+    await hosts.until(
+      () => has('h3 still runs without shards') || hosts.replica('h1', 'directory'),
+      'a host waits for h3',
+    );
     for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
     expect(hosts.duties('h2')?.monitor().placement.groups(), 'what h2 needs to be ready').to.deep.equal(['main']);
-    await until('h1 has a note', () => hosts.duties('h1')?.conversionProblem?.includes('h3 still runs'));
-    await until('an admin sees it', async () => (await hosts.admin.conversionProblem())?.includes('h3 still runs'));
+    await hosts.until(() => hosts.duties('h1')?.conversionProblem?.includes('h3 still runs'), 'h1 has a note');
+    await hosts.until(
+      async () => (await hosts.admin.conversionProblem())?.includes('h3 still runs'),
+      'an admin sees it',
+    );
     await hosts.start(['h4']);
     expect(hosts.duties('h4')?.monitor().placement.groups(), 'h4 is no member').to.equal(undefined);
     await hosts.stop('h4');
@@ -71,7 +77,7 @@ describe('the conversion of a service without shards', function () {
     obstacle = 'keys are protected';
     await hosts.start(['h2']);
     await restart(hosts, ['h3']);
-    await until('the app has refused', () => has('keys are protected'));
+    await hosts.until(() => has('keys are protected'), 'the app has refused');
     for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
     obstacle = undefined;
     await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
@@ -94,12 +100,12 @@ describe('the conversion of a service without shards', function () {
     await hosts.stop('h1');
     await restart(hosts, ['h2', 'h3']);
     const isCutting = async (): Promise<boolean> => (await hosts.admin.map()).shards.length > 1;
-    await until('the cut waits for h4', async () => has('h4 still runs without shards') || (await isCutting()));
+    await hosts.until(async () => has('h4 still runs without shards') || (await isCutting()), 'the cut waits for h4');
     expect(await isCutting()).to.equal(false);
-    await until('the page names h4', async () => {
+    await hosts.until(async () => {
       const report = await hosts.duties('h2')?.statusSource()(new AbortController().signal);
       return report?.problems.some(({ text }) => text === 'the conversion to shards waits for h4');
-    });
+    }, 'the page names h4');
     await restart(hosts, ['h4']);
     const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
     expect(groups['directory']?.hosts).to.deep.equal(['h2', 'h3']);
@@ -120,7 +126,7 @@ describe('the conversion of a service without shards', function () {
         expect(plan).to.deep.equal([{ group: 'main', from: 'h2', hosts: ['h1'], reason: 'host leaves' }]);
         await admin.apply(plan);
       }
-      await until('h2 has deleted its replica', () => hosts.replica('h2', 'main') === undefined);
+      await hosts.until(() => hosts.replica('h2', 'main') === undefined, 'h2 has deleted its replica');
       expect(hosts.replica('h1', 'main')?.status().membership.members).to.have.lengthOf(1);
       await admin.configure({ automatic: false });
       await admin.drain('h2', false);
@@ -147,7 +153,7 @@ describe('the conversion of a service without shards', function () {
     };
     await hosts.start(['h2'], { prepare });
     const directory = (): unknown => hosts.replica('h2', 'directory');
-    await until('h2 has had its chances', () => attempts > 40 || hosts.hasNote('h2') || directory());
+    await hosts.until(() => attempts > 40 || hosts.hasNote('h2') || directory(), 'h2 has had its chances');
     expect(directory()).to.equal(undefined);
   });
 });

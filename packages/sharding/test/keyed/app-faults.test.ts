@@ -55,7 +55,7 @@ describe('a throw in apply of a sharded app', () => {
     const lines: string[] = [];
     const options = { app: () => keyedApp(stock, { log: (line) => lines.push(line) }) };
     await using service = await new MapService(['h1']).start(['h1'], options);
-    await using client = new KeyedClient(stock, { transport: service.network.client(), endpoints: ['mem:h1'] });
+    await using client = new KeyedClient(stock, service.connection('h1'));
     const error = await client.write({ item: 'figs', add: -1 }).catch((thrown: unknown) => thrown);
     expect(error)
       .to.be.instanceOf(AppError)

@@ -82,11 +82,11 @@ describe('a keyed app', () => {
     this.timeout(60_000);
     await using service = new MapService(['h1']);
     await service.start(['h1'], { app: () => keyedApp(stock) });
-    await using client = new KeyedClient(stock, { transport: service.network.client(), endpoints: ['mem:h1'] });
+    await using client = new KeyedClient(stock, service.connection('h1'));
     const names = Array.from({ length: 2_100 }, (_, i) => `item ${String(i).padStart(4, '0')}`);
     await Promise.all(names.map((item) => client.write({ item, add: 1 })));
-    await service.hosts.get('h1')!.directory.change({ type: 'move', range: { from: 'item 1500' }, to: ['h1'] });
-    await service.until('it is split', ({ moves, shards }) => moves.length === 0 && shards.length === 2);
+    await service.nodes.get('h1')!.directory.change({ type: 'move', range: { from: 'item 1500' }, to: ['h1'] });
+    await service.untilMap('it is split', ({ moves, shards }) => moves.length === 0 && shards.length === 2);
     const seen: string[] = [];
     for await (const [item] of client.entries()) seen.push(item);
     expect(seen).to.deep.equal(names);

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ServiceHealth, type ShardGroup, type ShardMap, type ShardMetrics } from '../../src/index.js';
 import { shardMetrics } from '../../src/monitor/shard-metrics.js';
 import { settledGroups } from '../../src/monitor/shard-monitor.js';
-import { Hosts, until } from '../support/hosts.js';
+import { Hosts } from '../support/hosts.js';
 
 const THREE = ['h1', 'h2', 'h3'];
 
@@ -52,10 +52,13 @@ describe('the monitor of a host', function () {
     await hosts.untilHealthy(3, ({ map }) => map.shards.length === 2);
     await hosts.start(['h4', 'h5']);
     const untilShown = (id: string, expected: Record<string, number>): Promise<true> =>
-      until(`${id} shows ${JSON.stringify(expected)}`, () => {
-        const shown = figures(hosts.duties(id)?.monitor().metrics);
-        return Object.entries(expected).every(([name, value]) => shown[name] === value);
-      });
+      hosts.until(
+        () => {
+          const shown = figures(hosts.duties(id)?.monitor().metrics);
+          return Object.entries(expected).every(([name, value]) => shown[name] === value);
+        },
+        `${id} shows ${JSON.stringify(expected)}`,
+      );
     await untilShown('h1', {
       ...{ known: 1, ranges: 2, unavailable: 0, under_replicated: 0, directory_available: 1 },
       ...{ hosts: 5, hosts_down: 0, moves: 0, placements: 0, automatic: 1 },

@@ -7,7 +7,7 @@ import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/st
 import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';
 import { healthOf } from '../../src/survey/health.js';
 import type { HostReport, ReplicaReport } from '../../src/survey/reports.js';
-import { Hosts, until } from '../support/hosts.js';
+import { Hosts } from '../support/hosts.js';
 import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 import { MapService } from '../support/service.js';
 
@@ -80,10 +80,10 @@ describe('the status page of a sharded service', () => {
     await Promise.all([hosts.wipe('h2'), hosts.wipe('h3')]);
     await hosts.start(['h2', 'h3'], { initial: 'existing' });
     for (const id of ['h1', 'h2'])
-      await until(`${id} advises it`, async () => {
+      await hosts.until(async () => {
         const text = JSON.stringify(await hosts.duties(id)?.statusSource()(signal));
         return text.includes('raftctl recover --host h2 --host h3') && !text.includes('are down');
-      });
+      }, `${id} advises it`);
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
     await hosts.put('a', '1');
   });
@@ -215,18 +215,18 @@ describe('the status page of a sharded service', () => {
 
   it('shows a quiescent shard as healthy, and does not wake it', async () => {
     await using service = await new MapService().start(undefined, { consensus: { rest: true } });
-    await service.until('there is a map', ({ epoch }) => epoch > 0);
-    const hosts = [...service.hosts.values()];
+    await service.untilMap('there is a map', ({ epoch }) => epoch > 0);
+    const hosts = service.running;
     const isQuiescent = (): boolean =>
       hosts.every(({ host }) => {
         const { leadership, atRest } = host.group('main').consensusState;
         return leadership === undefined ? atRest : leadership.heartbeatAt === Infinity;
       });
     // Background work may wake the shard now and then. A survey that wakes it would do so every time.
-    await until('a survey leaves the shard quiescent', async () => {
+    await service.until(async () => {
       if (!isQuiescent()) return false;
       const reports = await Promise.all(hosts.map((host) => host.statusSource()(signal)));
       return isQuiescent() && reports.every(({ problems }) => problems.length === 0);
-    });
+    }, 'a survey leaves the shard quiescent');
   });
 });

@@ -8,7 +8,7 @@ import { MapService } from '../support/service.js';
 describe('the leaders of groups', () => {
   const isAtRest = ({ epoch, moves }: ShardMap): boolean => epoch > 0 && moves.length === 0;
   const leadersOn = (service: MapService, id: string): string[] =>
-    [...service.hosts.get(id)!.host.groups.values()]
+    [...service.nodes.get(id)!.host.groups.values()]
       .filter(({ consensusState }) => consensusState.role === 'leader')
       .map((group) => group.id);
 
@@ -16,29 +16,31 @@ describe('the leaders of groups', () => {
     await using service = new MapService();
     await service.start(['h1', 'h2', 'h3'], { times: { interval: 20, spreadLeaders: 100 } });
     for (const from of ['b', 'd', 'f', 'h']) {
-      const map = await service.until('nothing is under way', isAtRest);
-      await service.hosts.get('h1')!.directory.change({ type: 'move', range: { from }, to: placeNew(map) });
+      const map = await service.untilMap('nothing is under way', isAtRest);
+      await service.nodes.get('h1')!.directory.change({ type: 'move', range: { from }, to: placeNew(map) });
     }
-    const { groups } = await service.until('all shards are there', (map) => isAtRest(map) && map.shards.length === 5);
+    const { groups } = await service.untilMap(
+      'all shards are there',
+      (map) => isAtRest(map) && map.shards.length === 5,
+    );
     const ids = Object.keys(groups);
     expect(ids).to.have.length(6);
 
     const chosen = ids.at(-1) ?? '';
     await using client = new RaftClient({
       ...{
-        transport: service.network.client(),
-        endpoints: ['mem:h1', 'mem:h2', 'mem:h3'],
+        ...service.connection('h1', 'h2', 'h3'),
         group: chosen,
         timeout: 60_000,
       },
     });
     await client.changeMembership([{ type: 'prioritize', id: nodeId('h1'), priority: 1 }]);
-    await service.until('the chosen host leads it', () => leadersOn(service, 'h1').includes(chosen));
+    await service.untilMap('the chosen host leads it', () => leadersOn(service, 'h1').includes(chosen));
     // All other groups too: only leader balancing moves them away again.
-    for (const { host } of service.hosts.values())
+    for (const { host } of service.nodes.values())
       for (const each of host.groups.values())
         if (each.consensusState.role === 'leader') await each.transferLeadership(nodeId('h1')).catch(() => undefined);
-    await service.until('leaders are balanced', () =>
+    await service.untilMap('leaders are balanced', () =>
       ['h1', 'h2', 'h3'].every((id) => leadersOn(service, id).length === 2),
     );
     expect(leadersOn(service, 'h1')).to.include(chosen);

@@ -2,7 +2,7 @@ import { membersOf, RaftError, type RaftHost } from '@lolraft/raft-core';
 import { SimRandom } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Hosts, until } from '../support/hosts.js';
+import { Hosts } from '../support/hosts.js';
 
 const SEEDS = Number(process.env['LOL_RECONCILE_SEEDS'] ?? 1);
 const FIRST = Number(process.env['FIRST'] ?? 1);
@@ -52,10 +52,10 @@ async function run(seed: number, log: string[]): Promise<void> {
   const changes = (count: number): Promise<unknown> => {
     const end = hosts.admin.map().then(({ epoch }) => epoch + count);
     // A service that has nothing to do is healthy instead.
-    return until('the map changes', async () => {
+    return hosts.until(async () => {
       const { map, groups } = await hosts.admin.health();
       return map.epoch >= (await end) || groups.every(({ state }) => state === 'healthy');
-    });
+    }, 'the map changes');
   };
   const events: Record<string, (id: string) => Promise<unknown>> = {
     async restart(id) {

@@ -3,7 +3,7 @@ import { AppError, nodeId, type RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin, type ShardMap, type ShardPolicy } from '../../src/index.js';
-import { Hosts, RELEASED, until } from '../support/hosts.js';
+import { Hosts, RELEASED } from '../support/hosts.js';
 
 const THREE = ['h1', 'h2', 'h3'];
 const MANUAL = { policy: { automatic: false } };
@@ -56,7 +56,7 @@ describe('an automatic service', function () {
     await hosts.untilHealthy(3, ({ map }) => on(map, 'h4').length === 2);
     await hosts.admin.drain('h4');
     await hosts.untilHealthy(3, ({ map }) => on(map, 'h4').length === 0);
-    await until('h4 has deleted its replicas', () => hosts.host('h4')?.listGroups().length === 0);
+    await hosts.until(() => hosts.host('h4')?.listGroups().length === 0, 'h4 has deleted its replicas');
     await hosts.stop('h1');
     await expectKeys(hosts);
   });
@@ -82,15 +82,19 @@ describe('a service that is not automatic', function () {
     await using hosts = await started(MANUAL.policy);
     await hosts.wipe('h3');
     await hosts.start(['h3'], { initial: 'existing' });
-    await until('each group has a leader, and lacks a replica', async () =>
-      (await hosts.admin.health()).groups.every(({ state }) => state === 'under-replicated'),
+    await hosts.until(
+      async () => (await hosts.admin.health()).groups.every(({ state }) => state === 'under-replicated'),
+      'each group has a leader, and lacks a replica',
     );
     expect(await hosts.admin.obstacles()).to.include('main has no working replica on h3');
     expect(await hosts.admin.renew('h3')).to.equal(true);
     expect(await hosts.admin.renew('h3')).to.equal(false);
     await hosts.wipe('h2');
     const renewal = hosts.admin.renew('h2');
-    await until('h2 has no vote', () => hosts.replica('h1', 'main')?.consensusState.configuration.voters.length === 2);
+    await hosts.until(
+      () => hosts.replica('h1', 'main')?.consensusState.configuration.voters.length === 2,
+      'h2 has no vote',
+    );
     await hosts.start(['h2'], { initial: 'existing' });
     await renewal;
     await hosts.stop('h1');
@@ -132,10 +136,12 @@ describe('a service that is not automatic', function () {
     await hosts.admin.drain('h4');
     expect((await applying).message).to.include('was cancelled');
     await hosts.admin.forget('h4');
-    await until('no group has h4 as a learner', () =>
-      [...(hosts.host('h1')?.groups.values() ?? [])].every(
-        ({ consensusState }) => consensusState.configuration.learners.length === 0,
-      ),
+    await hosts.until(
+      () =>
+        [...(hosts.host('h1')?.groups.values() ?? [])].every(
+          ({ consensusState }) => consensusState.configuration.learners.length === 0,
+        ),
+      'no group has h4 as a learner',
     );
   });
 
@@ -155,7 +161,7 @@ describe('a service that is not automatic', function () {
 
   it('takes over a change of members that an administrator has made', async () => {
     await using hosts = await started(MANUAL.policy);
-    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1', 'mem:h2'] });
+    await using client = new RaftClient(hosts.connection('h1', 'h2'));
     await client.changeMembership([{ type: 'remove', id: nodeId('h3') }]);
     await hosts.untilMap('has the change', ({ groups }) => groups['main']?.left.includes('h3') === true);
     expect(await hosts.admin.plan()).to.deep.include({
@@ -186,14 +192,14 @@ describe('a host', function () {
     await hosts.stop('h4');
     for (const id of THREE) await hosts.wipe(id);
     await hosts.start(THREE, { cuts: () => ['b', 'c', 'd'], withoutRecovery: true });
-    await using admin = new ShardAdmin({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
-    await until(
-      'the second map is past the shard',
+    await using admin = new ShardAdmin(hosts.connection('h1'));
+    await hosts.until(
       async () => `shard-${(await admin.map()).epoch}`.localeCompare(shard, 'en', { numeric: true }) > 0,
+      'the second map is past the shard',
     );
     const errors: unknown[] = [];
     await hosts.start(['h4'], { onTrouble: (_, error) => errors.push(String(error)) });
-    await until('h4 has read the map twice', () => errors.length > 1);
+    await hosts.until(() => errors.length > 1, 'h4 has read the map twice');
     expect(errors[0]).to.include('belongs to another map');
     expect(hosts.replica('h4', shard)?.consensusState.log.lastIndex).to.be.above(0);
     expect((await admin.map()).hosts).not.to.have.property('h4');
@@ -218,11 +224,10 @@ describe('a service of a released build', function () {
     await hosts.start(THREE);
     expect((await failureOf(hosts.admin.configure({ automatic: true }))).code).to.equal('CLUSTER_VERSION');
     await using client = new RaftClient({
-      transport: hosts.network.client(),
-      endpoints: ['mem:h1'],
+      ...hosts.connection('h1'),
       group: 'directory',
     });
-    await until('the version is raised', () => client.raiseClusterVersion(5).catch(() => false));
+    await hosts.until(() => client.raiseClusterVersion(5).catch(() => false), 'the version is raised');
     expect((await hosts.untilMap('has an id', ({ id }) => id !== undefined)).policy).to.equal(undefined);
     await hosts.start(['h4']);
     await hosts.admin.configure({ automatic: true, balanceAfter: 50, replicas: 4 });

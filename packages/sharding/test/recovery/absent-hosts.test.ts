@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin } from '../../src/index.js';
 import { callRecovery } from '../../src/recovery/recovery-service.js';
-import { type Hosts, until } from '../support/hosts.js';
+import type { Hosts } from '../support/hosts.js';
 import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
 const ALL = { hosts: [...THREE, 'h5'] };
@@ -13,7 +13,7 @@ async function withoutMap(): Promise<[Hosts, string]> {
   const [hosts, group] = await started(['h5']);
   await hosts.split('t', ['h4']);
   await hosts.put('n', 'only on h5');
-  await until('the move has ended on h5', async () => (await hosts.admin.map()).moves.length === 0);
+  await hosts.until(async () => (await hosts.admin.map()).moves.length === 0, 'the move has ended on h5');
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
   await hosts.start(['h4']);
@@ -63,7 +63,7 @@ describe('a host that is down during a recovery of the directory', function () {
     await untilExcluded(hosts, 'h2');
     await hosts.stop('h1', 'h2');
     await hosts.start(['h3']);
-    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h3'] });
+    await using client = new RaftClient(hosts.connection('h3'));
     await callRecovery(client, 'mem:h3', 'EnterGeneration', generation + 1, 10_000);
     await hosts.start(['h2']);
     await untilExcluded(hosts, 'h3');
@@ -74,7 +74,7 @@ describe('a host that is down during a recovery of the directory', function () {
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     const { map } = await hosts.admin.recover({ hosts: ['h2', 'h3'] });
-    await until('h4 follows the map', () => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= map!.epoch);
+    await hosts.until(() => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= map!.epoch, 'h4 follows the map');
     await hosts.stop('h1', 'h4');
     await hosts.start(['h2', 'h3']);
     await hosts.directory('h2').read();
@@ -100,7 +100,7 @@ describe('a recovery that waits for a dead host', function () {
       if (address === 'mem:h5') await (split ??= hosts.split('f', THREE));
       return inner.connect(address, options);
     };
-    await using admin = new ShardAdmin({ transport: { connect }, endpoints: ['mem:h1'] });
+    await using admin = new ShardAdmin({ ...hosts.connection('h1'), transport: { connect } });
     const { recovered } = await admin.recover({ hosts: ['h5'], allowEmpty: true });
     await split;
     expect(recovered.map((each) => each.group)).to.deep.equal([group]);
@@ -119,8 +119,8 @@ describe('hosts that no survivor knows', function () {
     for (const group of Object.keys((await hosts.admin.map()).groups)) await hosts.place(group, ['h2', 'h4', 'h5']);
     for (const id of ['h2', 'h3']) await hosts.wipe(id);
     await hosts.start(['h1']);
-    await until('h1 knows h4', () => hosts.directory('h1').known.hosts['h4']);
-    await using admin = new ShardAdmin({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await hosts.until(() => hosts.directory('h1').known.hosts['h4'], 'h1 knows h4');
+    await using admin = new ShardAdmin(hosts.connection('h1'));
     expect(await refusalOf(admin.recover({ hosts: ['h2', 'h3'] }))).to.include('nothing to recover');
   });
 
@@ -144,7 +144,7 @@ describe('hosts that no survivor knows', function () {
           ?.listGroups()
           .map(({ state }) => state) ?? [];
       for (const id of ['h4', 'h5']) {
-        await until(`${id} has stopped its groups`, () => statesOn(id).every((state) => state === 'stopped'));
+        await hosts.until(() => statesOn(id).every((state) => state === 'stopped'), `${id} has stopped its groups`);
         expect(statesOn(id)).to.have.length(moved.length);
         expect(hosts.duties(id)?.problem).to.include(`recovered without ${id}`);
       }

@@ -4,7 +4,6 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readShards, ShardClient } from '../../src/index.js';
 import { recover } from '../../src/recovery/recover.js';
-import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started } from '../support/recovery.js';
 
@@ -18,12 +17,12 @@ describe('after a recovery', function () {
     const group = await hosts.split('t', ['h2', 'h3', 'h4']);
     await hosts.put('z', 'third');
     const lastIndexOn = (id: string): number => hosts.replica(id, group)?.status().lastIndex ?? 0;
-    await until('h4 has the write', () => lastIndexOn('h4') >= Math.max(lastIndexOn('h2'), lastIndexOn('h3')));
+    await hosts.until(() => lastIndexOn('h4') >= Math.max(lastIndexOn('h2'), lastIndexOn('h3')), 'h4 has the write');
     await hosts.stop('h2', 'h3', 'h5', 'h4');
     await hosts.start(['h1', 'h4']);
     const lost = { hosts: ['h2', 'h3', 'h5'] };
     expect((await hosts.admin.recover(lost)).waiting).to.include(group);
-    const client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'], timeout: 1_000 });
+    const client = new ShardClient({ ...hosts.connection('h1'), timeout: 1_000 });
     const options = { timeout: 1_000, signal: new AbortController().signal, onProgress: () => undefined };
     const saved: string[] = [];
     const backup = readShards(client, async ({ range }) => void saved.push(range.from), options);
@@ -31,8 +30,8 @@ describe('after a recovery', function () {
     expect(saved.filter((from) => from >= 'm')).to.deep.equal([]);
     await client.close();
     // No event shows that a group is not removed. These hosts remove an empty one after 50 ms.
-    const begun = performance.now();
-    await until('an empty group would be removed', () => performance.now() - begun > 1_500);
+    const begun = hosts.clock.now();
+    await hosts.until(() => hosts.clock.now() - begun > 1_500, 'an empty group would be removed');
     await hosts.admin.recover({ ...lost, allowEmpty: true });
     expect(await hosts.get('z')).to.equal('third');
   });
@@ -42,7 +41,7 @@ describe('after a recovery', function () {
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
-    await using client = new ShardClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await using client = new ShardClient(hosts.connection('h1'));
     for (const key of ['a', 'z']) await client.write(key, mapCodec.command.encode({ op: 'put', key, value: 'later' }));
     await hosts.admin.configure({ maxChanges: 2 });
     for (const id of ['directory', 'main', group]) await hosts.replica('h1', id)?.takeSnapshot();
@@ -57,7 +56,7 @@ describe('after a recovery', function () {
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     const { epoch = 0 } = (await hosts.admin.recover({ hosts: ['h2', 'h3'] })).map ?? {};
-    await until('h4 has noted the recovery', () => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= epoch);
+    await hosts.until(() => JSON.parse(hosts.host('h4')?.note ?? '{}').epoch >= epoch, 'h4 has noted the recovery');
     await hosts.stop('h1', 'h4', 'h5');
     await hosts.start(['h4']);
     const { map } = await hosts.admin.recover({ hosts: ['h1', 'h5'], allowEmpty: true });
@@ -68,15 +67,15 @@ describe('after a recovery', function () {
     const [service, group] = await started(['h1', 'h4', 'h5']);
     await using hosts = service;
     await hosts.stop('h4', 'h5');
-    await until(
-      'h1 has noticed',
+    await hosts.until(
       () =>
         hosts
           .replica('h1', group)
           ?.status()
           .peers.filter((p) => p.connected).length === 0,
+      'h1 has noticed',
     );
-    const connection = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    const connection = hosts.connection('h1');
     const refusal = await refusalOf(recover(connection, { hosts: ['h4', 'h5'], onlySettles: true }));
     expect(refusal).to.include(`group ${group} has lost its majority`);
     expect(hosts.replica('h1', group)?.consensusState.configuration.voters).to.have.length(3);
@@ -96,7 +95,7 @@ describe('after a recovery', function () {
   it('a lost host that is a learner is drained, and not forgotten', async () => {
     const [service] = await started(['h4']);
     await using hosts = service;
-    await using main = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await using main = new RaftClient(hosts.connection('h1'));
     await hosts.host('h4')!.createGroup('main', { ...hosts.duties('h4')!.storedGroups('main'), initial: 'existing' });
     await main.changeMembership([{ type: 'add', id: nodeId('h4'), address: 'mem:h4', role: 'learner' }]);
     await hosts.wipe('h4');
@@ -117,7 +116,7 @@ describe('after a recovery', function () {
     };
     try {
       const refusal = refusalOf(hosts.admin.split('t', { hosts: ['h4', 'h5'], timeout: 60_000 }));
-      await until('the move has switched', () => stopped !== undefined);
+      await hosts.until(() => stopped !== undefined, 'the move has switched');
       await stopped;
       await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true });
       expect(await refusal).to.include('was cancelled');

@@ -10,11 +10,11 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { DirectoryClient, EMPTY_MAP, encodeOrder, ShardAdmin } from '../../src/index.js';
 import { assignRanges } from '../../src/recovery/assign-ranges.js';
-import { type Hosts, until } from '../support/hosts.js';
+import type { Hosts } from '../support/hosts.js';
 import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
-async function openSession(...replicas: readonly (RaftGroup | undefined)[]): Promise<number> {
-  const leader = await until('one leads', () => replicas.find((each) => each?.consensusState.role === 'leader'));
+async function openSession(hosts: Hosts, ...replicas: readonly (RaftGroup | undefined)[]): Promise<number> {
+  const leader = await hosts.until(() => replicas.find((each) => each?.consensusState.role === 'leader'), 'one leads');
   return (await leader.session('open', 0)).session;
 }
 
@@ -60,7 +60,7 @@ describe('ShardAdmin.recover', function () {
     await hosts.untilHealthy();
     await hosts.admin.configure({ automatic: false });
     await hosts.start(['h4', 'h5']);
-    await until('they are deleted', () => ['h4', 'h5'].every((id) => hosts.host(id)?.listGroups().length === 0));
+    await hosts.until(() => ['h4', 'h5'].every((id) => hosts.host(id)?.listGroups().length === 0), 'they are deleted');
     await hosts.stop('h3');
     expect(await keysOf(hosts)).to.deep.equal(['first', 'third']);
   });
@@ -105,7 +105,10 @@ describe('ShardAdmin.recover', function () {
     await hosts.stop('h4', 'h5');
     for (const id of THREE) await hosts.wipe(id);
     await hosts.start(THREE);
-    await until('there is a second map', () => THREE.every((id) => hosts.host(id)?.note?.includes('"map"') === true));
+    await hosts.until(
+      () => THREE.every((id) => hosts.host(id)?.note?.includes('"map"') === true),
+      'there is a second map',
+    );
     await hosts.start(['h4', 'h5']);
     expect(await refusalOf(hosts.admin.recover({ hosts: THREE }))).to.include('follow another map');
     for (const id of THREE) await hosts.wipe(id);
@@ -123,7 +126,7 @@ describe('ShardAdmin.recover', function () {
     const [service, group] = await started(['h3', 'h4', 'h5']);
     await using hosts = service;
     await hosts.stop('h3');
-    const lostSession = await openSession(hosts.replica('h4', group), hosts.replica('h5', group));
+    const lostSession = await openSession(hosts, hosts.replica('h4', group), hosts.replica('h5', group));
     await hosts.admin.move({ from: 'x' }, 'main');
     await hosts.put('z', 'third');
     await hosts.stop('h4', 'h5');
@@ -132,7 +135,7 @@ describe('ShardAdmin.recover', function () {
     expect(map?.shards.map((shard) => shard.group)).to.deep.equal(['main', group, 'main']);
     const survivor = hosts.replica('h3', group);
     // The log passes the index of the lost session again.
-    const sessions = await Promise.all(Array.from({ length: 5 }, () => openSession(survivor)));
+    const sessions = await Promise.all(Array.from({ length: 5 }, () => openSession(hosts, survivor)));
     expect(Math.min(...sessions)).to.be.above(lostSession + 2 ** 40);
     for (const session of sessions) await survivor?.session('keep', session);
     await hosts.admin.merge('m');
@@ -142,7 +145,10 @@ describe('ShardAdmin.recover', function () {
   it('stops old members that come back as a majority, and reach only a host without their groups', async () => {
     const [service] = await started(THREE, ['h4']);
     await using hosts = service;
-    await until('the notes have h4', () => THREE.every((id) => hosts.host(id)?.note?.includes('mem:h4') === true));
+    await hosts.until(
+      () => THREE.every((id) => hosts.host(id)?.note?.includes('mem:h4') === true),
+      'the notes have h4',
+    );
     await hosts.stop('h2', 'h3');
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
     await hosts.stop('h1');
@@ -152,7 +158,10 @@ describe('ShardAdmin.recover', function () {
         .host(id)
         ?.listGroups()
         .map(({ state }) => state) ?? [];
-    await until('all are stopped', () => ['h2', 'h3'].every((id) => statesOf(id).join() === 'stopped,stopped,stopped'));
+    await hosts.until(
+      () => ['h2', 'h3'].every((id) => statesOf(id).join() === 'stopped,stopped,stopped'),
+      'all are stopped',
+    );
     await hosts.start(['h1']);
     expect(await keysOf(hosts)).to.deep.equal(['first', 'second']);
     for (const id of ['h2', 'h3']) await untilExcluded(hosts, id);
@@ -164,9 +173,9 @@ describe('ShardAdmin.recover', function () {
     await using hosts = service;
     await hosts.stop('h1');
     await hosts.put('z', 'third');
-    await until(
-      'h4 has it',
+    await hosts.until(
       () => new Set(all.slice(1).map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
+      'h4 has it',
     );
     await hosts.stop('h2', 'h3', 'h5');
     await hosts.start(['h1']);
@@ -195,10 +204,12 @@ describe('ShardAdmin.recover', function () {
     const [service, earlier] = await started(['h4', 'h5']);
     await using hosts = service;
     const second = await hosts.split('f', THREE);
-    await until('h1 has the split', () =>
-      ['main', 'directory', second].every(
-        (group) => new Set(THREE.map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
-      ),
+    await hosts.until(
+      () =>
+        ['main', 'directory', second].every(
+          (group) => new Set(THREE.map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
+        ),
+      'h1 has the split',
     );
     await hosts.stop('h5');
     expect((await hosts.admin.recover({ hosts: ['h5'] })).recovered.map(({ group }) => group)).to.deep.equal([earlier]);
@@ -216,7 +227,7 @@ describe('ShardAdmin.recover', function () {
         return connection;
       },
     };
-    await using interrupted = new ShardAdmin({ transport, endpoints: ['mem:h1'] });
+    await using interrupted = new ShardAdmin({ ...hosts.connection('h1'), transport });
     const lost = { hosts: ['h2', 'h3'] };
     expect(await refusalOf(interrupted.recover(lost))).to.include('interrupted');
     const { recovered } = await hosts.admin.recover(lost);
@@ -229,7 +240,7 @@ describe('ShardAdmin.recover', function () {
     await hosts.stop('h4', 'h5');
     await refusalOf(hosts.admin.move({ from: '', to: 'c' }, group, { timeout: 1 }));
     const { id: move, range } = (await hosts.admin.map()).moves[0] ?? expect.fail();
-    const connection = { transport: hosts.network.client(), endpoints: ['mem:h1'] };
+    const connection = hosts.connection('h1');
     await using directory = new DirectoryClient(connection);
     await using source = new RaftClient({ ...connection, group: 'main' });
     await source.write(encodeOrder({ type: 'leave', move, range }));
@@ -246,12 +257,12 @@ describe('ShardAdmin.recover', function () {
     await hosts.stop('h4', 'h5');
     await hosts.admin.recover({ hosts: ['h4', 'h5'] });
     await hosts.place(group, ['h1', 'h3']);
-    await until('h3 knows the commit', () => hosts.replica('h3', group)?.status().membership.committed);
+    await hosts.until(() => hosts.replica('h3', group)?.status().membership.committed, 'h3 knows the commit');
     // Without other hosts and their maps, only the replica on h3 can tell them.
     await hosts.stop('h1', 'h2', 'h3');
     await hosts.start(['h3']);
     await hosts.start(['h4']);
-    await until('h4 is notified', () => hosts.replica('h4', group)?.failure?.code === 'REMOVED');
+    await hosts.until(() => hosts.replica('h4', group)?.failure?.code === 'REMOVED', 'h4 is notified');
   });
 
   it('ends a split whose new group has no data yet, without permission to lose keys', async () => {

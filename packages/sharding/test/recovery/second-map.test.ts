@@ -2,7 +2,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { callRecovery } from '../../src/recovery/recovery-service.js';
-import { type Hosts, until } from '../support/hosts.js';
+import type { Hosts } from '../support/hosts.js';
 import { started, THREE } from '../support/recovery.js';
 
 const GROUPS = ['main', 'directory'];
@@ -11,8 +11,9 @@ const failuresOf = (hosts: Hosts, ids: readonly string[]): (string | undefined)[
   ids.flatMap((id) => GROUPS.map((group) => hosts.replica(id, group)?.failure?.message));
 
 const untilStopped = (hosts: Hosts, ids: readonly string[]): Promise<boolean> =>
-  until('the second map has stopped', () =>
-    failuresOf(hosts, ids).every((failure) => failure?.includes('has bootstrapped a second cluster')),
+  hosts.until(
+    () => failuresOf(hosts, ids).every((failure) => failure?.includes('has bootstrapped a second cluster')),
+    'the second map has stopped',
   );
 
 /** The keys from "m" on are on h4 and h5, which are down. The given hosts have bootstrapped a second map. */
@@ -21,7 +22,7 @@ async function withSecondMap(ids: readonly string[]): Promise<Hosts> {
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
   await hosts.start(ids);
-  await until('there is a second map', () => ids.every((id) => hosts.host(id)?.note?.includes('"map"')));
+  await hosts.until(() => ids.every((id) => hosts.host(id)?.note?.includes('"map"')), 'there is a second map');
   return hosts;
 }
 
@@ -38,8 +39,9 @@ describe('initial members that lose their disks together', function () {
       await Promise.all(THREE.map((id) => hosts.wipe(id)));
       // The hosts listen for longer than the test may take, so only the other hosts end their bootstrap.
       await hosts.start(THREE, { redialTime: 600_000 });
-      await until('none can bootstrap', () =>
-        THREE.every((id) => GROUPS.every((group) => hosts.replica(id, group)?.consensusState.late)),
+      await hosts.until(
+        () => THREE.every((id) => GROUPS.every((group) => hosts.replica(id, group)?.consensusState.late)),
+        'none can bootstrap',
       );
       expect(hosts.warnings.join('\n')).to.include('bootstraps nothing');
 
@@ -80,7 +82,7 @@ describe('a host that receives a map claim', function () {
   it('goes on if the map is its own, or has no id, or if the sender is of another cluster or of its map', async () => {
     const [service] = await started(['h4', 'h5']);
     await using hosts = service;
-    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await using client = new RaftClient(hosts.connection('h1'));
     const claim = { host: 'h9', cluster: hosts.host('h1')?.clusterId ?? '', map: 'f'.repeat(32) };
     const { id } = await hosts.admin.map();
     for (const change of [{ map: id }, { map: undefined }, { cluster: '0'.repeat(32) }, { host: 'h2' }]) {
@@ -96,7 +98,7 @@ describe('a host that receives a map claim', function () {
     await using hosts = service;
     await hosts.stop('h2', 'h3');
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
-    await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
+    await using client = new RaftClient(hosts.connection('h1'));
     const claim = { host: 'h9', cluster: hosts.host('h1')?.clusterId ?? '', map: 'f'.repeat(32) };
     await callRecovery(client, 'mem:h1', 'CompareMaps', claim, 30_000);
     expect(hosts.warnings.join('\n')).not.to.include('second map');

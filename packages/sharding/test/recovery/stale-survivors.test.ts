@@ -3,16 +3,16 @@ import { unwrapResponse, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NOT_HERE } from '../../src/index.js';
-import { type Hosts, until } from '../support/hosts.js';
+import type { Hosts } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';
 
 const LOST = { hosts: ['h2', 'h3'] };
 
 function untilReplicated(hosts: Hosts, group: string, on: readonly string[]): Promise<boolean> {
-  return until(
-    'all have the log',
+  return hosts.until(
     () => new Set(on.map((id) => hosts.replica(id, group)?.status().lastIndex)).size === 1,
+    'all have the log',
   );
 }
 
@@ -48,7 +48,7 @@ describe('ShardAdmin.recover with stale survivors', function () {
     await using hosts = service;
     afterForcing(hosts, 'h1', source, () => Promise.reject(new UnavailableError('the response is lost', 'unknown')));
     expect(await refusalOf(hosts.admin.recover(LOST))).to.include('response is lost');
-    await using stale = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'], group: source });
+    await using stale = new RaftClient({ ...hosts.connection('h1'), group: source });
     const { value } = await stale.write(mapCodec.command.encode({ op: 'put', key: 'y', value: 'lost' }));
     expect(() => unwrapResponse(value))
       .to.throw()
@@ -91,10 +91,10 @@ describe('ShardAdmin.recover with stale survivors', function () {
     await hosts.start(['h3']);
     const { unavailable, waiting } = await hosts.admin.recover({ hosts: ['h4', 'h5'] });
     expect([unavailable, waiting]).to.deep.equal([[{ group: target, hasSurvivor: false }], [source]]);
-    const { unserved } = await until('it has a leader', async () => {
+    const { unserved } = await hosts.until(async () => {
       const health = await hosts.admin.health();
       return health.groups.some(({ id, state }) => id === source && state !== 'unavailable') && health;
-    });
+    }, 'it has a leader');
     expect(unserved.map(({ group }) => group)).to.deep.equal([source, target]);
     expect((await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true })).waiting).to.deep.equal([]);
     expect(await hosts.get('z')).to.equal('second');
@@ -105,7 +105,7 @@ describe('ShardAdmin.recover with stale survivors', function () {
     await using hosts = service;
     await hosts.stop('h3');
     await hosts.place(group, ['h4', 'h5', 'h6']);
-    await until('h2 has deleted its replica', () => hosts.replica('h2', group) === undefined);
+    await hosts.until(() => hosts.replica('h2', group) === undefined, 'h2 has deleted its replica');
     await hosts.stop('h4', 'h5', 'h6');
     await hosts.start(['h3']);
     expect(await refusalOf(hosts.admin.recover({ hosts: ['h4'] }))).to.include('no response from h5, h6');

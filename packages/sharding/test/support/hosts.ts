@@ -1,13 +1,6 @@
-import {
-  BUILD_VERSIONS,
-  groupId,
-  type MemberOption,
-  type RaftGroup,
-  RaftHost,
-  type VersionRange,
-} from '@lolraft/raft-core';
-import { MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { groupId, type MemberOption, type RaftGroup, RaftHost, type VersionRange } from '@lolraft/raft-core';
+import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryCluster, type NodeDefaults } from '@lolraft/tool-cluster-kit';
 import {
   type DirectoryClient,
   type ServiceHealth,
@@ -21,12 +14,6 @@ import { type MapResponse, mapApp, mapCodec } from './map-app.js';
 
 /** The cluster versions of the released builds: their maps have no stores. */
 export const RELEASED: VersionRange = { min: 1, max: 3 };
-
-class KeptStorage extends MemoryStorage {
-  override async close(): Promise<void> {
-    // The next start of the host uses it.
-  }
-}
 
 export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly build?: VersionRange;
@@ -43,51 +30,53 @@ export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly prepare?: (host: RaftHost) => void;
 }
 
+interface Node {
+  readonly host: RaftHost;
+  readonly runtime: ShardRuntime;
+}
+
 /** Hosts of a sharded map, each a `RaftHost` with `ShardRuntime`, whose directories can be lost. */
-export class Hosts implements AsyncDisposable {
-  readonly network = new MemoryNetwork();
+export class Hosts extends MemoryCluster<Node, StartOptions> {
   readonly warnings: string[] = [];
-  readonly admin: ShardAdmin;
+  readonly #caller = { ...this.connection('h1', 'h2', 'h3', 'h4', 'h5'), timeout: 30_000 };
+  readonly admin = this.use(new ShardAdmin(this.#caller));
+  readonly #client = this.use(new ShardClient(this.#caller));
   readonly #errors: string[] = [];
-  readonly #client: ShardClient;
-  readonly #members: readonly MemberOption[];
-  readonly #endpoints = ['h1', 'h2', 'h3', 'h4', 'h5'].map((id) => `mem:${id}`);
-  readonly #running = new Map<string, { readonly host: RaftHost; readonly duties: ShardRuntime }>();
-  readonly #storages = new Map<string, MemoryStorage>();
   readonly #snapshots = new MemorySnapshotBucket();
   readonly #defaults: StartOptions;
 
-  constructor(members: readonly string[], defaults: StartOptions = {}) {
-    this.#members = members.map((id) => ({ id, address: `mem:${id}` }));
+  constructor(ids: readonly string[], defaults: StartOptions = {}) {
+    super({ name: 'map', ids });
     this.#defaults = defaults;
-    const caller = { transport: this.network.client(), endpoints: this.#endpoints, timeout: 30_000 };
-    this.admin = new ShardAdmin(caller);
-    this.#client = new ShardClient(caller);
   }
 
-  /** By default, initial members bootstrap automatically, and other hosts join. */
-  async start(ids: readonly string[], options: StartOptions = {}): Promise<void> {
-    await Promise.all(ids.map((id) => this.#start(id, { ...this.#defaults, ...options })));
+  override async startNode(id: string, overrides?: StartOptions): Promise<Node> {
+    const { prepare, ...options } = { ...this.#defaults, ...overrides };
+    const node = await super.startNode(id, options);
+    // Released builds keep no note.
+    if (options.build === RELEASED) node.host.writeNote = () => Promise.resolve();
+    prepare?.(node.host);
+    if (options.withoutShards !== true) await node.runtime.begin(node.host, { clients: this.network.client() });
+    return node;
   }
 
-  async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
+  protected async createNode(defaults: NodeDefaults, { build, redialTime, ...options }: StartOptions = {}) {
+    const { id, transport, clock } = defaults;
     const { withoutShards = false, withoutRecovery = false, maxEntryBytes, id: hostId = id, ...given } = options;
-    const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
+    const { members = this.members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
     const runtime = new ShardRuntime({
-      ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
-      ...(initial === 'existing' && { endpoints: this.#endpoints }),
+      ...{ initial, members, clock, app: mapApp, times: { interval: 50, removeAfter: 50, spreadLeaders: Infinity } },
+      ...(initial === 'existing' && { endpoints: this.#caller.endpoints }),
       onTrouble: (what, error) => this.#errors.push(`${id}: ${what}: ${String(error)}`),
       log: (line) => this.warnings.push(line),
       ...given,
     });
-    const transport = this.network.transport(`mem:${id}`);
     Object.assign(transport, { capabilities: { ...transport.capabilities, redialTime } });
     const host = await RaftHost.start(
       {
-        ...{ id: hostId, initial, members, cluster: { name: 'map', token: '' }, transport, groups: {} },
-        storage: this.#storageOf(id),
+        ...{ ...defaults, id: hostId, initial, members, groups: {} },
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
-        consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
+        consensus: { heartbeatInterval: 50, electionTimeoutMin: 150, electionTimeoutMax: 300 },
         storedGroups: runtime.storedGroups,
         ...(maxEntryBytes !== undefined && { limits: { maxEntryBytes } }),
         services: withoutShards
@@ -97,49 +86,30 @@ export class Hosts implements AsyncDisposable {
       },
       build,
     );
-    this.#running.set(id, { host, duties: runtime });
-    // Released builds keep no note.
-    if (build === RELEASED) host.writeNote = () => Promise.resolve();
-    prepare?.(host);
-    if (!withoutShards) await runtime.begin(host, { clients: this.network.client() });
+    return { host, runtime };
   }
 
-  #storageOf(id: string): MemoryStorage {
-    const storage = this.#storages.get(id) ?? new KeptStorage();
-    this.#storages.set(id, storage);
-    return storage;
+  protected override closeNode({ host, runtime }: Node): Promise<unknown> {
+    return Promise.all([runtime.close(), host.close()]);
   }
 
   async storeOf(id: string): Promise<string> {
-    return (await this.#storageOf(id).load()).store;
+    return (await (await this.world.open(id)).load()).store;
   }
 
   /** The initial members with their present stores. */
   record(): Promise<MemberOption[]> {
     return Promise.all(
-      this.#members.map(async (member) => ({ ...member, initialStore: await this.storeOf(member.id) })),
+      this.members.map(async (member) => ({ ...member, initialStore: await this.storeOf(member.id) })),
     );
   }
 
-  async stop(...ids: readonly string[]): Promise<void> {
-    for (const id of ids) {
-      const running = this.#running.get(id);
-      this.#running.delete(id);
-      await Promise.all([running?.duties.close(), running?.host.close()]);
-    }
-  }
-
-  async wipe(id: string): Promise<void> {
-    await this.stop(id);
-    this.#storages.delete(id);
-  }
-
   replica(id: string, group: string): RaftGroup | undefined {
-    return this.#running.get(id)?.host.groups.get(groupId(group));
+    return this.nodes.get(id)?.host.groups.get(groupId(group));
   }
 
   hasNote(id: string): boolean {
-    return this.#running.get(id)?.host.note !== undefined;
+    return this.nodes.get(id)?.host.note !== undefined;
   }
 
   async put(key: string, value: string): Promise<void> {
@@ -159,62 +129,44 @@ export class Hosts implements AsyncDisposable {
 
   async place(group: string, hosts: readonly string[]): Promise<void> {
     await this.untilMap('has the hosts', (map) => hosts.every((id) => id in map.hosts));
-    const [running] = this.#running.values();
-    await running?.duties.directory?.change({ type: 'place', group, hosts });
+    const [running] = this.nodes.values();
+    await running?.runtime.directory?.change({ type: 'place', group, hosts });
     await this.untilMap(`has placed ${group}`, ({ groups }) => groups[group]?.wanted === undefined);
   }
 
   /** Waits until nothing moves, and each group has this many working voters. */
   untilHealthy(replicas = 3, holds: (health: ServiceHealth) => boolean = () => true): Promise<ServiceHealth> {
     let last: unknown;
-    const healthy = until('the service is healthy', async () => {
+    const healthy = this.until(async () => {
       const health = await this.admin.health().catch((error: unknown) => void (last = String(error)));
       last = health ?? last;
       const isAtRest = health?.moves.length === 0 && Object.values(health.map.groups).every(({ wanted }) => !wanted);
       const isHealthy = health?.groups.every(({ state, live }) => state === 'healthy' && live.length === replicas);
       return isAtRest && isHealthy === true && health.map.policy !== undefined && holds(health) && health;
-    });
+    }, 'the service is healthy');
     return healthy.catch((error: unknown) => {
       throw new Error(`${String(error)}: ${JSON.stringify(last)}; ${this.#errors.slice(-6).join('; ')}`);
     });
   }
 
   directory(id: string): DirectoryClient {
-    const directory = this.#running.get(id)?.duties.directory;
+    const directory = this.nodes.get(id)?.runtime.directory;
     if (directory === undefined) throw new Error(`${id} is down`);
     return directory;
   }
 
   host(id: string): RaftHost | undefined {
-    return this.#running.get(id)?.host;
+    return this.nodes.get(id)?.host;
   }
 
   duties(id: string): ShardRuntime | undefined {
-    return this.#running.get(id)?.duties;
+    return this.nodes.get(id)?.runtime;
   }
 
   untilMap(what: string, holds: (map: ShardMap) => boolean): Promise<ShardMap> {
-    return until(`the map ${what}`, async () => {
+    return this.until(async () => {
       const map = await this.admin.map();
       return holds(map) && map;
-    });
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([this.admin.close(), this.#client.close()]);
-    await this.stop(...this.#running.keys());
-  }
-}
-
-export async function until<T>(
-  what: string,
-  find: () => T | false | undefined | Promise<T | false | undefined>,
-): Promise<T> {
-  const deadline = performance.now() + 30_000;
-  for (;;) {
-    const found = await find();
-    if (found !== undefined && found !== false) return found;
-    if (performance.now() > deadline) throw new Error(`not within 30 s: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    }, `the map ${what}`);
   }
 }

@@ -1,6 +1,6 @@
 import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
-import { Hosts, type StartOptions, until } from './hosts.js';
+import { Hosts, type StartOptions } from './hosts.js';
 
 export const THREE = ['h1', 'h2', 'h3'];
 export const refusalOf = (call: Promise<unknown>): Promise<string> =>
@@ -21,12 +21,12 @@ export async function started(
   const group = await hosts.split('m', on);
   await Promise.all([hosts.put('a', 'first'), hosts.put('z', 'second')]);
   const { id } = await hosts.admin.map();
-  await until(
-    'all replicas and notes are current',
+  await hosts.until(
     () =>
       [...THREE, ...spare].every((host) => hosts.host(host)?.note?.includes(id ?? '?') === true) &&
       new Set(on.map((host) => hosts.replica(host, group)?.status().appliedIndex)).size === 1 &&
       new Set(THREE.map((host) => hosts.replica(host, 'main')?.status().appliedIndex)).size === 1,
+    'all replicas and notes are current',
   );
   return [hosts, group];
 }
@@ -38,7 +38,7 @@ export async function untilExcluded(hosts: Hosts, id: string): Promise<void> {
       .host(id)
       ?.listGroups()
       .map(({ state }) => state) ?? [];
-  await until(`${id} has stopped its groups`, () => states().every((state) => state === 'stopped'));
+  await hosts.until(() => states().every((state) => state === 'stopped'), `${id} has stopped its groups`);
   expect(states()).not.to.be.empty;
   expect(hosts.duties(id)?.problem).to.include(`recovered without ${id}`);
 }

@@ -36,7 +36,7 @@ export function clients(surroundings: Surroundings): void {
   it('a client writes, reads, gets the status, and receives the same errors as an in-process caller', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
-    const [follower] = cluster.followersOf(leader) as [Running];
+    const [follower] = cluster.others(leader) as [Running];
     await withClients(cluster, async (to) => {
       const response = await to(leader).call(write('one'));
       expect(response).to.have.property('type', 'write');
@@ -64,7 +64,7 @@ export function clients(surroundings: Surroundings): void {
   it('a status watch reports the next leader', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
-    const [follower] = cluster.followersOf(leader) as [Running];
+    const [follower] = cluster.others(leader) as [Running];
     await withClients(cluster, async (to) => {
       const leaders: (string | undefined)[] = [];
       const stream = to(follower).stream({ type: 'watchStatus', group, interval: 60_000 });
@@ -86,7 +86,7 @@ export function clients(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await withClients(cluster, async (to) => {
       await to(leader).call(write('first'));
-      for (const { disk } of cluster.followersOf(leader)) disk.hold('before');
+      for (const { disk } of cluster.others(leader)) disk.hold('before');
       const late = failureOf(to(leader).call(write('late'), { timeout: 50 }), 'late call');
       expect(await late).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
       const controller = new AbortController();

@@ -16,7 +16,7 @@ export function diskFaults(surroundings: Surroundings): void {
       const writer = new Writer(cluster);
       await writer.more(20);
       const leader = await cluster.leader('red');
-      const victim = victimRole === 'leader' ? leader : (cluster.followersOf(leader)[0] as typeof leader);
+      const victim = victimRole === 'leader' ? leader : (cluster.others(leader)[0] as typeof leader);
       victim.disk.failWrite(1, 'after');
       await until(
         () => ['red', 'green'].every((group) => victim.group(group).failure !== undefined),
@@ -33,7 +33,7 @@ export function diskFaults(surroundings: Surroundings): void {
       await writer.more(20);
       // As an operator would: repair the disk, and restart the node on its data.
       await cluster.stop(victim.id);
-      await cluster.start(victim.id);
+      await cluster.startNode(victim.id);
       await writer.more(20);
       await writer.stop();
       writer.check(await cluster.agree('red'));
@@ -45,11 +45,11 @@ export function diskFaults(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('first'));
     // Only the leader itself has the entry in memory, and its disk fails.
-    for (const { disk } of cluster.followersOf(leader)) disk.hold('before');
+    for (const { disk } of cluster.others(leader)) disk.hold('before');
     leader.disk.failWrite(1, 'before');
     const error = await failureOf(leader.group().write(bytes('never safe')), 'write');
     expect(error).to.include({ code: 'STORAGE_FAILED', outcome: 'unknown' });
-    for (const { disk } of cluster.followersOf(leader)) disk.resume();
+    for (const { disk } of cluster.others(leader)) disk.resume();
   });
 
   it('a leader with a full disk refuses writes until a node with free space takes over', async () => {

@@ -18,7 +18,7 @@ export function failover(surroundings: Surroundings): void {
     await writer.more(50);
     const second = await cluster.leader();
     expect(second.id).not.to.equal(first.id);
-    await cluster.start(first.id);
+    await cluster.startNode(first.id);
     await writer.more(50);
     await writer.stop();
     writer.check(await cluster.agree());
@@ -32,7 +32,7 @@ export function failover(surroundings: Surroundings): void {
     await leader.group().write(bytes('one'));
     await cluster.agree();
     const voteRequests = cluster
-      .followersOf(leader)
+      .others(leader)
       .map(
         ({ host }) =>
           new Promise((resolve) => host.events.on('state', ({ role }) => role === 'preCandidate' && resolve(role))),
@@ -52,7 +52,7 @@ export function failover(surroundings: Surroundings): void {
       const leader = await cluster.leader();
       await Promise.all(Array.from({ length: 20 }, (_, i) => leader.group().write(bytes(`${round}-${i}`))));
       await cluster.stopAll();
-      await cluster.startAll();
+      await cluster.start();
     }
     await (await cluster.leader()).group().write(bytes('end'));
     const expected = [0, 1].flatMap((round) => Array.from({ length: 20 }, (_, i) => `${round}-${i}`));
@@ -63,18 +63,18 @@ export function failover(surroundings: Surroundings): void {
     // Smaller than what is written, so that the entries come from the disk.
     await using cluster = await Cluster.start(surroundings, { consensus: { logCacheBytes: 64 * 1024 } });
     const leader = await cluster.leader();
-    const [away] = cluster.followersOf(leader);
+    const [away] = cluster.others(leader);
     await cluster.stop(away?.id ?? '');
     const payload = new Uint8Array(1000).fill(7);
     await Promise.all(Array.from({ length: 400 }, () => leader.group().write(payload)));
-    await cluster.start(away?.id ?? '');
+    await cluster.startNode(away?.id ?? '');
     expect(await cluster.agree()).to.have.length(400);
   });
 
   it('every pending call settles with its outcome when the leader closes', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
-    const others = cluster.followersOf(leader);
+    const others = cluster.others(leader);
     // Followers cannot acknowledge, so these calls stay pending.
     for (const { disk } of others) disk.hold('before');
     const writes = Array.from({ length: 20 }, (_, i) => settled(leader.group().write(bytes(`w${i}`)), `write ${i}`));
@@ -100,7 +100,7 @@ export function failover(surroundings: Surroundings): void {
   it('a leader without a quorum steps down, and its pending writes end as unknown', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
-    const others = cluster.followersOf(leader);
+    const others = cluster.others(leader);
     for (const { id } of others) await cluster.stop(id);
     const read = failureOf(leader.group().read(bytes('')), 'linearizable read');
     const write = failureOf(leader.group().write(bytes('lonely')), 'write without a quorum');
@@ -111,7 +111,7 @@ export function failover(surroundings: Surroundings): void {
       code: 'NOT_LEADER',
       retryable: true,
     });
-    for (const { id } of others) await cluster.start(id);
+    for (const { id } of others) await cluster.startNode(id);
     await (await cluster.leader()).group().write(bytes('again'));
     expect((await cluster.agree()).at(-1)).to.equal('again');
   });
@@ -121,7 +121,7 @@ export function failover(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('one'));
     await cluster.agree();
-    for (const follower of cluster.followersOf(leader)) {
+    for (const follower of cluster.others(leader)) {
       const error = await failureOf(follower.group().write(bytes('x')), 'write at a follower');
       expect(error).to.include({ code: 'NOT_LEADER', outcome: 'not_applied', retryable: true });
       expect(error)
@@ -132,7 +132,7 @@ export function failover(surroundings: Surroundings): void {
     }
     for (const word of ['two', 'three', 'four']) {
       await leader.group().write(bytes(word));
-      for (const follower of cluster.followersOf(leader)) {
+      for (const follower of cluster.others(leader)) {
         const { value } = await ends(follower.group().read(bytes('')), 'read at a follower');
         expect(JSON.parse(new TextDecoder().decode(value)), 'what was acknowledged before it began').to.include(word);
       }

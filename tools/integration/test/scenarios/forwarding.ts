@@ -13,7 +13,7 @@ export function forwarding(surroundings: Surroundings): void {
   it('a follower forwards writes and transfers, for in-process callers and for clients', async () => {
     await using cluster = await Cluster.start(surroundings, { forward: true });
     const leader = await cluster.leader();
-    const [follower, other] = cluster.followersOf(leader) as [Running, Running];
+    const [follower, other] = cluster.others(leader) as [Running, Running];
     const first = await ends(follower.group().write(bytes('one')), 'a write at a follower');
     expect(text(first.value)).to.equal('1');
     const committed = await ends(follower.group().write(bytes('two'), { acknowledge: 'commit' }), 'another one');
@@ -41,9 +41,9 @@ export function forwarding(surroundings: Surroundings): void {
   it('a write forwarded to a leader that dies settles, and the next leader accepts the next write', async () => {
     await using cluster = await Cluster.start(surroundings, { forward: true });
     const leader = await cluster.leader();
-    const [follower] = cluster.followersOf(leader) as [Running];
+    const [follower] = cluster.others(leader) as [Running];
     await ends(follower.group().write(bytes('one')), 'a write');
-    for (const { disk } of cluster.followersOf(leader)) disk.hold('before');
+    for (const { disk } of cluster.others(leader)) disk.hold('before');
     const open = failureOf(follower.group().write(bytes('lost?')), 'a write that its leader cannot finish');
     await until(() => leader.status().lastIndex > leader.status().commitIndex, 'the leader has it');
     await cluster.stop(leader.id);

@@ -79,7 +79,7 @@ export function groupLifecycle(surroundings: Surroundings): void {
       expect(JSON.parse(text(value))).to.deep.equal(written);
 
       await cluster.stop('n1');
-      const again = await cluster.start('n1');
+      const again = await cluster.startNode('n1');
       expect(again.host.listGroups()).to.deep.equal([{ id: 'main', state: 'running' }]);
       const refused = await failureOf(
         again.host.createGroup('late', { initial: 'existing', app: new Journal() }),

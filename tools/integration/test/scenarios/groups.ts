@@ -42,7 +42,7 @@ export function groups(surroundings: Surroundings): void {
   it('a group whose app throws stops with the index; the other groups of the host go on', async () => {
     await using cluster = await Cluster.start(surroundings, { groups: GROUPS });
     const leader = await cluster.leader('red');
-    const [follower] = cluster.followersOf(leader);
+    const [follower] = cluster.others(leader);
     const stopped = new Promise<{ group: string; code: string }>((resolve) => {
       follower?.host.events.on('stopped', ({ group, error }) => resolve({ group, code: error.code }));
     });

@@ -25,11 +25,11 @@ export function identity(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('before'));
     await bound(cluster);
-    const [victim] = cluster.followersOf(leader);
+    const [victim] = cluster.others(leader);
     const id = victim?.id ?? '';
     await cluster.stop(id);
     await cluster.world.wipe(id);
-    const wiped = await cluster.start(id);
+    const wiped = await cluster.startNode(id);
     await until(() => wiped.group().failure !== undefined, 'the wiped node stops');
     expect(wiped.group().failure).to.include({ code: 'STORE_REFUSED' });
     expect(wiped.group().failure?.message).to.match(/membership change/);
@@ -43,15 +43,15 @@ export function identity(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('before'));
     await bound(cluster);
-    const [victim, other] = cluster.followersOf(leader);
+    const [victim, other] = cluster.others(leader);
     await cluster.stop(victim?.id ?? '');
     await cluster.stop(other?.id ?? '');
     await cluster.world.wipe(victim?.id ?? '');
-    await cluster.start(victim?.id ?? '');
+    await cluster.startNode(victim?.id ?? '');
     const error = await failureOf(leader.group().write(bytes('lonely')), 'a write with a wiped voter');
     // On a busy machine the leader may know by then that it is alone.
     expect(error.code).to.be.oneOf(['LEADERSHIP_LOST', 'NOT_LEADER']);
-    await cluster.start(other?.id ?? '');
+    await cluster.startNode(other?.id ?? '');
     await until(() => cluster.running.some((node) => node.status().role === 'leader'), 'a leader');
     const next = cluster.running.find((node) => node.status().role === 'leader') as Running;
     await ends(next.group().write(bytes('whole')), 'a write with two good voters');
@@ -65,7 +65,7 @@ export function identity(surroundings: Surroundings): void {
     await cluster.stop('n1');
     await cluster.stop('n2');
     await cluster.world.swap('n1', 'n2');
-    const error = await failureOf(cluster.start('n2'), 'start on the disk of n1');
+    const error = await failureOf(cluster.startNode('n2'), 'start on the disk of n1');
     expect(error).to.be.instanceOf(IdentityMismatchError);
     expect(error.message).to.include('n1').and.include('n2');
   });

@@ -16,7 +16,7 @@ export function lifecycle(surroundings: Surroundings): void {
     const fixed: Surroundings = { ...surroundings, create: async () => ({ ...world, remove: async () => {} }) };
     for (let i = 0; i < 50; i++) {
       const cluster = await Cluster.start(fixed, { nodes: ['n1', 'n2'] });
-      await cluster.remove();
+      await cluster.close();
     }
     await world.remove();
     await until(() => resources().length <= before.length, `only ${before.join(', ')} is left`);
@@ -34,7 +34,7 @@ export function lifecycle(surroundings: Surroundings): void {
     );
     await Promise.all(cluster.running.flatMap(({ host }) => [host.close(), host.close()]));
     await Promise.all(writes);
-    await cluster.remove();
+    await cluster.close();
   });
 
   it('a failed start closes its storage and transport', async () => {
@@ -49,14 +49,14 @@ export function lifecycle(surroundings: Surroundings): void {
     expect(failure).to.have.property('code', 'IDENTITY_MISMATCH');
     // If an adapter were still open, its lock or address would be in use.
     const again = await Cluster.start(fixed, { nodes: ['n1'] });
-    await again.remove();
+    await again.close();
     await until(() => resources().length <= before.length, 'nothing is left');
   });
 
   it('events report roles, leaders, peers and configurations', async () => {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
-    const watcher = cluster.followersOf(leader)[0] as Running;
+    const watcher = cluster.others(leader)[0] as Running;
     const states: { role: string; leader: string | undefined; term: number }[] = [];
     const down: string[] = [];
     const up: string[] = [];
@@ -69,12 +69,12 @@ export function lifecycle(surroundings: Surroundings): void {
     await until(() => down.includes(leader.id), 'the peer is reported down');
     await until(() => states.at(-1)?.leader === next.id, 'the new leader is reported');
     expect(states.at(-1)?.term).to.equal(next.status().term);
-    await cluster.start(leader.id);
+    await cluster.startNode(leader.id);
     await until(() => up.includes(leader.id), 'the peer is reported up');
     end();
     const seen = up.length;
     await cluster.stop(leader.id);
-    await cluster.start(leader.id);
+    await cluster.startNode(leader.id);
     await until(() => watcher.status().peers.every((peer) => peer.connected), 'connected again');
     expect(up.length, 'nothing after the end of a subscription').to.equal(seen);
   });

@@ -34,7 +34,7 @@ export function limits(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('first'));
     // Followers cannot acknowledge, so that the queue fills.
-    for (const { disk } of cluster.followersOf(leader)) disk.hold('before');
+    for (const { disk } of cluster.others(leader)) disk.hold('before');
     const open = Array.from({ length: 10 }, (_, i) => leader.group().write(bytes(`w${i}`)));
     let ended = 0;
     const count = (): number => ++ended;
@@ -44,7 +44,7 @@ export function limits(surroundings: Surroundings): void {
       expect(error).to.include({ code: 'OVERLOADED', outcome: 'not_applied', retryable: true });
       expect(ended, 'at once: nothing had to end for it').to.equal(0);
     }
-    for (const { disk } of cluster.followersOf(leader)) disk.resume();
+    for (const { disk } of cluster.others(leader)) disk.resume();
     await ends(Promise.all(open), 'the writes that were taken');
     await leader.group().write(bytes('last'));
     const entries = await cluster.agree();
@@ -130,7 +130,7 @@ export function limits(surroundings: Surroundings): void {
     await using cluster = await Cluster.start(surroundings);
     const leader = await cluster.leader();
     await leader.group().write(bytes('first'));
-    for (const { disk } of cluster.followersOf(leader)) disk.hold('before');
+    for (const { disk } of cluster.others(leader)) disk.hold('before');
 
     const controller = new AbortController();
     const aborted = failureOf(leader.group().write(bytes('aborted'), { signal: controller.signal }), 'aborted write');
@@ -159,7 +159,7 @@ export function limits(surroundings: Surroundings): void {
       outcome: 'not_applied',
     });
 
-    for (const { disk } of cluster.followersOf(leader)) disk.resume();
+    for (const { disk } of cluster.others(leader)) disk.resume();
     await (await cluster.leader()).group().write(bytes('last'));
     // Their outcome was unknown, and they were still applied.
     expect(await cluster.agree()).to.deep.equal(['first', 'aborted', 'late', 'last']);

@@ -78,12 +78,12 @@ export function snapshots(surroundings: Surroundings): void {
       const stores = new SnapshotStores(realm);
       await using cluster = await start(stores, { compaction: { ...SMALL, trailingEntries: 0 } });
       const leader = await cluster.leader();
-      const [away] = cluster.followersOf(leader) as [Running];
+      const [away] = cluster.others(leader) as [Running];
       await cluster.stop(away.id);
       await fill(cluster, 200);
       await until(() => leader.status().firstIndex > 150, 'the leader has compacted');
       const served = eventsOf(leader, 'snapshotServed');
-      const back = await cluster.start(away.id);
+      const back = await cluster.startNode(away.id);
       const installed = eventsOf(back, 'snapshotInstalled');
       await cluster.agree();
       await fill(cluster, 10, 'x');
@@ -106,7 +106,7 @@ export function snapshots(surroundings: Surroundings): void {
     await fill(cluster, 130);
     const before = await cluster.agree();
     await cluster.stopAll();
-    await cluster.startAll();
+    await cluster.start();
     await fill(cluster, 1, 'last');
     expect(await cluster.agree()).to.deep.equal([...before, 'last0']);
     for (const node of cluster.running) expect(node.status().snapshotIndex).to.be.at.least(100);
@@ -116,7 +116,7 @@ export function snapshots(surroundings: Surroundings): void {
     const stores = new SnapshotStores();
     await using cluster = await start(stores, { compaction: { ...SMALL, entries: Infinity } });
     const leader = await cluster.leader();
-    const [other] = cluster.followersOf(leader) as [Running];
+    const [other] = cluster.others(leader) as [Running];
     other.group().tuneCompaction({ method: 'fold' });
     for (const round of [1, 2, 3]) {
       await fill(cluster, 40, `r${round}-`);
@@ -167,7 +167,7 @@ export function snapshots(surroundings: Surroundings): void {
     await using cluster = await start(stores);
     await fill(cluster, 120);
     const leader = await cluster.leader();
-    const [blind, other] = cluster.followersOf(leader) as [Running, Running];
+    const [blind, other] = cluster.others(leader) as [Running, Running];
     await cluster.agree();
     await until(() => blind.status().snapshotIndex > 0, 'a snapshot');
     await cluster.stop(blind.id);
@@ -178,7 +178,7 @@ export function snapshots(surroundings: Surroundings): void {
     };
     // Keeps the other nodes from sending it a new snapshot.
     for (const node of [leader, other]) node.group().tuneCompaction({ entries: Infinity });
-    const back = await cluster.start(blind.id);
+    const back = await cluster.startNode(blind.id);
     const failed = eventsOf(back, 'snapshotFailed');
     await until(() => failed.length > 0, 'the report');
     expect(failed[0]).to.include({ what: 'read' });
@@ -193,7 +193,7 @@ export function snapshots(surroundings: Surroundings): void {
     const read = back.group().read(bytes(''), { level: 'local', timeout: 50 });
     expect(await failureOf(read, 'a read')).to.include({ code: 'DEADLINE_EXCEEDED' });
     away = false;
-    await cluster.start(other.id);
+    await cluster.startNode(other.id);
     expect(await cluster.agree()).to.have.length(125);
   });
 
@@ -203,14 +203,14 @@ export function snapshots(surroundings: Surroundings): void {
     await fill(cluster, 120);
     await cluster.agree();
     const leader = await cluster.leader();
-    const [victim] = cluster.followersOf(leader) as [Running];
+    const [victim] = cluster.others(leader) as [Running];
     await until(() => victim.status().snapshotIndex > 0 && leader.status().snapshotIndex > 0, 'snapshots');
     await until(() => stores.paths(victim.id).length === 1, 'one resource');
     await cluster.stop(victim.id);
     const [path = ''] = stores.paths(victim.id);
     stores.of(victim.id).damage(bytes(path), 700);
     await fill(cluster, 60, 'x');
-    const back = await cluster.start(victim.id);
+    const back = await cluster.startNode(victim.id);
     expect(await cluster.agree()).to.have.length(180);
     // Having caught up, it may be taking one of its own.
     expect(back.status().snapshot.activity).to.be.oneOf(['idle', 'taking']);
@@ -236,7 +236,7 @@ export function snapshots(surroundings: Surroundings): void {
     expect(entries).to.have.length(40);
     expect(entries.slice(0, 2)).to.deep.equal(['w0', 'w1']);
     await cluster.stopAll();
-    await cluster.startAll();
+    await cluster.start();
     await fill(cluster, 1, 'last');
     expect(await cluster.agree()).to.deep.equal([...entries, 'last0']);
   });
@@ -253,7 +253,7 @@ export function snapshots(surroundings: Surroundings): void {
     const [complete, partial] = ['0'.repeat(32), '1'.repeat(32)].map((nonce) => path.replace(/[0-9a-f]{32}$/, nonce));
     bucket.whole.set(complete ?? '', bytes('made, and never recorded'));
     bucket.partial.set(partial ?? '', bytes('begun'));
-    const back = await cluster.start(leader.id);
+    const back = await cluster.startNode(leader.id);
     await until(() => !stores.paths(back.id).includes(complete ?? ''), 'the orphan is gone');
     await fill(cluster, 20, 'x');
     await cluster.agree();

@@ -2,7 +2,6 @@ import {
   type Clock,
   type CompactionOptions,
   type ConsensusOptions,
-  type GroupId,
   type GroupOptions,
   type GroupSettings,
   type HostLimits,
@@ -11,14 +10,14 @@ import {
   type RaftApp,
   type RaftGroup,
   RaftHost,
-  type RaftStorage,
   type RestoreSource,
   type SnapshotStore,
+  systemClock,
 } from '@lolraft/raft-core';
 import { FaultyStorage } from '@lolraft/raft-testkit';
+import { MemoryCluster, type NodeDefaults, nodeIds, type World } from '@lolraft/tool-cluster-kit';
 import { Journal } from './journal.js';
-import type { Surroundings, World } from './surroundings.js';
-import { ends, until } from './wait.js';
+import type { Surroundings } from './surroundings.js';
 
 /** Half of the defaults, so that tests are quick and a busy machine still keeps up. */
 export const QUICK: Partial<ConsensusOptions> = {
@@ -60,42 +59,27 @@ export interface Running {
 }
 
 /** An in-process cluster on any transport and storage. */
-export class Cluster {
-  readonly world: World;
-  readonly ids: readonly string[];
+export class Cluster extends MemoryCluster<Running> {
   readonly #options: ClusterOptions;
   readonly #groups: readonly string[];
-  readonly #running = new Map<string, Running>();
 
-  private constructor(world: World, options: ClusterOptions) {
-    this.world = world;
+  private constructor(ids: readonly string[], world: World, options: ClusterOptions) {
+    super({ name: 'scenario', ids, world, clock: options.clock ?? systemClock() });
     this.#options = options;
-    this.ids = options.nodes ?? ['n1', 'n2', 'n3'];
     this.#groups = options.groups ?? ['main'];
   }
 
   /** Starts all nodes; a leader may not be known yet. */
   static async start(surroundings: Surroundings, options: ClusterOptions = {}): Promise<Cluster> {
-    const cluster = new Cluster(await surroundings.create(options.nodes ?? ['n1', 'n2', 'n3']), options);
-    await cluster.startAll();
-    return cluster;
+    const { nodes = nodeIds(3) } = options;
+    return new Cluster(nodes, await surroundings.create(nodes), options).start();
   }
 
-  get running(): Running[] {
-    return [...this.#running.values()];
-  }
-
-  /** A running node. */
-  node(id: string): Running {
-    const node = this.#running.get(id);
-    if (node === undefined) throw new Error(`${id} does not run`);
-    return node;
-  }
-
-  async start(id: string, storage?: RaftStorage): Promise<Running> {
-    const { app, clock, consensus, limits, token, snapshots, compaction, restore, settings, forward, services } =
+  protected async createNode(defaults: NodeDefaults): Promise<Running> {
+    const { id } = defaults;
+    const { app, consensus, limits, token, snapshots, compaction, restore, settings, forward, services } =
       this.#options;
-    const disk = new FaultyStorage(storage ?? (await this.world.open(id)));
+    const disk = new FaultyStorage(defaults.storage);
     const journals = new Map<string, Journal>();
     const groups: Record<string, GroupOptions> = {};
     for (const group of this.#groups) {
@@ -104,24 +88,20 @@ export class Cluster {
       groups[group] = { app: app?.(id, group) ?? journal, ...(restore === undefined ? undefined : { restore }) };
     }
     const host = await RaftHost.start({
-      id,
+      ...defaults,
       cluster: { name: 'scenario', token: token ?? 'blue' },
-      initial: 'new',
-      members: this.ids.map((member) => ({ id: member, address: this.world.address(member) })),
       groups,
-      transport: this.world.transport(id),
       storage: disk,
       consensus: { ...QUICK, ...consensus },
       ...(settings === undefined ? undefined : { settings }),
       ...(forward === true ? { forward: { transport: this.world.client() } } : undefined),
-      ...(clock === undefined ? undefined : { clock }),
       ...(services === undefined ? undefined : { services: services(id) }),
       ...(limits === undefined ? undefined : { limits }),
       ...(snapshots === undefined ? undefined : { snapshots: snapshots(id) }),
       ...(compaction === undefined ? undefined : { compaction }),
     });
     const first = this.#groups[0] as string;
-    const node: Running = {
+    return {
       id,
       host,
       disk,
@@ -129,51 +109,25 @@ export class Cluster {
       status: (group = first) => host.group(group).status(),
       journal: (group = first) => journals.get(group) as Journal,
     };
-    this.#running.set(id, node);
-    return node;
   }
 
-  async startAll(): Promise<void> {
-    await Promise.all(this.ids.map((id) => this.start(id)));
+  /** A majority of the initial members must follow the leader. */
+  protected override leads(node: Running, group: string): boolean {
+    const { role, term, id } = node.status(group);
+    if (role !== 'leader') return false;
+    const statuses = this.running.map((other) => other.status(group));
+    return statuses.filter((other) => other.term === term && other.leader === id).length * 2 > this.ids.length;
   }
 
-  async stop(id: string): Promise<void> {
-    const node = this.node(id);
-    this.#running.delete(id);
-    await ends(node.host.close(), `close of ${id}`);
-  }
-
-  async stopAll(): Promise<void> {
-    await Promise.all(this.running.map(({ id }) => this.stop(id)));
-  }
-
-  /** The leader whom a majority of the group's running nodes follows. */
-  findLeader(group = this.#groups[0] as GroupId | string): Running | undefined {
-    return this.running.find(({ host }) => {
-      const { role, term, id } = host.group(group).status();
-      if (role !== 'leader') return false;
-      const followers = this.running.filter((other) => {
-        const status = other.host.group(group).status();
-        return status.term === term && status.leader === id;
-      });
-      return followers.length * 2 > this.ids.length;
-    });
-  }
-
-  async leader(group?: string): Promise<Running> {
-    await until(() => this.findLeader(group) !== undefined, `a leader of ${group ?? 'the group'}`);
-    return this.findLeader(group) ?? this.leader(group);
-  }
-
-  followersOf(leader: Running): Running[] {
-    return this.running.filter((node) => node !== leader);
+  override findLeader(group = this.#groups[0]): Running | undefined {
+    return super.findLeader(group);
   }
 
   /** Every running node has applied all that the leader has committed, and their journals are equal. */
   async agree(group?: string): Promise<readonly string[]> {
     const leader = await this.leader(group);
     const index = leader.status(group).commitIndex;
-    await until(
+    await this.until(
       () =>
         this.running.every(
           (node) => node.status(group).failure !== undefined || node.status(group).appliedIndex >= index,
@@ -192,14 +146,8 @@ export class Cluster {
     return first?.journal(group).entries ?? [];
   }
 
-  /** Stops everything and removes the disks. */
-  async remove(): Promise<void> {
+  override close(): Promise<void> {
     for (const node of this.running) node.disk.resume();
-    await this.stopAll();
-    await this.world.remove();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.remove();
+    return super.close();
   }
 }

@@ -1,7 +1,7 @@
 import { GrpcClientTransport, GrpcTransport, type TlsOptions } from '@lolraft/transport-grpc';
+import { memoryWorld, type World } from '@lolraft/tool-cluster-kit';
 import { freePort } from '@lolraft/tool-process-kit';
-import { memory } from './memory-surroundings.js';
-import type { Surroundings, World } from './surroundings.js';
+import type { Surroundings } from './surroundings.js';
 
 export interface GrpcSurroundings {
   /** Each node's TLS options. Default: no TLS. */
@@ -18,7 +18,7 @@ export function grpcMemory({ tls, reflection = false }: GrpcSurroundings = {}): 
       for (const node of nodes) ports.set(node, await freePort());
       const listen = (node: string): string => `127.0.0.1:${ports.get(node) ?? 0}`;
       return {
-        ...(await memory.create(nodes)),
+        ...memoryWorld(),
         address: (node) => `${tls === undefined ? 'grpc' : 'grpcs'}://${listen(node)}`,
         transport: (node) =>
           new GrpcTransport({ listen: listen(node), reflection, ...(tls === undefined ? {} : { tls: tls(node) }) }),

@@ -1,4 +1,4 @@
-import type { ClientTransport, RaftStorage, Transport } from '@lolraft/raft-core';
+import { memoryWorld, type World } from '@lolraft/tool-cluster-kit';
 
 /** A transport and a storage to run the cluster scenarios on. */
 export interface Surroundings {
@@ -7,17 +7,4 @@ export interface Surroundings {
   create(nodes: readonly string[]): Promise<World>;
 }
 
-/** The network and the disks of one cluster. Disks outlive the nodes that run on them. */
-export interface World {
-  address(node: string): string;
-  /** A new transport each time, at the node's address. */
-  transport(node: string): Transport;
-  client(): ClientTransport;
-  /** Opens the node's disk with its existing data. */
-  open(node: string): Promise<RaftStorage>;
-  /** Replaces the node's disk with an empty one. The node must be stopped. */
-  wipe(node: string): Promise<void>;
-  /** Gives `to` the disk of `from`. Both must be stopped. */
-  swap(from: string, to: string): Promise<void>;
-  remove(): Promise<void>;
-}
+export const memory: Surroundings = { name: 'in memory', create: async () => memoryWorld() };

@@ -3,8 +3,9 @@ import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { World } from '@lolraft/tool-cluster-kit';
 import { freePort } from '@lolraft/tool-process-kit';
-import type { Surroundings, World } from './surroundings.js';
+import type { Surroundings } from './surroundings.js';
 
 /** `WsTransport` on loopback, and `RocksStorage` in a temporary folder. */
 export const wsRocks: Surroundings = {

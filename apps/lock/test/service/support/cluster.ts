@@ -2,15 +2,15 @@ import { decodeMessage, proto, sessionBytes } from '@lolraft/lock-client';
 import {
   type CallContext,
   type MountedMethod,
-  nodeId,
   type NodeId,
   RaftError,
   type RaftGroup,
   RaftHost,
+  type RaftStorage,
   type RestoreSource,
 } from '@lolraft/raft-core';
-import { MemoryNetwork, MemorySnapshots, VirtualClock } from '@lolraft/raft-testkit';
-import { MemoryStorage } from '@lolraft/storage-memory';
+import { MemorySnapshots, VirtualClock } from '@lolraft/raft-testkit';
+import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { LockApp, LockFeed, LockService, type LockServiceOptions, type SessionId } from '../../../src/index.js';
 
 export const sid = (n: number): SessionId => n.toString(16).padStart(32, '0') as SessionId;
@@ -20,6 +20,7 @@ export interface Node {
   readonly id: NodeId;
   readonly host: RaftHost;
   readonly group: RaftGroup;
+  readonly disk: RaftStorage;
   readonly app: LockApp;
   readonly feed: LockFeed;
   readonly service: LockService;
@@ -50,95 +51,51 @@ export function contextOf(signal: AbortSignal = new AbortController().signal): C
   return { signal, remaining: undefined, traceparent: undefined, credential: undefined, forwarded: false };
 }
 
-/** Nodes with the lock service on one virtual clock, over memory. */
-export class Cluster {
-  readonly clock = new VirtualClock();
-  readonly network = new MemoryNetwork({ clock: this.clock });
-  readonly disks = new Map<string, MemoryStorage>();
-  readonly nodes = new Map<string, Node>();
-  readonly ids: readonly string[];
-  /** Whether nodes that start from now on forward calls to the leader. */
-  forwards = false;
-  readonly #options: Partial<LockServiceOptions>;
+interface ClusterOptions extends Partial<LockServiceOptions> {
+  /** Whether nodes forward calls to the leader. */
+  readonly forward?: boolean;
+  /** The backup to bootstrap from. */
+  readonly restore?: RestoreSource;
+}
 
-  readonly #restore: RestoreSource | undefined;
+/** Nodes with the lock service, on a clock that the test advances. */
+export class Cluster extends MemoryCluster<Node, ClusterOptions> {
+  declare readonly clock: VirtualClock;
+  protected override readonly callTimeout = 5_000;
 
-  private constructor(count: number, options: Partial<LockServiceOptions>, restore: RestoreSource | undefined) {
-    this.#restore = restore;
-    this.ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-    this.#options = options;
-  }
-
-  static async forwarding(): Promise<Cluster> {
-    const cluster = new Cluster(3, {}, undefined);
-    cluster.forwards = true;
-    for (const id of cluster.ids) await cluster.startNode(id);
-    return cluster;
-  }
-
-  /** @param restore The backup to bootstrap from. */
-  static async start(count = 3, options: Partial<LockServiceOptions> = {}, restore?: RestoreSource): Promise<Cluster> {
-    const cluster = new Cluster(count, options, restore);
-    for (const id of cluster.ids) await cluster.startNode(id);
+  static async start(count = 3, options: ClusterOptions = {}): Promise<Cluster> {
+    const cluster = new Cluster({ name: 'lock', ids: nodeIds(count), clock: new VirtualClock() });
+    await cluster.start(cluster.ids, options);
     await cluster.leader();
     return cluster;
   }
 
-  async startNode(id: string): Promise<Node> {
+  protected async createNode(defaults: NodeDefaults, { forward = false, restore, ...options }: ClusterOptions = {}) {
+    const { clock, storage } = defaults;
     const feed = new LockFeed();
     const app = new LockApp({ onEvents: feed.listener });
-    const storage = new MemoryStorage();
-    this.disks.set(id, storage);
-    const { clock } = this;
     let service: LockService | undefined;
-    const started = RaftHost.start({
-      id,
-      cluster: { name: 'lock', token: 'test' },
-      initial: 'new',
-      members: this.ids.map((one) => ({ id: one, address: `mem:${one}` })),
-      groups: { main: { app, ...(this.#restore === undefined ? undefined : { restore: this.#restore }) } },
-      transport: this.network.transport(`mem:${id}`),
-      storage,
+    const host = await RaftHost.start({
+      ...defaults,
+      groups: { main: { app, ...(restore && { restore }) } },
       snapshots: new MemorySnapshots(),
-      clock,
-      ...(this.forwards && { forward: { transport: this.network.client() } }),
+      ...(forward && { forward: { transport: this.network.client() } }),
       limits: { maxPendingWrites: 200_000, maxPendingReads: 200_000 },
-      services: (host) => {
-        service = new LockService({ group: host.group('main'), events: host.events, app, feed, clock }, this.#options);
+      services: (own) => {
+        service = new LockService({ group: own.group('main'), events: own.events, app, feed, clock }, options);
         return [service.mounted];
       },
     });
-    let host: RaftHost | undefined;
-    void started.then((one) => {
-      host = one;
-    });
-    await clock.until(() => host !== undefined, `${id} starts`);
-    const node: Node = {
-      id: nodeId(id),
-      host: host!,
-      group: host!.group('main'),
-      app,
-      feed,
-      service: service!,
-    };
-    this.nodes.set(id, node);
-    return node;
+    return { id: host.id, host, group: host.group('main'), disk: storage, app, feed, service: service! };
   }
 
-  /** The node that tracks sessions. If there are several, the one with the highest term. */
-  find(): Node | undefined {
-    return [...this.nodes.values()]
-      .filter(({ service }) => service.status().keepsSessions)
-      .sort((a, b) => b.group.consensusState.term - a.group.consensusState.term)[0];
+  protected override closeNode({ service, host }: Node): Promise<void> {
+    service.close();
+    return host.close();
   }
 
-  async leader(except?: Node): Promise<Node> {
-    await this.clock.until(() => this.find() !== undefined && this.find() !== except, 'a leader is elected');
-    return this.find()!;
-  }
-
-  others(node: Node): Node[] {
-    return [...this.nodes.values()].filter((one) => one !== node);
+  protected override leads({ service }: Node): boolean {
+    return service.status().keepsSessions;
   }
 
   /** Delivers a call as a transport would. It settles only while the clock runs. */
@@ -155,25 +112,10 @@ export class Cluster {
     return response;
   }
 
-  /** Runs the clock until a call settles. For calls that wait only for the network. */
-  async done<T>(call: Promise<T>, what = 'the call', within = 5_000): Promise<T> {
-    let over = false;
-    const end = (): void => {
-      over = true;
-    };
-    call.then(end, end);
-    await this.clock.until(() => over, what, { within });
-    return call;
-  }
-
-  async fails(call: Promise<unknown>, what = 'the call', within = 5_000): Promise<RaftError> {
-    try {
-      await this.done(call, what, within);
-    } catch (error) {
-      if (error instanceof RaftError) return error;
-      throw error;
-    }
-    throw new Error(`${what} ought to fail`);
+  override async fails(call: Promise<unknown>, what?: string, within?: number): Promise<RaftError> {
+    const error = await super.fails(call, what, within);
+    if (error instanceof RaftError) return error;
+    throw error;
   }
 
   async request<N extends Name>(node: Node, name: N, request: RequestOf<N>): Promise<ResponseOf<N>> {
@@ -198,26 +140,5 @@ export class Cluster {
   async keep(node: Node, ...sessions: number[]): Promise<number[]> {
     const { sessions: kept } = await this.request(node, 'KeepAlive', { sessions: sessions.map(sessionOf) });
     return kept.map(({ ttl }) => ttl ?? 0);
-  }
-
-  isolate(node: Node): void {
-    this.network.cut(
-      [`mem:${node.id}`],
-      this.ids.filter((id) => id !== node.id).map((id) => `mem:${id}`),
-    );
-  }
-
-  async close(): Promise<void> {
-    for (const { service } of this.nodes.values()) service.close();
-    const closed = Promise.all([...this.nodes.values()].map(({ host }) => host.close()));
-    let over = false;
-    void closed.then(() => {
-      over = true;
-    });
-    await this.clock.until(() => over, 'the cluster closes');
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.close();
   }
 }

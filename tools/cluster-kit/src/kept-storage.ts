@@ -39,6 +39,14 @@ export class KeptStorage implements RaftStorage {
     await this.#open().write(writes);
   }
 
+  async writeNotes(notes: Uint8Array): Promise<void> {
+    await this.#open().writeNotes?.(notes);
+  }
+
+  noteCommit(group: GroupId, index: number): void {
+    if (!this.#closed) this.#disk.noteCommit?.(group, index);
+  }
+
   async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
     return this.#open().read(group, from, to, maxBytes);
   }
