@@ -14,10 +14,14 @@ async function backupOf(cluster: Cluster, { group }: Node): Promise<RestoreSourc
     for await (const { bytes } of group.readSnapshot(new AbortController().signal)) pieces.push(bytes.slice());
   })();
   await cluster.done(reading, 'reading it', 60_000);
-  async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
-    yield* pieces;
+  async function* read(all: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void, undefined> {
+    yield* all;
   }
-  return () => changeSnapshot(read(), { index: (taken) => taken + RESTORE_GAP, state: LOCK_BACKUP.restored! });
+  // The change loads a module, for which the virtual clock would not wait.
+  const changed: Uint8Array[] = [];
+  const change = { index: (taken: number) => taken + RESTORE_GAP, state: LOCK_BACKUP.restored! };
+  for await (const piece of changeSnapshot(read(pieces), change)) changed.push(Uint8Array.from(piece));
+  return () => read(changed);
 }
 
 describe('a restored lock service', () => {
