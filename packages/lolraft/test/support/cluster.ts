@@ -56,7 +56,7 @@ class TestNodes {
     return this.lines.some((line) => line.includes(text));
   }
 
-  logged(text: string): Promise<void> {
-    return until(() => this.hasLogged(text), `a line with "${text}"`);
+  async logged(text: string): Promise<void> {
+    await until(() => this.hasLogged(text), `a line with "${text}"`);
   }
 }
