@@ -19,7 +19,13 @@ import { applyEdit, projectOf, type Mutant } from './mutant.js';
 /** Projects outside packages/ that test the packages in combination. */
 const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/integration'];
 /** The tools that tests import. */
-const TEST_KITS = ['tools/process-kit', 'tools/demo', 'tools/storage-testkit', 'tools/browser-kit'];
+const TEST_KITS = [
+  'tools/cluster-kit',
+  'tools/process-kit',
+  'tools/demo',
+  'tools/storage-testkit',
+  'tools/browser-kit',
+];
 /** The parts of a project that its compiled code and its tests need. */
 const PARTS = ['package.json', 'dist', 'src/generated', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
 
