@@ -78,7 +78,7 @@ interface SendOptions {
 }
 
 /** Sends requests to one bucket. Each has a timeout, the caller's signal, and errors that name the object. */
-export class Bucket {
+export class S3Bucket {
   readonly settings: Settings;
   readonly #client: S3Client;
   readonly #inFlight: Interruptibles;

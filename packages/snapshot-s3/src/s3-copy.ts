@@ -1,7 +1,7 @@
 import { SnapshotNotFoundError, SnapshotStoreError } from '@lolraft/raft-core';
 import type { CompletedPart } from '@aws-sdk/client-s3';
 import { linkSignal } from '@lolraft/raft-core/internal';
-import type { Bucket, ObjectInfo, Upload } from './bucket.js';
+import type { S3Bucket, ObjectInfo, Upload } from './bucket.js';
 import { failure, isNotFound } from './failures.js';
 
 const MAX_PARTS = 10_000;
@@ -11,7 +11,7 @@ const MAX_SINGLE_COPY_BYTES = 5 * 1024 ** 3;
 
 /** Copies an object within the bucket, on the server. `source` is the result of `head` for it. */
 export async function copyObject(
-  bucket: Bucket,
+  bucket: S3Bucket,
   from: string,
   source: ObjectInfo,
   to: string,
@@ -41,7 +41,7 @@ function isRefused(error: unknown): boolean {
 }
 
 async function copyInParts(
-  bucket: Bucket,
+  bucket: S3Bucket,
   from: string,
   { size, etag }: ObjectInfo,
   to: string,
@@ -78,6 +78,6 @@ async function copyInParts(
  * Ignores errors, so that the caller sees the original failure. A leftover upload is listed as partial and deleted
  * later.
  */
-async function abortQuietly(bucket: Bucket, upload: Upload): Promise<void> {
+async function abortQuietly(bucket: S3Bucket, upload: Upload): Promise<void> {
   await bucket.abortUpload(upload, { afterClose: true }).catch(() => undefined);
 }

@@ -7,7 +7,7 @@ import {
   type OpenOptions,
 } from '@lolraft/raft-core';
 import { backoff } from '@lolraft/raft-core/internal';
-import type { Bucket } from './bucket.js';
+import type { S3Bucket } from './bucket.js';
 import { failure, isNotFound, statusOf } from './failures.js';
 import type { Interruptible } from './interruptible.js';
 import { newTimeSlicer } from './time-slicer.js';
@@ -24,7 +24,7 @@ interface Download {
 
 /** Reads a range. If a response is cut off, requests the remainder of the same object. */
 export async function* readObject(
-  bucket: Bucket,
+  bucket: S3Bucket,
   key: string,
   { from = 0, length }: OpenOptions,
   work: Interruptible,
@@ -78,7 +78,7 @@ export async function* readObject(
 
 /** Starts a download. Undefined if the range is empty or the object ends at `offset`. */
 async function startDownload(
-  bucket: Bucket,
+  bucket: S3Bucket,
   key: string,
   offset: number,
   end: number | undefined,
@@ -121,7 +121,7 @@ async function startDownload(
 }
 
 /** @throws {SnapshotNotFoundError | InvalidArgumentError} */
-async function expectWithin(bucket: Bucket, key: string, offset: number, work: Interruptible): Promise<void> {
+async function expectWithin(bucket: S3Bucket, key: string, offset: number, work: Interruptible): Promise<void> {
   const found = await bucket.head(key, { signal: work.signal });
   if (found === undefined) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.location(key)}`);
   if (offset > found.size) {

@@ -18,7 +18,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { Bucket } from './bucket.js';
+import { S3Bucket } from './bucket.js';
 import { Interruptible, Interruptibles } from './interruptible.js';
 import { isClient, realmOf, settingsOf, type S3SnapshotsOptions } from './options.js';
 import { copyObject } from './s3-copy.js';
@@ -32,7 +32,7 @@ import { SlicedSha256 } from './sliced-sha256.js';
  */
 export class S3Snapshots implements SnapshotStore {
   readonly realm: string | undefined;
-  readonly #bucket: Bucket;
+  readonly #bucket: S3Bucket;
   readonly #client: S3Client;
   readonly #ownsClient: boolean;
   readonly #inFlight = new Interruptibles();
@@ -60,7 +60,7 @@ export class S3Snapshots implements SnapshotStore {
           requestHandler: { connectionTimeout: Math.min(5_000, settings.timeoutMs) },
           ...client,
         });
-    this.#bucket = new Bucket(this.#client, settings, this.#inFlight);
+    this.#bucket = new S3Bucket(this.#client, settings, this.#inFlight);
   }
 
   create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {

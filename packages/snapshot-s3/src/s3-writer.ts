@@ -11,7 +11,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import type { Bucket, Upload } from './bucket.js';
+import type { S3Bucket, Upload } from './bucket.js';
 import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
 import { newTimeSlicer } from './time-slicer.js';
@@ -20,7 +20,7 @@ import { newTimeSlicer } from './time-slicer.js';
 const MAX_PARTS = 10_000;
 
 export interface S3WriterDeps {
-  readonly bucket: Bucket;
+  readonly bucket: S3Bucket;
   readonly key: string;
   readonly tag: SnapshotTag;
   readonly signal: AbortSignal | undefined;
