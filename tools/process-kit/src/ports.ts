@@ -1,43 +1,76 @@
 import { randomInt } from 'node:crypto';
-import { createServer } from 'node:net';
+import { createServer, type Server } from 'node:net';
 
-// Below the ephemeral port range, so that no outgoing connection takes the port of a stopped node. A peer that dials
-// the node could otherwise connect to itself.
-const LOWEST = 15_000;
-const HIGHEST = 32_000;
+// All ports are below the ephemeral range, so that no outgoing connection takes the port of a stopped node. A peer that
+// dials the node could otherwise connect to itself.
+/** Above the ports that `fetch` refuses, and below those of the compatibility data and of `npm start`. */
+const PREFERRED = { from: 10_100, to: 14_700 };
+/** For runs that use up the preferred ports. */
+const SPARE = { from: 15_000, to: 32_000 };
+const BLOCK_SIZE = 100;
 
-const allocated = new Set<number>();
+/** The unused ports of a block that this process owns. */
+interface Block {
+  next: number;
+  readonly end: number;
+}
 
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => {
-      resolve(false);
+let current: Promise<Block> | undefined;
+
+/** Resolves to undefined if the port is taken. */
+function listen(port: number): Promise<Server | undefined> {
+  return new Promise((resolve, reject) => {
+    const server = createServer((socket) => socket.destroy());
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      if (error.code === 'EADDRINUSE' || error.code === 'EACCES') resolve(undefined);
+      else reject(error);
     });
-    server.listen({ port, host: '127.0.0.1', exclusive: true }, () => server.close(() => resolve(true)));
+    server.listen({ port, host: '127.0.0.1', exclusive: true }, () => resolve(server));
   });
 }
 
-/** A free loopback port. Never returns the same port twice. */
-export async function freePort(): Promise<number> {
+async function isFree(port: number): Promise<boolean> {
+  const server = await listen(port);
+  await server?.[Symbol.asyncDispose]();
+  return server !== undefined;
+}
+
+/** A process owns a block by listening on its first port. The system releases it however the process ends. */
+async function claimBlock(): Promise<Block> {
+  for (const { from, to } of [PREFERRED, SPARE]) {
+    const blocks = (to - from) / BLOCK_SIZE;
+    const offset = randomInt(blocks);
+    for (let i = 0; i < blocks; i++) {
+      const first = from + ((offset + i) % blocks) * BLOCK_SIZE;
+      const claim = await listen(first);
+      if (claim === undefined) continue;
+      claim.unref();
+      return { next: first + 1, end: first + BLOCK_SIZE };
+    }
+  }
+  throw new Error('all blocks of ports are taken');
+}
+
+/** The first of `count` consecutive free loopback ports. No other caller gets them, even in another process. */
+export async function freePortRange(count: number): Promise<number> {
+  if (count >= BLOCK_SIZE) throw new RangeError(`a range has at most ${BLOCK_SIZE - 1} ports, not ${count}`);
   for (;;) {
-    const port = LOWEST + Math.floor(Math.random() * (HIGHEST - LOWEST));
-    if (allocated.has(port)) continue;
-    allocated.add(port);
-    if (await isFree(port)) return port;
+    const claimed = (current ??= claimBlock());
+    const block = await claimed;
+    const first = block.next;
+    block.next += count;
+    if (block.next > block.end) {
+      if (current === claimed) current = undefined;
+      continue;
+    }
+    const free = await Promise.all(Array.from({ length: count }, (_, i) => isFree(first + i)));
+    if (free.every(Boolean)) return first;
   }
 }
 
-/** The first of `count` consecutive free loopback ports. */
-export async function freePortRange(count: number): Promise<number> {
-  for (;;) {
-    const first = await freePort();
-    const others = Array.from({ length: count - 1 }, (_, i) => first + 1 + i);
-    if (others.some((port) => allocated.has(port))) continue;
-    if (!(await Promise.all(others.map(isFree))).every(Boolean)) continue;
-    for (const port of others) allocated.add(port);
-    return first;
-  }
+/** A free loopback port. See `freePortRange`. */
+export function freePort(): Promise<number> {
+  return freePortRange(1);
 }
 
 /** Distinct free loopback ports. */

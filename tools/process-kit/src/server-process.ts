@@ -4,14 +4,26 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 const KILL_AFTER_MS = 10_000;
 const TAIL_LINES = 15;
 
+const running = new Set<ChildProcess>();
+
+/** Ends the servers of an interrupted run. They share one listener, because Node warns of more than ten. */
+function killRunning(): void {
+  for (const child of running) child.kill('SIGKILL');
+}
+
+export interface Exit {
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+}
+
 /** A server process. Its output goes to a file, whose tail is shown if it fails. */
 export class ServerProcess {
   readonly pid: number;
+  readonly exited: Promise<Exit>;
   readonly #name: string;
   readonly #log: string;
   readonly #child: ChildProcess;
-  readonly #exited: Promise<void>;
-  #ended: string | undefined;
+  #exit: Exit | undefined;
   #stopping = false;
 
   private constructor(name: string, log: string, child: ChildProcess, pid: number) {
@@ -19,14 +31,14 @@ export class ServerProcess {
     this.#log = log;
     this.#child = child;
     this.pid = pid;
-    // Kill the server even if the run is interrupted.
-    const kill = (): boolean => child.kill('SIGKILL');
-    process.prependOnceListener('exit', kill);
-    this.#exited = new Promise((resolve) => {
+    if (running.size === 0) process.prependListener('exit', killRunning);
+    running.add(child);
+    this.exited = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
-        process.removeListener('exit', kill);
-        this.#ended = signal ?? `code ${String(code)}`;
-        resolve();
+        running.delete(child);
+        if (running.size === 0) process.removeListener('exit', killRunning);
+        this.#exit = { code, signal };
+        resolve(this.#exit);
       });
     });
   }
@@ -48,34 +60,40 @@ export class ServerProcess {
 
   /** @throws if the server has exited unexpectedly. */
   check(): void {
-    if (this.#ended === undefined || this.#stopping) return;
+    if (this.#exit === undefined || this.#stopping) return;
     const tail = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-TAIL_LINES).join('\n');
-    throw new Error(`${this.#name} ended by itself (${this.#ended}); its output:\n${tail}`);
+    const how = this.#exit.signal ?? `code ${String(this.#exit.code)}`;
+    throw new Error(`${this.#name} ended by itself (${how}); its output:\n${tail}`);
+  }
+
+  /** Undefined while it runs. */
+  get exit(): Exit | undefined {
+    return this.#exit;
   }
 
   /** Whether it runs, paused or not. */
   get isRunning(): boolean {
-    return this.#ended === undefined;
+    return this.#exit === undefined;
   }
 
   /** Suspends the process until `resume`, to simulate a hung machine. */
   pause(): void {
-    if (this.#ended === undefined) this.#child.kill('SIGSTOP');
+    if (this.#exit === undefined) this.#child.kill('SIGSTOP');
   }
 
   resume(): void {
-    if (this.#ended === undefined) this.#child.kill('SIGCONT');
+    if (this.#exit === undefined) this.#child.kill('SIGCONT');
   }
 
   /** Sends `signal` and waits for the exit. Kills the process after `KILL_AFTER_MS`. */
   async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGTERM'): Promise<void> {
     this.#stopping = true;
-    if (this.#ended !== undefined) return;
+    if (this.#exit !== undefined) return;
     this.#child.kill(signal);
     // A paused process handles the signal only once it resumes.
     this.#child.kill('SIGCONT');
     const timer = setTimeout(() => this.#child.kill('SIGKILL'), KILL_AFTER_MS);
-    await this.#exited;
+    await this.exited;
     clearTimeout(timer);
   }
 }
