@@ -68,7 +68,7 @@ describe('a client command', function () {
   const commands = { kvs: ['get', 'key'], lock: ['ls'], raftctl: ['status'] };
   for (const [app, args] of Object.entries(commands))
     it(`${app} ${args[0]} loads its bundle, and nothing that only a node needs`, async () => {
-      const loaded = await loadedBy(app, [...args, '--endpoints', cluster.endpoints.join(), '--timeout', '10000']);
+      const loaded = await loadedBy(app, [...args, '--endpoints', cluster.addresses.join(), '--timeout', '10000']);
       const folder = path.join(root, 'apps', app);
       const files = loaded.filter((name) => path.isAbsolute(name)).map((name) => path.relative(folder, name));
       const bundle = 'dist/program/client.cjs';

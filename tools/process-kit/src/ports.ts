@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { createServer, type Server } from 'node:net';
+import { connect, createServer, type Server } from 'node:net';
 
 // All ports are below the ephemeral range, so that no outgoing connection takes the port of a stopped node. A peer that
 // dials the node could otherwise connect to itself.
@@ -71,6 +71,14 @@ export async function freePortRange(count: number): Promise<number> {
 /** A free loopback port. See `freePortRange`. */
 export function freePort(): Promise<number> {
   return freePortRange(1);
+}
+
+/** Whether a loopback port accepts connections. */
+export function isListening(port: number): Promise<boolean> {
+  const socket = connect(port, '127.0.0.1');
+  return new Promise<boolean>((resolve) => {
+    socket.once('connect', () => resolve(true)).once('error', () => resolve(false));
+  }).finally(() => socket.destroy());
 }
 
 /** Distinct free loopback ports. */

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { makeDataFolder } from './data-folder.js';
 import { freePortRange } from './ports.js';
@@ -84,6 +84,20 @@ export class ProcessCluster implements AsyncDisposable {
     return [process.execPath, script, 'serve', ...own, ...flags];
   }
 
+  /** The command `serve` of a node that asks the members at `via` for its cluster. */
+  joinCommand(script: string, id: string, via: readonly string[], ...flags: readonly string[]): Command {
+    const { port, dataDir } = this.node(id);
+    const own = ['--id', id, '--listen', `127.0.0.1:${port}`, '--join', via.join(), '--data-dir', dataDir];
+    return [process.execPath, script, 'serve', ...own, ...flags];
+  }
+
+  /** Writes a private file into the folder, and returns its path. */
+  file(name: string, content: string): string {
+    const file = path.join(this.folder, name);
+    writeFileSync(file, content, { mode: 0o600 });
+    return file;
+  }
+
   /** Starts a node's process, and does not wait until it serves. */
   async launch(id: string, command = this.node(id).command): Promise<ServerProcess> {
     if (command === undefined) throw new Error(`${id} has no command`);
@@ -110,10 +124,14 @@ export class ProcessCluster implements AsyncDisposable {
     );
   }
 
-  /** Starts all nodes at once. Disposes of the cluster if one fails, because the caller may not hold it yet. */
-  async startAll(commandOf?: (node: ProcessNode) => Command): Promise<this> {
+  /**
+   * Starts all nodes at once, and then awaits `settle`, such as an election. Disposes of the cluster if either fails,
+   * because the caller may not hold it yet.
+   */
+  async startAll(commandOf?: (node: ProcessNode) => Command, settle?: () => Promise<unknown>): Promise<this> {
     try {
       await Promise.all(this.nodes.map((node) => this.start(node.id, commandOf?.(node))));
+      await settle?.();
       return this;
     } catch (error) {
       await this[Symbol.asyncDispose]();

@@ -61,7 +61,7 @@ export class ServerProcess {
   /** @throws if the server has exited unexpectedly. */
   check(): void {
     if (this.#exit === undefined || this.#stopping) return;
-    const tail = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-TAIL_LINES).join('\n');
+    const tail = this.logTail(TAIL_LINES).join('\n');
     const how = this.#exit.signal ?? `code ${String(this.#exit.code)}`;
     throw new Error(`${this.#name} ended by itself (${how}); its output:\n${tail}`);
   }
@@ -76,13 +76,23 @@ export class ServerProcess {
     return this.#exit === undefined;
   }
 
+  /** The last lines of the output. */
+  logTail(lines: number): string[] {
+    return readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-lines);
+  }
+
+  /** Sends a signal, and does not wait. */
+  kill(signal: NodeJS.Signals): void {
+    if (this.#exit === undefined) this.#child.kill(signal);
+  }
+
   /** Suspends the process until `resume`, to simulate a hung machine. */
   pause(): void {
-    if (this.#exit === undefined) this.#child.kill('SIGSTOP');
+    this.kill('SIGSTOP');
   }
 
   resume(): void {
-    if (this.#exit === undefined) this.#child.kill('SIGCONT');
+    this.kill('SIGCONT');
   }
 
   /** Sends `signal` and waits for the exit. Kills the process after `KILL_AFTER_MS`. */

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import path from 'node:path';
 import { getKey, KvsClient, putKey } from '@lolraft/kvs-client';
-import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { freePort, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -18,18 +17,13 @@ const LARGE = Array.from({ length: 12 }, (_, i) => `large${i}`);
 /** Characters of three bytes and escapes fall on the ends of chunks. */
 const valueOf = (key: string, times: number): string => `${key}€"\n`.repeat(times);
 
-async function start(folder: string, all: readonly Ports[]): Promise<ServerProcess[]> {
-  const members = all.map(({ native }, i) => `n${i}=ws://127.0.0.1:${native}`).join();
-  return Promise.all(
-    all.map(({ http, etcd }, i) => {
-      const args = [
-        ...['--import', SMALL_CONTAINER, PROGRAM, 'serve', '--id', `n${i}`, '--members', members, '--forward', 'true'],
-        ...['--data-dir', path.join(folder, String(i)), '--quota-bytes', '200000000', '--etcd-listen', String(etcd)],
-        ...['--http-listen', String(http), '--http-api', 'true'],
-      ];
-      return ServerProcess.start(`n${i}`, process.execPath, args, path.join(folder, `${i}.log`));
-    }),
-  );
+async function start(cluster: ProcessCluster, id: string): Promise<Ports> {
+  const { port: native, httpPort: http } = cluster.node(id);
+  const etcd = await freePort();
+  const [node, ...args] = cluster.serveCommand(PROGRAM, id, '--forward', 'true', '--quota-bytes', '200000000');
+  const apis = ['--etcd-listen', String(etcd), '--http-listen', String(http), '--http-api', 'true'];
+  await cluster.start(id, [node, '--import', SMALL_CONTAINER, ...args, ...apis]);
+  return { native, http, etcd };
 }
 
 /** Whether the node follows another one; undefined while it knows no leader. */
@@ -50,8 +44,7 @@ async function withoutReading({ http }: Ports): Promise<IncomingMessage> {
 
 describe('the rules of all APIs, at a follower', function () {
   this.timeout(120_000);
-  let folder: ReturnType<typeof makeDataFolder>;
-  let processes: ServerProcess[] = [];
+  let cluster: ProcessCluster;
   let follower: Ports;
   const clients = new Map<string, ApiClient>();
   const forEachApi = (title: string, check: (client: ApiClient, id: number) => Promise<void>): void => {
@@ -60,10 +53,8 @@ describe('the rules of all APIs, at a follower', function () {
   };
 
   before(async () => {
-    folder = makeDataFolder(undefined, 'kvs-rules');
-    const ports = await freePorts(6);
-    const all = [0, 3].map((i) => ({ native: ports[i] ?? 0, http: ports[i + 1] ?? 0, etcd: ports[i + 2] ?? 0 }));
-    processes = await start(folder.path, all);
+    cluster = await new ProcessCluster().add('n0', 'n1');
+    const all = await Promise.all(cluster.nodes.map(({ id }) => start(cluster, id)));
     for (const node of all) await until(async () => (await follows(node)) !== undefined, 'the node knows a leader');
     for (const node of all) if ((await follows(node)) === true) follower = node;
     for (const [api, open] of Object.entries(APIS)) clients.set(api, await open(follower));
@@ -72,8 +63,7 @@ describe('the rules of all APIs, at a follower', function () {
   });
   after(async () => {
     for (const client of clients.values()) await client.close();
-    await Promise.all(processes.map((each) => each.stop('SIGKILL')));
-    folder.remove();
+    await cluster[Symbol.asyncDispose]();
   });
 
   forEachApi('shows each write that it has acknowledged in its next local read', async (client, id) => {

@@ -1,9 +1,9 @@
 import { MAX_TXN_KEYS } from '@lolraft/kvs-client';
 import { ShardAdmin } from '@lolraft/sharding';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { until } from '../process/support/processes.js';
 import { kvs, output } from '../support/call.js';
 import { ServedCommands } from './support.js';
 

@@ -1,6 +1,6 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { until } from '../process/support/processes.js';
 import { kvs as call } from '../support/call.js';
 import { ServedCommands } from './support.js';
 

@@ -1,8 +1,8 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { KvsClient } from '@lolraft/kvs-client';
-import { findFreePorts } from '@lolraft/node-kit/local';
 import { checkSettings, serve, type Server } from '@lolraft/node-kit/node';
+import { freePort } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { pino } from 'pino';
 import { KVS } from '../../src/node-app.js';
@@ -25,7 +25,7 @@ export class ServedCommands implements AsyncDisposable {
   }
 
   static async start(more: Readonly<Record<string, unknown>> = {}): Promise<ServedCommands> {
-    const address = `ws://127.0.0.1:${await findFreePorts(1)}`;
+    const address = `ws://127.0.0.1:${await freePort()}`;
     const settings = checkSettings(KVS, { id: 'n1', members: { n1: address }, storage: 'memory', ...more });
     const server = await serve(KVS, settings, pino({ level: 'silent' }), new AbortController().signal);
     return new ServedCommands(address, server);

@@ -4,7 +4,7 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
-import { until } from '../process/support/processes.js';
+import { until } from '@lolraft/tool-process-kit';
 import { kvs } from '../support/call.js';
 import { ServedCommands } from './support.js';
 

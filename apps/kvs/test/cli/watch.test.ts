@@ -2,7 +2,7 @@ import type { KvsClient } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
-import { until } from '../process/support/processes.js';
+import { until } from '@lolraft/tool-process-kit';
 import { kvs } from '../support/call.js';
 import { ServedCommands } from './support.js';
 

@@ -1,7 +1,6 @@
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import path from 'node:path';
-import { freePort, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../support/program.js';
 import {
   etcdctl,
@@ -247,40 +246,20 @@ describe('etcdctl', () => {
 
   it('adds a waiting node by its address alone', async () => {
     const [first = ''] = kvs.endpoints;
-    const port = await freePort();
-    const address = `127.0.0.1:${String(port)}`;
+    await using newcomer = await new ProcessCluster().add('n9');
+    const address = `127.0.0.1:${newcomer.node('n9').port}`;
     const add = (): Promise<CtlResult> => etcdctl([first], ['member', 'add', 'any', `--peer-urls=http://${address}`]);
     const absent = `no node responds at ws://${address}: start it first, with --join`;
     expect((await add()).error).to.include(absent);
 
     const listed = await etcdctl([first], ['member', 'list', '-w', 'json']);
     const { members } = JSON.parse(listed.stdout) as { readonly members: readonly { readonly peerURLs: string[] }[] };
-    const folder = makeDataFolder(undefined, 'etcd-newcomer');
-    const args = [
-      'serve',
-      '--id',
-      'n9',
-      '--listen',
-      address,
-      '--join',
-      members.flatMap(({ peerURLs }) => peerURLs).join(),
-    ];
-    const dataFlags = ['--data-dir', path.join(folder.path, 'data')];
-    const newcomer = await ServerProcess.start(
-      'n9',
-      process.execPath,
-      [PROGRAM, ...args, ...dataFlags],
-      path.join(folder.path, 'log'),
-    );
-    try {
-      let output = { error: absent, stdout: '' };
-      await until(async () => !(output = await add()).error.includes(absent), 'the node responds');
-      expect(output.stdout).to.include('added to cluster');
-      expect((await etcdctl([first], ['member', 'list'])).stdout).to.include(`n9, ws://${address}`);
-      expect((await add()).error).to.include('etcdserver: Peer URLs already exists');
-    } finally {
-      await newcomer.stop('SIGTERM');
-      folder.remove();
-    }
+    const via = members.flatMap(({ peerURLs }) => peerURLs);
+    await newcomer.start('n9', newcomer.joinCommand(PROGRAM, 'n9', via));
+    let output = { error: absent, stdout: '' };
+    await until(async () => !(output = await add()).error.includes(absent), 'the node responds');
+    expect(output.stdout).to.include('added to cluster');
+    expect((await etcdctl([first], ['member', 'list'])).stdout).to.include(`n9, ws://${address}`);
+    expect((await add()).error).to.include('etcdserver: Peer URLs already exists');
   });
 });

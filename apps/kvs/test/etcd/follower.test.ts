@@ -28,7 +28,7 @@ describe("a follower that serves etcd's API", () => {
   });
 
   it('is healthy for serializable reads, but not for others, without a majority', async () => {
-    await Promise.all(kvs.processes.filter((_, i) => i !== follower).map((each) => each.stop('SIGKILL')));
+    await Promise.all(kvs.nodes.filter((_, i) => i !== follower).map(({ id }) => kvs.kill(id)));
     await until(async () => (await fetch(at('/health'))).status === 503, 'the follower misses the leader');
     const paths = ['/health?serializable=true', '/livez', '/readyz/serializable_read', '/readyz'];
     const statuses = await Promise.all(paths.map(async (path) => (await fetch(at(path))).status));

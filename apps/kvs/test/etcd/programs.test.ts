@@ -36,7 +36,7 @@ async function runThroughKill<T = ClientReport>(
   const lines: string[] = [];
   let killed: Promise<void> | undefined;
   for await (const line of createInterface(child.stdout)) {
-    if (line === 'ready') killed = kvs.processes[leader]?.stop('SIGKILL');
+    if (line === 'ready') killed = kvs.kill(`n${leader}`);
     else lines.push(line);
   }
   const [code] = (await ended) as [number | null];
@@ -62,7 +62,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
   afterEach(async () => {
     client?.close();
     client = undefined;
-    for (const [i, { isRunning }] of kvs.processes.entries()) if (!isRunning) await kvs.restart(i);
+    for (const { id, process } of kvs.nodes) if (process?.isRunning === false) await kvs.start(id);
     for (const endpoint of kvs.endpoints)
       await until(async () => (await etcdctl([endpoint], ['del', '', '--prefix'])).code === 0, `${endpoint} serves`);
   });
@@ -85,7 +85,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
     let killed: Promise<void> | undefined;
     for (let n = 0; n < WRITES; n++) {
       if (n === WRITES / 4) {
-        killed = kvs.processes[await leaderOf(kvs)]?.stop('SIGKILL');
+        killed = kvs.kill(`n${await leaderOf(kvs)}`);
       }
       try {
         await etcd.put(`count/${n}`).value(n);

@@ -6,10 +6,9 @@ import {
   type RaftError,
   type ReadResult,
 } from '@lolraft/raft-core';
-import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { freePort, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { EtcdStreamHandler, EtcdSink } from '../../src/api/etcd/contract.js';
 import { LEADER_WAIT_MS, Readiness } from '../../src/service/readiness.js';
@@ -17,7 +16,7 @@ import { MAX_HELD_BYTES, WaitingStreams } from '../../src/api/etcd/waiting-strea
 import { proto } from '../../src/api/etcd/wire.js';
 import { PROGRAM } from '../support/program.js';
 import { ApiClient } from './support/api-client.js';
-import { etcdctl, leaderOf, RunningCtl, type Served, serveKvs, skipWithout } from './support/servers.js';
+import { etcdctl, leaderOf, RunningCtl, Served, serveKvs, skipWithout } from './support/servers.js';
 
 /** Undefined if nothing listens there. */
 function statusOf(url: string): Promise<number | undefined> {
@@ -160,28 +159,17 @@ describe('a stream that is opened before the node is ready', () => {
 describe('a node that waits for the bootstrap', () => {
   it('keeps a watch of etcdctl until the cluster is there', async function () {
     skipWithout(this, 'etcdctl');
-    const ports = await freePorts(3);
-    const [first = '', second = '', endpoint = ''] = ports.map((port) => `127.0.0.1:${port}`);
-    const folder = makeDataFolder(undefined, 'etcd-waiting');
-    const start = (id: string, ...more: string[]): Promise<ServerProcess> => {
-      const flags = ['--members', `n1=ws://${first},n2=ws://${second}`, '--data-dir', path.join(folder.path, id)];
-      const log = path.join(folder.path, `${id}.log`);
-      return ServerProcess.start(id, process.execPath, [PROGRAM, 'serve', '--id', id, ...flags, ...more], log);
-    };
-    const nodes = [await start('n1', '--etcd-listen', endpoint)];
-    try {
-      await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
-      await using watch = new RunningCtl([endpoint], ['watch', 'key', '--rev', '1']);
-      // The watch reaches the node while another etcdctl does.
-      await etcdctl([endpoint], ['endpoint', 'status']);
-      nodes.push(await start('n2'));
-      await until(async () => (await etcdctl([endpoint], ['put', 'key', 'value'])).code === 0, 'a put succeeds');
-      await until(() => watch.hasEnded || watch.stdout.includes('value'), 'the watch has an event');
-      expect(watch.hasEnded).to.equal(false);
-    } finally {
-      await Promise.all(nodes.map((node) => node.stop('SIGTERM')));
-      folder.remove();
-    }
+    await using kvs = await new Served().add('n1', 'n2');
+    const [endpoint = ''] = kvs.endpoints;
+    await kvs.start('n1', kvs.serveCommand(PROGRAM, 'n1', '--etcd-listen', endpoint));
+    await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
+    await using watch = new RunningCtl([endpoint], ['watch', 'key', '--rev', '1']);
+    // The watch reaches the node while another etcdctl does.
+    await etcdctl([endpoint], ['endpoint', 'status']);
+    await kvs.launch('n2', kvs.serveCommand(PROGRAM, 'n2'));
+    await until(async () => (await etcdctl([endpoint], ['put', 'key', 'value'])).code === 0, 'a put succeeds');
+    await until(() => watch.hasEnded || watch.stdout.includes('value'), 'the watch has an event');
+    expect(watch.hasEnded).to.equal(false);
   });
 });
 
@@ -214,75 +202,68 @@ describe("a node of a cluster with etcd's users", () => {
     const { members } = JSON.parse(await post(first, 'cluster/member/list', {})) as {
       members: { ID: string; peerURLs: string[] }[];
     };
-    const [address = '', endpoint = '', http = ''] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
-    const folder = makeDataFolder(undefined, 'etcd-joining');
-    const args = [
-      ...[PROGRAM, 'serve', '--id', 'n9', '--listen', address, '--etcd-listen', endpoint],
-      ...['--http-listen', http, '--http-api', 'true'],
-      ...['--join', members.flatMap(({ peerURLs }) => peerURLs).join(), '--data-dir', path.join(folder.path, 'data')],
+    await using joining = await new Served().add('n9');
+    const [endpoint = ''] = joining.endpoints;
+    const [address, http] = [`127.0.0.1:${joining.node('n9').port}`, `127.0.0.1:${await freePort()}`];
+    const via = members.flatMap(({ peerURLs }) => peerURLs);
+    const flags = ['--etcd-listen', endpoint, '--http-listen', http, '--http-api', 'true'];
+    await joining.start('n9', joining.joinCommand(PROGRAM, 'n9', via, ...flags));
+    await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
+    expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(503);
+    expect(await post(endpoint, 'maintenance/status', {}))
+      .to.include('etcdserver: no leader')
+      .and.include('version');
+    using client = new ApiClient(endpoint);
+    const overGrpc = async (method: string, message: object): Promise<string> =>
+      JSON.stringify(await client.call({ method, message, via: 'grpc' }));
+    const calls = [
+      () => post(endpoint, 'kv/range', { key: KEY, serializable: true }),
+      () => post(endpoint, 'auth/user/list', {}),
+      () => post(endpoint, 'lease/keepalive', { ID: 1 }),
+      () => post(endpoint, 'maintenance/hashkv', {}),
+      () => post(endpoint, 'maintenance/snapshot', {}),
+      () => post(endpoint, 'cluster/member/remove', { ID: members[0]?.ID }),
+      () => overGrpc('Watch.Watch', { create_request: { key: Buffer.from('early'), start_revision: 1 } }),
+      () => overGrpc('KV.RangeStream', { key: Buffer.from('early'), serializable: true }),
     ];
-    const joining = await ServerProcess.start('n9', process.execPath, args, path.join(folder.path, 'log'));
-    try {
-      await until(async () => (await statusOf(`http://${endpoint}/version`)) === 200, 'the node listens');
-      expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(503);
-      expect(await post(endpoint, 'maintenance/status', {}))
-        .to.include('etcdserver: no leader')
-        .and.include('version');
-      using client = new ApiClient(endpoint);
-      const overGrpc = async (method: string, message: object): Promise<string> =>
-        JSON.stringify(await client.call({ method, message, via: 'grpc' }));
-      const calls = [
-        () => post(endpoint, 'kv/range', { key: KEY, serializable: true }),
-        () => post(endpoint, 'auth/user/list', {}),
-        () => post(endpoint, 'lease/keepalive', { ID: 1 }),
-        () => post(endpoint, 'maintenance/hashkv', {}),
-        () => post(endpoint, 'maintenance/snapshot', {}),
-        () => post(endpoint, 'cluster/member/remove', { ID: members[0]?.ID }),
-        () => overGrpc('Watch.Watch', { create_request: { key: Buffer.from('early'), start_revision: 1 } }),
-        () => overGrpc('KV.RangeStream', { key: Buffer.from('early'), serializable: true }),
-      ];
-      // A busy machine may need longer to add the node than a call waits.
-      const responses = calls.map(async (call) => {
-        let response = '';
-        await until(async () => !/no leader|timed out/.test((response = await call())), 'the node responds');
-        return response;
-      });
-      await using native = connect([`ws://${address}`]);
-      const failureOf = (call: Promise<unknown>): Promise<unknown> =>
-        call.then(
-          () => 'served',
-          (error: unknown) => (error as RaftError).code,
-        );
-      const watched = async (): Promise<void> => {
-        for await (const event of native.watch({ key: 'early' }, { fromRevision: 1 }))
-          throw new Error(JSON.stringify(event));
-      };
-      const others = Promise.all([
-        failureOf(native.get('early', { level: 'local', timeout: 60_000 })),
-        failureOf(watched()),
-      ]);
-      expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(503);
-      const added = await etcdctl(
-        [first],
-        [...ROOT, 'member', 'add', 'n9', '--learner', `--peer-urls=http://${address}`],
+    // A busy machine may need longer to add the node than a call waits.
+    const responses = calls.map(async (call) => {
+      let response = '';
+      await until(async () => !/no leader|timed out/.test((response = await call())), 'the node responds');
+      return response;
+    });
+    await using native = connect([`ws://${address}`]);
+    const failureOf = (call: Promise<unknown>): Promise<unknown> =>
+      call.then(
+        () => 'served',
+        (error: unknown) => (error as RaftError).code,
       );
-      expect(added.stdout).to.include('added to cluster');
-      for (const response of await Promise.all(responses)) expect(response).to.include('user name is empty');
-      expect(await others).to.deep.equal(['PERMISSION_DENIED', 'PERMISSION_DENIED']);
-      expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(403);
-      expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(200);
-    } finally {
-      await joining.stop('SIGTERM');
-      folder.remove();
-    }
+    const watched = async (): Promise<void> => {
+      for await (const event of native.watch({ key: 'early' }, { fromRevision: 1 }))
+        throw new Error(JSON.stringify(event));
+    };
+    const others = Promise.all([
+      failureOf(native.get('early', { level: 'local', timeout: 60_000 })),
+      failureOf(watched()),
+    ]);
+    expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(503);
+    const added = await etcdctl(
+      [first],
+      [...ROOT, 'member', 'add', 'n9', '--learner', `--peer-urls=http://${address}`],
+    );
+    expect(added.stdout).to.include('added to cluster');
+    for (const response of await Promise.all(responses)) expect(response).to.include('user name is empty');
+    expect(await others).to.deep.equal(['PERMISSION_DENIED', 'PERMISSION_DENIED']);
+    expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(403);
+    expect(await statusOf(`http://${endpoint}/health?serializable=true`)).to.equal(200);
   });
 
   it('serves the state that it had to its users, and to nobody else, after a restart without a majority', async () => {
     const token = await logIn(kvs.endpoints[0] ?? '');
     const leader = await leaderOf(kvs, token);
     const endpoint = kvs.endpoints[leader] ?? '';
-    await kvs.processes[1 - leader]?.stop('SIGKILL');
-    await kvs.restart(leader);
+    await kvs.kill(`n${1 - leader}`);
+    await kvs.restart(`n${leader}`);
     await until(async () => (await statusOf(`http://${endpoint}/health?serializable=true`)) === 200, 'the node serves');
     const range = { key: KEY, serializable: true };
     const [shown, refused] = await Promise.all([

@@ -4,14 +4,13 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { findFreePorts } from '@lolraft/node-kit/local';
 import { checkSettings, serve, type Server } from '@lolraft/node-kit/node';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
+import { freePortRange, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { pino } from 'pino';
 import { KVS } from '../../src/node-app.js';
-import { until } from '../process/support/processes.js';
 
 describe('client certificates in the HTTP API', () => {
   const authority = new Authority('authority');
@@ -33,7 +32,7 @@ describe('client certificates in the HTTP API', () => {
 
   /** A node with TLS that serves keys. @returns the port of its HTTP server. */
   async function start(more: object): Promise<number> {
-    const http = await findFreePorts(2);
+    const http = await freePortRange(2);
     const { cert, key } = authority.issue('n1');
     const tls = { tlsCert: file('cert', cert), tlsKey: file('key', key), tlsCa: file('ca', authority.cert) };
     const members = { n1: `wss://127.0.0.1:${http + 1}` };

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
 import { NumberedWrites } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
 const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];

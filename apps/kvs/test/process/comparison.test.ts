@@ -1,7 +1,7 @@
 import { existingFormat } from '@lolraft/data-directory';
 import { encodeCommand } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, EntryKind, nodeId } from '@lolraft/raft-core';
-import { freePorts } from '@lolraft/tool-process-kit';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
@@ -9,7 +9,6 @@ import path from 'node:path';
 import { NumberedWrites } from '@lolraft/tool-demo';
 import { put } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -26,7 +25,7 @@ describe('the comparison of replicas', function () {
   this.timeout(300_000);
 
   it('finds and repairs a node that has skipped a command, and keeps its state', async () => {
-    await using fleet = await Fleet.bootstrap(IDS, 3);
+    await using fleet = await Fleet.bootstrap(IDS);
     await versionRaised(fleet);
     const client = fleet.client(...IDS);
     const { index } = await client.write(encodeCommand(put('lost', 'value')));
@@ -49,7 +48,7 @@ describe('the comparison of replicas', function () {
 
   it("gives no backup and no watch through etcd's API while a node waits for a repair", async () => {
     const [port = 0] = await freePorts(1);
-    await using fleet = await Fleet.bootstrap(['n1'], 1, ['--etcd-listen', `127.0.0.1:${port}`]);
+    await using fleet = await Fleet.bootstrap(['n1'], ['--etcd-listen', `127.0.0.1:${port}`]);
     await versionRaised(fleet);
     const { index } = await fleet.client('n1').write(encodeCommand(put('lost', 'value')));
     await fleet.waitForStatus('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
@@ -82,7 +81,7 @@ describe('the comparison of replicas', function () {
 
   it('raises no alarm while members without it come and go, under load', async () => {
     // A released build cannot run in a store that this build has bootstrapped.
-    await using fleet = await Fleet.bootstrap(IDS, 3, [], RELEASED);
+    await using fleet = await Fleet.bootstrap(IDS, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const writes = new NumberedWrites(fleet.client(...IDS));
     const administrator = fleet.client(...IDS);
@@ -90,7 +89,7 @@ describe('the comparison of replicas', function () {
       administrator.tune(new Map([['consensus.checkInterval', milliseconds]]), { node: fleet.node(id).address });
     const change = async (id: string, compares: boolean): Promise<void> => {
       await fleet.terminate(id);
-      fleet.node(id).program = compares ? undefined : RELEASED;
+      fleet.programs.set(id, compares ? undefined : RELEASED);
       await fleet.start(id);
       if (RELEASED === undefined || compares) await checkEvery(id, compares ? 20 : Infinity);
       await writes.many(8, 3);

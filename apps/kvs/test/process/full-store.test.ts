@@ -2,14 +2,13 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { KvsClient, QuotaExceededError } from '@lolraft/kvs-client';
-import { findFreePorts } from '@lolraft/node-kit/local';
 import { ShardAdmin } from '@lolraft/sharding';
+import { freePortRange, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { SingleNode } from './support/serve.js';
 import { ShardedStore } from './support/sharded-store.js';
 
@@ -30,7 +29,7 @@ describe('a full store', function () {
   for (const hasShards of [false, true])
     it(`reports that, stays ready, and accepts puts again after a delete${hasShards ? ', with shards' : ''}`, async () => {
       await using node = await SingleNode.create();
-      const http = await findFreePorts(2);
+      const http = await freePortRange(2);
       const etcd = http + 1;
       const kind = hasShards ? ['--shards', '2'] : ['--etcd-listen', `127.0.0.1:${etcd}`];
       await node.start(node.dataDir, ['--quota-bytes', String(QUOTA), '--http-listen', `127.0.0.1:${http}`, ...kind]);
@@ -79,7 +78,7 @@ describe('a full store', function () {
 
   it('frees space by compacting other shards, whichever node leads them', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.bootstrap(ids, ids.length, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
+    const fleet = await Fleet.bootstrap(ids, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
     await using store = new ShardedStore(fleet, ids);
     const { client } = store;
     await store.waitForShards(3);

@@ -2,11 +2,11 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { RaftClient } from '@lolraft/raft-client';
 import { readMetrics } from '@lolraft/raft-metrics/client';
+import { until } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
-import { until } from './support/processes.js';
 import { SingleNode } from './support/serve.js';
 
 const run = promisify(execFile);

@@ -1,16 +1,14 @@
-import { LOCAL_KVS } from '@lolraft/tool-demo';
-import { findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { KvsClient } from '@lolraft/kvs-client';
+import { ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { until } from './support/processes.js';
+import { PROGRAM } from '../support/program.js';
 
 const run = promisify(execFile);
 
@@ -20,28 +18,22 @@ interface JsonResponse {
 }
 
 describe('keys as JSON over HTTP, of three processes', function () {
-  const folder = mkdtempSync(path.join(tmpdir(), 'lol-http-api-'));
   const ids = ['n1', 'n2', 'n3'] as const;
   const tokens = { read: createToken('reader', 'read', Infinity), write: createToken('writer', 'write', Infinity) };
-  const nodes = new Map<string, NodeProcess>();
+  let cluster: ProcessCluster;
   const urls = new Map<string, string>();
   let client: KvsClient;
 
   before(async () => {
-    const first = await findFreePorts(6);
-    const members = ids.map((id, i) => `${id}=ws://127.0.0.1:${first + i}`).join();
-    for (const [i, id] of ids.entries()) urls.set(id, `http://127.0.0.1:${first + 3 + i}`);
-    const access = path.join(folder, 'access');
-    writeFileSync(access, `${formatToken(tokens.read.record)}\n${formatToken(tokens.write.record)}\n`);
+    cluster = await new ProcessCluster().add(...ids);
+    for (const { id, httpPort } of cluster.nodes) urls.set(id, `http://127.0.0.1:${httpPort}`);
+    const access = cluster.file('access', `${formatToken(tokens.read.record)}\n${formatToken(tokens.write.record)}\n`);
     const httpMembers = [...urls].map(([id, url]) => `${id}=${url}`).join();
-    for (const [i, id] of ids.entries()) {
-      const own = ['--id', id, '--data-dir', path.join(folder, id), '--http-listen', String(first + 3 + i)];
-      const all = ['--members', members, '--access-file', access, '--http-api', 'true', '--http-members', httpMembers];
-      nodes.set(id, await NodeProcess.start(LOCAL_KVS.program, [...own, ...all], path.join(folder, `${id}.log`)));
-    }
+    const flags = ['--access-file', access, '--http-api', 'true', '--http-members', httpMembers, '--http-listen'];
+    await cluster.startAll(({ id, httpPort }) => cluster.serveCommand(PROGRAM, id, ...flags, String(httpPort)));
     client = new KvsClient({
       transport: new WsClientTransport(),
-      endpoints: members.split(',').map((pair) => pair.slice(3)),
+      endpoints: cluster.addresses,
       credential: tokens.write.token,
       timeout: 60_000,
     });
@@ -49,8 +41,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
   });
   after(async () => {
     await client.close();
-    await Promise.all([...nodes.values()].map((node) => node.stop(10_000)));
-    rmSync(folder, { recursive: true, force: true });
+    await cluster[Symbol.asyncDispose]();
   });
 
   async function leaderAndFollower(): Promise<[leader: string, follower: string]> {
@@ -59,7 +50,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
       ({ leader } = await client.status());
       return leader !== undefined;
     }, 'a node leads');
-    const follower = ids.find((id) => id !== leader && nodes.get(id)?.exit === undefined);
+    const follower = ids.find((id) => id !== leader && cluster.node(id).process?.isRunning);
     return [leader ?? '', follower ?? ''];
   }
 
@@ -186,7 +177,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
       }
     }
     expect((await send(follower, 'GET', '/v1/keys/ready')).json).to.include({ value: '1' });
-    const large = path.join(folder, 'large');
+    const large = path.join(cluster.folder, 'large');
     writeFileSync(large, Buffer.alloc(1_000_000, 'x'));
     const put = async (token: string): Promise<string> => {
       const url = `${urls.get(follower)}/v1/keys/large`;
@@ -225,8 +216,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect(JSON.parse(first)).to.have.keys('revision');
     expect(await put(1)).to.equal(first);
     const { revision: before } = await client.stats();
-    const gone = nodes.get(leader);
-    gone?.kill('SIGKILL');
+    cluster.node(leader).process?.kill('SIGKILL');
     const second = await put(2);
     expect(await put(2)).to.equal(second);
     expect(JSON.parse(second)).to.deep.equal({ revision: before + 1 });
@@ -235,6 +225,6 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect((await send(follower, 'DELETE', `/v1/sessions/${session}`)).json).to.deep.equal({});
     const ended = await send(follower, 'PUT', `/v1/keys/once?session=${session}&sequence=3`, 'x');
     expect([ended.status, ended.json.code]).to.deep.equal([410, 'SESSION_EXPIRED']);
-    expect(readFileSync(path.join(folder, `${follower}.log`), 'utf8')).not.to.include('a request over HTTP failed');
+    expect(cluster.log(follower)).not.to.include('a request over HTTP failed');
   });
 });

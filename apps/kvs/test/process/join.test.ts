@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { nodeId } from '@lolraft/raft-core';
 import { put } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { withEnvironment } from './support/resources.js';
 
 describe('kvs serve --join', function () {
@@ -34,11 +34,11 @@ describe('kvs serve --join', function () {
 
   it('refuses a directory of another cluster', async () => {
     await using one = await Fleet.bootstrap(['n1']);
-    await using other = await Fleet.bootstrap(['o1'], 3);
+    await using other = await Fleet.bootstrap(['o1']);
     await one.join('n2', ['n1']);
     await one.terminate('n2');
     const { dataDir } = one.node('n2');
-    other.declare('n2', dataDir, ['o1']);
+    (await other.declare('n2', ['o1'])).dataDir = dataDir;
     const { exited } = await other.launch('n2');
     expect(await exited).to.deep.equal({ code: 1, signal: null });
     expect(other.log('n2')).to.match(
@@ -48,8 +48,8 @@ describe('kvs serve --join', function () {
 
   it('exits if no member responds in time, or on a signal', async () => {
     await using fleet = await Fleet.bootstrap([]);
-    fleet.declare('n1', undefined, []);
-    for (const id of ['n2', 'n3']) fleet.declare(id, undefined, ['n1']);
+    await fleet.declare('n1', []);
+    for (const id of ['n2', 'n3']) await fleet.declare(id, ['n1']);
     const restore = withEnvironment({ KVS_JOIN_TIMEOUT: '1000' });
     try {
       const failing = await fleet.launch('n2');

@@ -1,9 +1,9 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -15,7 +15,7 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
   this.timeout(300_000);
 
   it('survive a rolling upgrade under load, and keep their time once the version is raised', async () => {
-    await using fleet = await Fleet.bootstrap(IDS, 3, [], RELEASED);
+    await using fleet = await Fleet.bootstrap(IDS, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const endpoints = fleet.addressesOf(...IDS);
     await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
@@ -27,7 +27,7 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
     const left = async (): Promise<number> => (await client.leases.timeToLive(idle.id))?.left ?? 0;
     const restart = async (id: string, program?: string): Promise<void> => {
       await fleet.terminate(id);
-      fleet.node(id).program = program;
+      fleet.programs.set(id, program);
       await fleet.start(id);
       await load.more(8);
     };

@@ -2,10 +2,10 @@ import { getKey, KvsClient, type Lease, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@lolraft/tool-process-kit';
 import { describe, it } from 'mocha';
 import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 
 const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const TTL = 6_000;

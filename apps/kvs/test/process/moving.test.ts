@@ -25,7 +25,7 @@ describe('a cluster of three processes moves to three other ones under load', fu
 
   let fleet: Fleet;
   before(async () => {
-    fleet = await Fleet.bootstrap(INITIAL_MEMBERS, 9);
+    fleet = await Fleet.bootstrap(INITIAL_MEMBERS);
   });
   after(() => fleet[Symbol.asyncDispose]());
 

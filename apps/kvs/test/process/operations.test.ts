@@ -1,46 +1,32 @@
-import { findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { probeHealth } from '@lolraft/service-kit';
+import { freePort, ProcessCluster, type ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
-import { until } from './support/processes.js';
 
 const COMMAND = fileURLToPath(new URL('../../../bin/kvs.mjs', import.meta.url));
 
 describe('a process of kvs serve, for operators', () => {
-  let folder = '';
-  let node: NodeProcess | undefined;
-  beforeEach(() => {
-    folder = mkdtempSync(path.join(tmpdir(), 'lol-operations-'));
+  let cluster: ProcessCluster;
+  let node: ServerProcess | undefined;
+  beforeEach(async () => {
+    cluster = await new ProcessCluster().add('n1');
   });
-  afterEach(async () => {
-    await node?.stop(10_000);
-    rmSync(folder, { recursive: true, force: true });
-  });
+  afterEach(() => cluster[Symbol.asyncDispose]());
 
   const start = async (scheme: string, http: number | string, more: readonly string[]): Promise<void> => {
-    const members = `n1=${scheme}://127.0.0.1:${await findFreePorts(1)}`;
-    const args = [
-      '--id',
-      'n1',
-      '--members',
-      members,
-      '--data-dir',
-      path.join(folder, 'n1'),
-      '--http-listen',
-      String(http),
-    ];
-    node = await NodeProcess.start(PROGRAM, [...args, ...more], path.join(folder, 'log'));
+    const { port, dataDir } = cluster.node('n1');
+    const own = ['--id', 'n1', '--members', `n1=${scheme}://127.0.0.1:${port}`, '--data-dir', dataDir];
+    const flags = [...own, '--http-listen', String(http), ...more];
+    node = await cluster.launch('n1', [process.execPath, PROGRAM, 'serve', ...flags]);
   };
-  const log = (): string => readFileSync(path.join(folder, 'log'), 'utf8');
+  const log = (): string => cluster.log('n1');
   const isReady = (url: string, tls = {}): Promise<boolean> =>
     probeHealth({ url, endpoint: 'readyz', timeout: 5_000, tls }).then(
       ({ isPassed }) => isPassed,
@@ -48,7 +34,7 @@ describe('a process of kvs serve, for operators', () => {
     );
 
   it('serves health and metrics, keeps serving while it drains, and exits with 0', async () => {
-    const http = await findFreePorts(1);
+    const http = await freePort();
     const url = `http://127.0.0.1:${http}`;
     await start('ws', http, ['--drain-delay', '600000', '--log-level', 'warn']);
     await until(() => isReady(url), 'it is ready');
@@ -72,12 +58,9 @@ describe('a process of kvs serve, for operators', () => {
   it('over TLS serves only clients with a certificate, such as kvs health', async () => {
     const authority = new Authority('ours');
     const own = authority.issue('n1');
-    const file = (name: string, content: string): string => {
-      writeFileSync(path.join(folder, name), content);
-      return path.join(folder, name);
-    };
-    const [cert, key, ca] = [file('cert', own.cert), file('key', own.key), file('ca', authority.cert)];
-    const http = await findFreePorts(1);
+    const [cert, key] = [cluster.file('cert', own.cert), cluster.file('key', own.key)];
+    const ca = cluster.file('ca', authority.cert);
+    const http = await freePort();
     const url = `https://127.0.0.1:${http}`;
     await start('wss', http, ['--http-tls', 'mutual', '--tls-cert', cert, '--tls-key', key, '--tls-ca', ca]);
     const tls = { ...own, ca: authority.cert };
@@ -88,7 +71,7 @@ describe('a process of kvs serve, for operators', () => {
       spawnSync(process.execPath, [COMMAND, 'health'], { env: { ...env, ...more }, stdio: 'ignore' }).status;
     expect(health({ KVS_TLS_CERT: cert, KVS_TLS_KEY: key })).to.equal(0);
     expect(health({})).to.equal(1);
-    expect((await node?.stop(20_000))?.code).to.equal(0);
+    expect((await cluster.terminate('n1'))?.code).to.equal(0);
     expect(log()).to.contain('"signal":"SIGTERM","msg":"closing"');
   });
 
@@ -103,8 +86,8 @@ describe('a process of kvs serve, for operators', () => {
         expect(await node?.exited, listen).to.deep.equal({ code: 1, signal: null });
         expect(log()).to.include(`cannot listen on ${listen}`);
       }
-      const later = path.join(folder, 'later.pem');
-      await start('wss', await findFreePorts(1), ['--tls-cert', later, '--tls-key', later]);
+      const later = path.join(cluster.folder, 'later.pem');
+      await start('wss', await freePort(), ['--tls-cert', later, '--tls-key', later]);
       expect(await node?.exited).to.deep.equal({ code: 1, signal: null });
       expect(log()).to.include(`there is no ${later}`);
     } finally {
@@ -113,7 +96,7 @@ describe('a process of kvs serve, for operators', () => {
   });
 
   it('survives SIGHUP without certificates to reload', async () => {
-    const http = await findFreePorts(1);
+    const http = await freePort();
     const url = `http://127.0.0.1:${http}`;
     await start('ws', http, []);
     await until(() => isReady(url), 'it is ready');
@@ -125,29 +108,22 @@ describe('a process of kvs serve, for operators', () => {
   });
 
   it('is alive but not ready while it looks for its cluster, and exits with 0 then too', async () => {
-    const [http, port, unusedPort] = [await findFreePorts(1), await findFreePorts(1), await findFreePorts(1)];
-    const args = ['--id', 'n4', '--listen', `127.0.0.1:${port}`, '--join', `ws://127.0.0.1:${unusedPort}`];
-    const more = ['--data-dir', path.join(folder, 'n4'), '--http-listen', String(http)];
-    const child = spawn(process.execPath, [PROGRAM, 'serve', ...args, ...more], { stdio: 'ignore' });
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    try {
-      const url = `http://127.0.0.1:${http}`;
-      await until(
-        () =>
-          fetch(`${url}/livez`).then(
-            ({ ok }) => ok,
-            () => false,
-          ),
-        'it is alive',
-      );
-      const { isPassed, report } = await probeHealth({ url, endpoint: 'readyz', timeout: 5_000 });
-      expect(isPassed).to.equal(false);
-      expect(report).to.contain('[-]started failed: the node has not started yet');
-      expect((await fetch(`${url}/v1/keys/any`)).status, 'a route that may still come').to.equal(503);
-      child.kill('SIGTERM');
-      expect(await ended).to.equal(0);
-    } finally {
-      child.kill('SIGKILL');
-    }
+    const http = await freePort();
+    const nowhere = [`ws://127.0.0.1:${await freePort()}`];
+    await cluster.launch('n1', cluster.joinCommand(PROGRAM, 'n1', nowhere, '--http-listen', String(http)));
+    const url = `http://127.0.0.1:${http}`;
+    await until(
+      () =>
+        fetch(`${url}/livez`).then(
+          ({ ok }) => ok,
+          () => false,
+        ),
+      'it is alive',
+    );
+    const { isPassed, report } = await probeHealth({ url, endpoint: 'readyz', timeout: 5_000 });
+    expect(isPassed).to.equal(false);
+    expect(report).to.contain('[-]started failed: the node has not started yet');
+    expect((await fetch(`${url}/v1/keys/any`)).status, 'a route that may still come').to.equal(503);
+    expect((await cluster.terminate('n1'))?.code).to.equal(0);
   });
 });

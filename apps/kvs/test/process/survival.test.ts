@@ -2,14 +2,13 @@ import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { execFile } from 'node:child_process';
-import { rmSync } from 'node:fs';
-import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { put, readNode } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { LOAD } from '../support/load.js';
 import { PROGRAM } from '../support/program.js';
-import { Processes, until } from './support/processes.js';
+import { Processes } from './support/processes.js';
 
 const run = promisify(execFile);
 const WORKERS = 8;
@@ -28,7 +27,7 @@ describe('three processes', function () {
   after(() => processes[Symbol.asyncDispose]());
 
   it('a put through one node is visible on every other', async () => {
-    const { endpoints } = processes.cluster;
+    const endpoints = processes.cluster.addresses;
     const kvs = async (endpoint: string, ...args: string[]) =>
       (await run(process.execPath, [PROGRAM, ...args, '--endpoints', endpoint])).stdout;
     const [first = '', second = '', third = ''] = endpoints;
@@ -62,18 +61,15 @@ describe('three processes', function () {
     await processes.more(15);
     await cluster.whenLed();
     expect((await processes.leader()).id).not.to.equal(first.id);
-    // Two concurrent starts still make one process.
-    await Promise.all([cluster.startNode(first.id), cluster.startNode(first.id)]);
-    const { process } = first;
+    await cluster.launch(first.id);
     await processes.more(15);
     await processes.stopStream();
     await cluster.whenLed();
     await processes.check();
-    expect(first.process, 'the process that was started').to.equal(process).and.not.equal(undefined);
 
     // Acknowledged writes survive a kill of all nodes at once.
     await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
-    await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
+    await Promise.all(cluster.nodes.map(({ id }) => cluster.launch(id)));
     await cluster.whenLed();
     await processes.writes.untilServed();
     await processes.check();
@@ -84,19 +80,20 @@ describe('three processes', function () {
     processes.startStream();
     await processes.more(15);
     const first = await processes.leader();
+    const others = cluster.nodes.filter((node) => node !== first);
     first.process?.kill('SIGSTOP');
     try {
-      await until(() => cluster.leader !== undefined && cluster.leader.id !== first.id, 'another leader');
+      await cluster.whenLed(others);
       await processes.more(15);
     } finally {
       first.process?.kill('SIGCONT');
     }
-    const term = (await processes.leader()).status?.term ?? 0;
-    await until(() => first.status?.role === 'follower' && first.status.term >= term, 'the old leader follows');
+    const { term } = await cluster.whenLed(others);
+    await cluster.waitForStatus(first.id, 'follows', (status) => status.role === 'follower' && status.term >= term);
     await processes.more(15);
     await processes.stopStream();
     await processes.check();
-    expect(cluster.leader?.status?.term, 'its return deposed nobody').to.equal(term);
+    expect((await cluster.whenLed()).term, 'its return deposed nobody').to.equal(term);
   });
 
   it('C1: leaders are killed under pipelined writes of one key, which are sent again: each is applied once, and none is in doubt', async () => {
@@ -129,8 +126,8 @@ describe('three processes', function () {
         );
         const { id } = await processes.leader();
         await cluster.kill(id);
-        await until(() => cluster.leader !== undefined && cluster.leader.id !== id, 'another leader');
-        await cluster.startNode(id);
+        await cluster.whenLed();
+        await cluster.launch(id);
       }
       const target = acknowledged + BETWEEN * LOAD;
       await until(
@@ -156,11 +153,10 @@ describe('three processes', function () {
     await writes.many(20, 1);
     const victim = await processes.follower();
     await cluster.kill(victim.id);
-    rmSync(path.join(processes.folder, victim.id), { recursive: true });
-    await cluster.startNode(victim.id);
-    const { process } = cluster.node(victim.id);
-    expect(await process?.exited).to.deep.equal({ code: 1, signal: null });
-    const lastLine = process?.logTail(1)[0];
+    cluster.wipe(victim.id);
+    const process = await cluster.launch(victim.id);
+    expect(await process.exited).to.deep.equal({ code: 1, signal: null });
+    const lastLine = process.logTail(1)[0];
     expect(lastLine).to.match(/^kvs: the cluster knows another data directory under the id/);
     expect(lastLine).to.include('membership change');
     await writes.many(20, 1);

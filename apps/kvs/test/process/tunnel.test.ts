@@ -1,10 +1,10 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type ClientTransport, UnavailableError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Fleet } from './support/fleet.js';
-import { until } from './support/processes.js';
 import { ShardedStore } from './support/sharded-store.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -39,7 +39,7 @@ describe('a client that reaches only a tunnel to one node', function () {
   this.timeout(120_000);
 
   it('writes, reads, watches, renews leases and takes a snapshot, with shards', async () => {
-    await using store = new ShardedStore(await Fleet.bootstrap(IDS, 3, ['--shards', '2', '--forward', 'true']), IDS);
+    await using store = new ShardedStore(await Fleet.bootstrap(IDS, ['--shards', '2', '--forward', 'true']), IDS);
     const { fleet } = store;
     await store.waitForShards(2);
     const { leaderAddress } = await store.client.raft.status();

@@ -3,10 +3,11 @@ import { type NodeStatus, nodeId, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NumberedWrites } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { del } from '../support/requests.js';
-import { Fleet, type FleetNode } from './support/fleet.js';
-import { until } from './support/processes.js';
+import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
+import { nextBuild } from './support/next-build.js';
 
 const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 8;
@@ -23,9 +24,9 @@ async function leaderOf(fleet: Fleet, ids: readonly string[]): Promise<string> {
 }
 
 /** Runs a node as another build, while the load goes on. */
-async function change(id: string, build: FleetNode['build'], fleet: Fleet, load: RecordedLoad): Promise<void> {
+async function change(id: string, build: 'this' | 'next', fleet: Fleet, load: RecordedLoad): Promise<void> {
   await fleet.terminate(id);
-  fleet.node(id).build = build;
+  fleet.programs.set(id, build === 'next' ? await nextBuild() : undefined);
   await fleet.start(id);
   const { commitIndex } = await fleet.waitForStatus(await leaderOf(fleet, INITIAL_MEMBERS), 'answers', () => true);
   await fleet.waitForStatus(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
@@ -90,12 +91,12 @@ describe('two builds in one cluster', function () {
 
     // A downgrade is now impossible: the older build does not start.
     await fleet.terminate(last);
-    fleet.node(last).build = 'this';
+    fleet.programs.delete(last);
     const refused = await fleet.launch(last);
     await until(() => refused.exit !== undefined, 'the older build ends');
     expect(refused.exit?.code).to.equal(1);
     expect(fleet.log(last).slice(-2_000)).to.match(/"code":"UNKNOWN_ENTRY".*newer build/);
-    fleet.node(last).build = 'next';
+    fleet.programs.set(last, await nextBuild());
     await fleet.start(last);
 
     // Nor does it join: it learns of the version, stops, and gets no vote.

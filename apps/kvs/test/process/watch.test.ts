@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { retryUnavailable, Processes, until } from './support/processes.js';
+import { retryUnavailable, Processes } from './support/processes.js';
 import { RecordedWatches } from './support/recorded-watches.js';
 import { withEnvironment } from './support/resources.js';
 
@@ -20,7 +20,7 @@ describe('watches of three processes', function () {
   it('lose, repeat and reorder nothing while nodes are killed, paused, restarted and get snapshots', async () => {
     await using processes = await Processes.start();
     const { cluster } = processes;
-    await using watches = new RecordedWatches(cluster.transport, cluster.endpoints);
+    await using watches = new RecordedWatches(cluster.transport, cluster.addresses);
     // Clients choose their nodes at random, so several watches are needed to cover all nodes.
     for (let i = 0; i < 6; i++) await watches.watch(`all ${i}`, 'all');
     for (const prefix of ['k1', 'l', 'nothing']) await watches.watch(`prefix ${prefix}`, { prefix });
@@ -33,12 +33,8 @@ describe('watches of three processes', function () {
     // The entries that the node lacks are compacted, or soon will be, so it needs a snapshot.
     const others = cluster.nodes.filter((node) => node !== leader);
     const { lastIndex } = await processes.status(others[0]!);
-    await until(
-      async () =>
-        (await Promise.all(others.map((node) => processes.status(node)))).every((s) => s.firstIndex > lastIndex),
-      'the others have compacted what it lacks',
-    );
-    await cluster.startNode(leader.id);
+    await processes.compacted(others, lastIndex);
+    await cluster.launch(leader.id);
     await watches.watch('late', 'all');
     await watches.more(40);
 
@@ -52,7 +48,7 @@ describe('watches of three processes', function () {
     await watches.more(20);
 
     await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
-    await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
+    await Promise.all(cluster.nodes.map(({ id }) => cluster.launch(id)));
     await cluster.whenLed();
     await watches.more(40);
     expect(await retryUnavailable(() => watches.finish())).to.deep.equal([]);

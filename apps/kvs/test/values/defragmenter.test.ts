@@ -1,7 +1,7 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Defragmenter } from '../../src/service/maintenance/defragmenter.js';
-import { until } from '../process/support/processes.js';
 import { compact, del, put } from '../support/requests.js';
 import { stateBytes } from '../support/states.js';
 import { bytesOf, Replica } from './support.js';

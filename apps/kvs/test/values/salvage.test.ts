@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Command, encodeCommand, encodeQuery, type Relation } from '@lolraft/kvs-client';
 import { AppFailedError, CorruptionError, crc32c } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
@@ -13,7 +14,6 @@ import { DamagedValueError, ResponseLostError } from '../../src/machine/values/s
 import { WatchHub } from '../../src/service/watch/watch-hub.js';
 import type { WatchedChange } from '../../src/service/watch/watched-change.js';
 import { encodeKeys, selectKeys } from '../../src/shards/moved-keys.js';
-import { until } from '../process/support/processes.js';
 import { bytes, del, put, range, txn, when } from '../support/requests.js';
 import { applyTo, bytesOf, Replica } from './support.js';
 

@@ -1,6 +1,6 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { until } from '../process/support/processes.js';
 import { StoreCluster } from '../support/cluster.js';
 
 describe('a watch at a node whose repair begins', () => {

@@ -3,7 +3,7 @@ import type { ClientTransport } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { setTimeout } from 'node:timers/promises';
-import { until } from '../process/support/processes.js';
+import { until } from '@lolraft/tool-process-kit';
 import { StoreCluster } from '../support/cluster.js';
 import { text } from '../support/requests.js';
 

@@ -1,29 +1,30 @@
 import { type LockClient as Client, LockClient, type Lock } from '@lolraft/lock-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { callProgram, type Terminal } from '@lolraft/cli-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { confirmed } from '../../src/cli/admin-commands.js';
 import { fullProgram } from '../../src/full.js';
-import { LiveCluster, until } from './support/live-cluster.js';
+import { ThreeProcesses } from '../process/support/three-processes.js';
 import { type Ended, isAlive, Program } from './support/programs.js';
 
 describe('the command line', function () {
   this.timeout(300_000);
-  let cluster: LiveCluster;
+  let cluster: ThreeProcesses;
   let client: Client;
   let programs: Program[] = [];
 
   before(async () => {
-    cluster = await LiveCluster.start();
+    cluster = await ThreeProcesses.start();
     process.env['LOCK_ENDPOINTS'] = cluster.addresses.join();
     client = new LockClient({ transport: new WsClientTransport(), endpoints: cluster.addresses, ttl: 60_000 });
   });
   after(async () => {
     delete process.env['LOCK_ENDPOINTS'];
     await client.close();
-    await cluster.close();
+    await cluster[Symbol.asyncDispose]();
   });
   afterEach(async () => {
     const left = programs.filter(({ isRunning }) => isRunning);
@@ -341,8 +342,8 @@ describe('the command line', function () {
       const waiting = client.acquire('kept', { session: await client.session({ ttl: 60_000 }) });
       await until(async () => (await client.describe('kept'))?.waiting.length === 1, 'it waits');
       const { token } = held;
-      await cluster.stop(cluster.leader!);
-      await until(() => cluster.leader !== undefined, 'another one leads');
+      await cluster.kill(await cluster.whenLed());
+      await cluster.whenLed();
       expect((await client.check('kept', token)).isCurrent).to.equal(true);
       expect((await client.describe('kept'))?.waiting.length).to.equal(1);
       await held.release();

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { type Lock, LockLostError } from '@lolraft/lock-client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Interruptions } from '../../src/cli/interruptions.js';
 import { runAndRelease } from '../../src/cli/run-holding.js';
-import { until } from './support/live-cluster.js';
 import { isAlive } from './support/programs.js';
 
 /** A lock that stays held until the test ends it. */

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
-import { LiveCluster } from '../cli/support/live-cluster.js';
+import { ThreeProcesses } from '../process/support/three-processes.js';
 
 const README = readFileSync(
   fileURLToPath(new URL('../../../../../packages/lock-client/README.md', import.meta.url)),
@@ -28,17 +28,17 @@ const store = {
 
 describe('the example of the client', function () {
   this.timeout(300_000);
-  let cluster: LiveCluster;
+  let cluster: ThreeProcesses;
   let folder: string;
 
   before(async () => {
-    cluster = await LiveCluster.start();
+    cluster = await ThreeProcesses.start();
     // Beside this test, so that the packages are found from there.
     folder = mkdtempSync(fileURLToPath(new URL('./readme-', import.meta.url)));
   });
   after(async () => {
     rmSync(folder, { recursive: true });
-    await cluster.close();
+    await cluster[Symbol.asyncDispose]();
   });
 
   it('begins with one that runs as plain JavaScript', async () => {

@@ -1,8 +1,8 @@
 import { LockClient, type Session } from '@lolraft/lock-client';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { until } from '../cli/support/live-cluster.js';
 import { ThreeProcesses } from './support/three-processes.js';
 
 /** LOL_COST_SESSIONS=10000 measures 10,000 sessions and 50,000 waiters. LOL_QUIET_MS sets the idle period. */
@@ -33,7 +33,7 @@ describe('cost of the lock service, in three processes', function () {
 
   it('keeps sessions and waiting calls alive without log entries, also across a leader change', async () => {
     await using cluster = await ThreeProcesses.start();
-    const { endpoints } = cluster;
+    const endpoints = cluster.addresses;
     const before = await cluster.metrics(MEMORY);
     const clients = Array.from({ length: Math.ceil(SESSIONS / SESSIONS_OF_CLIENT) }, () => {
       const transport = new WsClientTransport();

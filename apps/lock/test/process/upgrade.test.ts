@@ -1,10 +1,10 @@
 import { LockClient } from '@lolraft/lock-client';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { until } from '../cli/support/live-cluster.js';
 import { ThreeProcesses } from './support/three-processes.js';
 
 /** `bin/lock.mjs` of a build without checkpoints. Building it takes minutes, so the test runs only if it is given. */
@@ -14,8 +14,8 @@ const RELEASED = process.env['LOL_RELEASED_LOCK'];
   this.timeout(300_000);
 
   it('are held through a rolling upgrade, a rollback, and a raise of the cluster version', async () => {
-    await using cluster = await ThreeProcesses.start([], RELEASED);
-    const options = { transport: new WsClientTransport(), endpoints: cluster.endpoints, timeout: 60_000 };
+    await using cluster = await ThreeProcesses.start(RELEASED);
+    const options = { transport: new WsClientTransport(), endpoints: cluster.addresses, timeout: 60_000 };
     await using admin = new RaftClient(options);
     await using client = new LockClient({ ...options, ttl: 600_000 });
     const held = await client.acquire('held');
@@ -29,8 +29,8 @@ const RELEASED = process.env['LOL_RELEASED_LOCK'];
       );
     /** Restarts a node from a snapshot that its previous process wrote. */
     const restart = async (n: number, program?: string): Promise<void> => {
-      await admin.takeSnapshot(cluster.endpoints[n]);
-      await cluster.restart(n, program);
+      await admin.takeSnapshot(cluster.addresses[n]);
+      await cluster.restartWith(n, program);
       await (await client.acquire('other')).release();
     };
     const leadAt = async (n: number): Promise<void> => {
@@ -49,8 +49,8 @@ const RELEASED = process.env['LOL_RELEASED_LOCK'];
 
     // The session has a checkpoint from the handover on, so these snapshots have version 2.
     await leadAt(((await cluster.led())! + 1) % 3);
-    for (const endpoint of cluster.endpoints) await admin.takeSnapshot(endpoint);
-    for (const n of [0, 1, 2]) await cluster.restart(n);
+    for (const endpoint of cluster.addresses) await admin.takeSnapshot(endpoint);
+    for (const n of [0, 1, 2]) await cluster.restartWith(n);
     expect([held.signal.aborted, (await client.check('held', held.token)).isCurrent]).to.deep.equal([false, true]);
     for (const n of [0, 1, 2]) {
       const { failure, divergence } = await cluster.status(n);

@@ -13,7 +13,7 @@ describe('fencing, with real processes: a holder that is paused past its time to
   let store: KvsClient;
   before(async () => {
     [locks, stores] = await Promise.all([AppCluster.start('lock', 3), AppCluster.start('kvs', 1)]);
-    store = new KvsClient({ transport: new WsClientTransport(), endpoints: stores.endpoints, timeout: 30_000 });
+    store = new KvsClient({ transport: new WsClientTransport(), endpoints: stores.addresses, timeout: 30_000 });
   });
   after(async () => {
     await store?.close();
@@ -27,8 +27,8 @@ describe('fencing, with real processes: a holder that is paused past its time to
   async function twoAdd(key: string, isGuarded: boolean): Promise<Record<'first' | 'second', Program<AccountEvent>>> {
     await store.put(key, '100');
     const settings: Omit<AccountSettings, 'add'> = {
-      locks: locks.endpoints,
-      store: stores.endpoints,
+      locks: locks.addresses,
+      store: stores.addresses,
       // Longer than a busy machine keeps a process waiting.
       ttl: 4_000,
       lock: `lock of ${key}`,

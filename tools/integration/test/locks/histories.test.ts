@@ -42,7 +42,7 @@ describe('histories of the lock service, on real processes', function () {
     await using cluster = await AppCluster.start('lock', 3);
     const random = new Random(SEED);
     const sections: Section[] = [];
-    const settings = { endpoints: cluster.endpoints, ttl: 1_500, names: NAMES };
+    const settings = { endpoints: cluster.addresses, ttl: 1_500, names: NAMES };
     let isOver = false;
     const workers = [1, 2, 3, 4].map((n) =>
       opened(new Worker({ ...settings, seed: SEED * 100 + n }, (section) => void sections.push(section))),
@@ -87,7 +87,7 @@ describe('histories of the lock service, on real processes', function () {
         const leader = await cluster.leader();
         await leader.process?.stop('SIGKILL');
         await more(3, 'progress without the leader');
-        await cluster.run(leader);
+        await cluster.start(leader.id);
         await cluster.joined(leader);
       },
       'the leader is paused': async () => {
@@ -117,7 +117,7 @@ describe('histories of the lock service, on real processes', function () {
 
     // Clients that have left leave no state behind.
     await endClients();
-    await using looking = new LockClient({ transport: new WsClientTransport(), endpoints: cluster.endpoints });
+    await using looking = new LockClient({ transport: new WsClientTransport(), endpoints: cluster.addresses });
     await until(
       async () => {
         for await (const _ of looking.list()) return false;

@@ -71,7 +71,7 @@ describe('the status page in a browser', function () {
     const page = await browser.open(nodes.url(viewer));
     await shows(page, /Healthy/, /3 of 3/);
 
-    await nodes.process(victim).stop('SIGKILL');
+    await nodes.kill(victim);
     await nodes.run('kvs', viewer, 'put', 'secret', 'secret'.repeat(15_500));
     const lag = new RegExp(`${victim}\\s+down\\s+–\\s+[1-9]`);
     await shows(
@@ -85,13 +85,13 @@ describe('the status page in a browser', function () {
     expect(await page.content()).not.to.contain('secret');
     await nodes.run('kvs', viewer, 'del', 'secret');
 
-    nodes.process(leader).pause();
+    nodes.node(leader).process?.pause();
     await shows(page, /reaches no majority/, /has not responded within/, /Leader\s+none known/);
-    nodes.process(leader).resume();
+    nodes.node(leader).process?.resume();
     await nodes.serve('kvs', flags, [victim]);
     await shows(page, /Healthy/);
 
-    await nodes.process(viewer).stop('SIGKILL');
+    await nodes.kill(viewer);
     expect(await shows(page, /No connection to/)).not.to.contain('Healthy');
     expect(await page.title()).to.equal(`No connection | ${viewer} | lol`);
     await nodes.serve('kvs', flags, [viewer]);
@@ -106,14 +106,14 @@ describe('the status page in a browser', function () {
     const page = await browser.open(nodes.url('n1'), PHONE);
     await shows(page, /Healthy/);
     {
-      await using admin = new ShardAdmin({ transport: new WsClientTransport(), endpoints: [nodes.address('n1')] });
+      await using admin = new ShardAdmin({ transport: new WsClientTransport(), endpoints: [nodes.node('n1').address] });
       await admin.split('</code><img src=y>\x00\xff');
     }
     await shows(page, /Healthy/, /<img src=x>/, /"<\/code><img src=y>\\x00\\xff"/);
     expect(await page.locator('img').count()).to.equal(0);
-    await nodes.process('n3').stop('SIGKILL');
+    await nodes.kill('n3');
     await shows(page, /n3 is down/, /3 groups are under-replicated/, /Shards available\s+2 of 2/);
-    nodes.process('n2').pause();
+    nodes.node('n2').process?.pause();
     await shows(page, /n2 is down/, /2 shards are unavailable/, /raftctl recover --host n2 --host n3/);
     const width = await page.locator('html').evaluate((root: { readonly scrollWidth: number }) => root.scrollWidth);
     expect(width).to.equal(PHONE.viewport?.width);
@@ -145,14 +145,21 @@ describe('the status page in a browser', function () {
   it('of a declared app shows replicas that differ and a full disk, without any value', async () => {
     await using nodes = await Nodes.plan(3);
     const program = await quickProgram(new URL('./app-main.js', import.meta.url));
-    const members = JSON.stringify(Object.fromEntries(nodes.ids.map((id) => [id, nodes.address(id)])));
+    const members = JSON.stringify(Object.fromEntries(nodes.ids.map((id) => [id, nodes.node(id).address])));
     for (const id of nodes.ids)
-      await nodes.start(id, [program, id, String(nodes.httpPort(id)), members, path.join(nodes.folder.path, id)]);
+      await nodes.start(id, [
+        process.execPath,
+        program,
+        id,
+        String(nodes.node(id).httpPort),
+        members,
+        nodes.node(id).dataDir,
+      ]);
     const page = await browser.open(nodes.url('n1'));
     await shows(page, /Healthy/);
-    process.kill(nodes.process('n1').pid, 'SIGHUP');
+    nodes.node('n1').process?.kill('SIGHUP');
     await shows(page, /replicas differ on n3/);
-    process.kill(nodes.process('n2').pid, 'SIGUSR2');
+    nodes.node('n2').process?.kill('SIGUSR2');
     expect(await shows(page, /the disk of n2 is full/)).not.to.contain('secret');
     await page.close();
   });
@@ -171,7 +178,7 @@ describe('the advice of the status page', function () {
         await nodes.serve('kvs', [...ON, ...flags], [id]);
       }
       expect(await serves(nodes.url('n1'), 'the handshake with n2 fails')).not.to.match(/start (it|the other)/);
-      await nodes.process('n2').stop('SIGKILL');
+      await nodes.kill('n2');
       await serves(nodes.url('n1'), 'n2 is down');
     });
 });
@@ -221,7 +228,13 @@ describe('the rights of the status page', function () {
     }
     const read = (route: string, caller: RequestOptions): Promise<string> =>
       new Promise((resolve, reject) => {
-        const options = { host: '127.0.0.1', port: nodes.httpPort('n1'), path: route, ca: authority.cert, ...caller };
+        const options = {
+          host: '127.0.0.1',
+          port: nodes.node('n1').httpPort,
+          path: route,
+          ca: authority.cert,
+          ...caller,
+        };
         getOverTls(options, (response) => resolve(readText(response))).on('error', reject);
       });
     const viewer = authority.issueFor('viewer', 1, []);
@@ -242,14 +255,14 @@ describe('the status page in the docs', function () {
   /** The first block of a language, with free ports. */
   const blockOf = (page: string, wanted: string, nodes: Nodes): string =>
     (blocksOf(page).find(({ language }) => language === wanted)?.text ?? '').replace(/7001|9464/g, (port) =>
-      String(port === '7001' ? nodes.port('n1') : nodes.httpPort('n1')),
+      String(port === '7001' ? nodes.node('n1').port : nodes.node('n1').httpPort),
     );
   const startInFolder = (nodes: Nodes, command: string): Promise<void> =>
-    nodes.start('n1', ['-c', `cd "$0" && PATH="$0:$PATH" exec ${command}`, nodes.folder.path], 'bash');
+    nodes.start('n1', ['bash', '-c', `cd "$0" && PATH="$0:$PATH" exec ${command}`, nodes.folder]);
 
   it('is served by the command of docs/status-page.md', async () => {
     await using nodes = await Nodes.plan(1);
-    linkPrograms(nodes.folder.path);
+    linkPrograms(nodes.folder);
     await startInFolder(nodes, blockOf('docs/status-page.md', 'sh', nodes));
     await serves(nodes.url('n1'), HEALTHY);
   });
@@ -257,7 +270,7 @@ describe('the status page in the docs', function () {
   for (const page of ['docs/status-page.md', 'docs/node-options.md'])
     it(`is served by the program of ${page}`, async () => {
       await using nodes = await Nodes.plan(1);
-      symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder.path, 'node_modules'));
+      symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder, 'node_modules'));
       const options = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 };
       nodes.file('main.mjs', ts.transpile(blockOf(page, 'ts', nodes), options));
       await startInFolder(nodes, 'node main.mjs');
@@ -267,7 +280,7 @@ describe('the status page in the docs', function () {
   it('is logged by the commands of docs/operations.md, which find a leader', async () => {
     await using nodes = await Nodes.plan(1);
     const script = `${blockOf('docs/operations.md', 'sh', nodes)}cat n1.log`;
-    const { code, out, err } = await runShell(script, nodes.folder.path, 120_000);
+    const { code, out, err } = await runShell(script, nodes.folder, 120_000);
     expect(code, err).to.equal(0);
     expect(out)
       .to.match(/^lol_raft_has_leader\S* 1$/m)

@@ -259,9 +259,10 @@ describe("etcd's users and roles", () => {
       const { token } = (await send(at(leader), 'auth/authenticate', login)) as { token: string };
       const put = (i: number): Promise<Record<string, unknown>> =>
         send(at(i), 'kv/put', { key: base64('mine/3'), value: base64('x') }, token);
-      await kvs.restart(leader, 'SIGKILL');
+      await kvs.kill(`n${leader}`);
+      await kvs.launch(`n${leader}`);
       for (const i of [1, 2]) expect(await put(leader + i), `node ${leader + i}`).to.have.property('header');
-      for (const i of [0, 1, 2]) await kvs.restart(i);
+      for (const i of [0, 1, 2]) await kvs.restart(`n${i}`);
       for (const i of [0, 1, 2])
         await until(async () => 'header' in (await put(i).catch(() => ({}))), `node ${i} takes the token`);
       await must(...ROOT, 'user', 'passwd', 'alice', '--interactive=false');

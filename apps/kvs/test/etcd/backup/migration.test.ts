@@ -3,11 +3,11 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { PROGRAM } from '../../support/program.js';
-import { etcdctl, RunningCtl, serveEtcd, serveKvs, skipWithout } from '../support/servers.js';
+import { etcdctl, RunningCtl, Served, serveEtcd, serveKvs, skipWithout } from '../support/servers.js';
 
 const DOCUMENT = readFileSync(new URL('../../../../../../docs/etcd.md', import.meta.url), 'utf8');
 const [SAVE = '', SERVE = '', INIT = ''] = Array.from(
@@ -36,10 +36,9 @@ async function contentsOf(endpoint: string): Promise<string[]> {
 }
 
 describe('a move from etcd to kvs', () => {
-  const folder = makeDataFolder(undefined, 'migration');
-  const fileOf = (name: string): string => path.join(folder.path, name);
-  const nodes: ServerProcess[] = [];
-  let endpoints: string[] = [];
+  const cluster = new Served();
+  const fileOf = (name: string): string => path.join(cluster.folder, name);
+  let endpoints: readonly string[] = [];
   let contents: string[] = [];
   let [lease, revision] = ['', 0];
 
@@ -48,7 +47,7 @@ describe('a move from etcd to kvs', () => {
     const values = Object.entries(variables).map(([name, value]) => `${name}='${value}'`);
     const kvs = `kvs() { exec '${process.execPath}' '${PROGRAM}' "$@"; }`;
     const raftctl = `raftctl() { exec '${process.execPath}' '${RAFTCTL}' "$@"; }`;
-    return ['-ec', [`cd '${folder.path}'`, 'export ETCDCTL_API=3', kvs, raftctl, ...values, commands].join('\n')];
+    return ['-ec', [`cd '${cluster.folder}'`, 'export ETCDCTL_API=3', kvs, raftctl, ...values, commands].join('\n')];
   }
 
   const info = (name: string): Promise<{ stdout: string }> =>
@@ -84,22 +83,17 @@ describe('a move from etcd to kvs', () => {
     // The holder of the lock cannot release it without a login.
     await outputOf(endpoint, ...ROOT, 'auth', 'disable');
 
-    const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
-    endpoints = addresses.splice(3);
-    const MEMBERS = addresses.map((address, i) => `n${i}=ws://${address}`).join();
-    for (const [i, LISTEN] of endpoints.entries()) {
-      const args = shell(SERVE, { ID: `n${i}`, MEMBERS, DATA: `n${i}`, LISTEN });
-      nodes.push(await ServerProcess.start(`n${i}`, 'sh', args, fileOf(`n${i}.log`)));
-    }
-    const init = shell(INIT, { MEMBER: `ws://${addresses[0]}` });
+    ({ endpoints } = await cluster.add('n0', 'n1', 'n2'));
+    await cluster.startAll(({ id, httpPort }) => [
+      'sh',
+      ...shell(SERVE, { ID: id, MEMBERS: cluster.members, DATA: id, LISTEN: `127.0.0.1:${httpPort}` }),
+    ]);
+    const init = shell(INIT, { MEMBER: cluster.node('n0').address });
     await until(() => promisify(execFile)('sh', init).then(Boolean, () => false), 'all members run');
     for (const each of endpoints)
       await until(async () => (await etcdctl([each], [...ROOT, 'get', 'x'])).code === 0, `${each} serves`);
   });
-  after(async () => {
-    await Promise.all(nodes.map((node) => node.stop('SIGTERM')));
-    folder.remove();
-  });
+  after(() => cluster[Symbol.asyncDispose]());
 
   it('keeps keys, revisions, leases and users on each node', async () => {
     for (const endpoint of endpoints) expect(await contentsOf(endpoint)).to.deep.equal(contents);

@@ -81,7 +81,7 @@ describe("the HTTP routes of etcd's port over HTTP/2", () => {
     const stream = session.request({ ':method': 'POST', ':path': '/v3/maintenance/snapshot' }).end('{}');
     const closed = new Promise((resolve) => stream.on('error', () => undefined).once('close', resolve));
     await once(stream, 'response');
-    const stopped = other.processes[0]?.stop('SIGTERM');
+    const stopped = other.terminate('n0');
     await once(session, 'goaway');
     stream.resume();
     await Promise.all([closed, stopped]);

@@ -104,7 +104,7 @@ describe("etcd's port for web clients", () => {
     const renewals = await openSocket(url('/v3/lease/keepalive', 'ws'));
     for (let i = 0; i < 2; i++) expect((await renewals.call({ ID })).result).to.include({ ID, TTL: '600' });
     expect((await renewals.call({ ID: 'none' })).error?.grpc_code).to.equal(3);
-    await kvs.processes[0]?.stop();
+    await kvs.terminate('n0');
     expect((await watch.call()).error?.grpc_code).to.equal(14);
   });
 });

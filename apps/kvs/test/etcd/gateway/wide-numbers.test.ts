@@ -258,7 +258,7 @@ describe("64-bit numbers in etcd's API", () => {
       kvs[Symbol.dispose]();
       kvs = new Server(cluster.endpoints[at % 3] ?? '');
     };
-    await cluster.processes[index]?.stop('SIGKILL');
+    await cluster.kill(`n${index}`);
     connect(index + 1);
     await same(['Lease.LeaseGrant', { ID: MAX, TTL: 600 }], ['Lease.LeaseGrant', { ID: '-2', TTL: 2 }]);
     await same(['KV.Put', { key: bytes('short'), lease: '-2' }]);
@@ -268,7 +268,7 @@ describe("64-bit numbers in etcd's API", () => {
       sameStream('Watch.Watch', [watch], (all) => all.flatMap(({ events }) => events), 2);
     await expiry();
     for (let i = 0; i < 50; i++) await same(['KV.Put', { key, lease: MAX }]);
-    await cluster.restart(index);
+    await cluster.restart(`n${index}`);
     connect(index);
     await until(async () => (await etcdctl([kvs.endpoint], ['get', 'k'])).code === 0, 'the node serves again');
     await same(['KV.Range', { key }], ['Lease.LeaseLeases', {}]);

@@ -115,7 +115,7 @@ describe("etcd's keep-alive stream", () => {
       for await (const response of stream as AsyncIterable<Response>) {
         expect(response.header?.revision).to.equal(2);
         if (ttls.push(response.TTL) > 1) continue;
-        await kvs.processes[leader]?.stop('SIGKILL');
+        await kvs.kill(`n${leader}`);
         stream.end({ ID: 7 });
       }
       expect(ttls).to.deep.equal([600, 600]);

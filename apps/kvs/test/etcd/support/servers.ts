@@ -1,7 +1,6 @@
-import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { type Command, isListening, ProcessCluster, type ProcessNode, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import path from 'node:path';
 import { PROGRAM } from '../../support/program.js';
 
 /** Whether a program is installed. */
@@ -16,51 +15,28 @@ export function skipWithout(context: Mocha.Context, ...programs: readonly string
   context.skip();
 }
 
-/** Servers that speak etcd's API, each at an address like `127.0.0.1:2379`. */
-export interface Served extends AsyncDisposable {
-  readonly endpoints: readonly string[];
-  readonly processes: readonly ServerProcess[];
-  /** Ends one with a signal, and runs it again on its directory. */
-  restart(index: number, signal?: 'SIGTERM' | 'SIGKILL'): Promise<void>;
-}
+const endpointOf = ({ httpPort }: ProcessNode): string => `127.0.0.1:${httpPort}`;
 
-interface Launched {
-  readonly endpoint: string;
-  readonly command: string;
-  readonly args: readonly string[];
-}
+/** The servers n0, n1 and so on, which speak etcd's API. */
+export class Served extends ProcessCluster {
+  constructor(scheme?: string) {
+    // An etcdctl that finds the port closed waits a second before it dials again.
+    super({ scheme, isReady: ({ httpPort }) => isListening(httpPort) });
+  }
 
-async function serve(
-  name: string,
-  make: (folder: string) => Promise<readonly Launched[]>,
-  ready = (endpoint: string): Promise<CtlResult> => etcdctl([endpoint], ['get', 'x']),
-): Promise<Served> {
-  const folder = makeDataFolder(undefined, name);
-  const launched = await make(folder.path);
-  const launch = ({ command, args }: Launched, i: number): Promise<ServerProcess> =>
-    ServerProcess.start(`${name} ${String(i)}`, command, [...args], path.join(folder.path, `${String(i)}.log`));
-  const processes = await Promise.all(launched.map(launch));
-  const served: Served = {
-    endpoints: launched.map(({ endpoint }) => endpoint),
-    processes,
-    async restart(index, signal = 'SIGTERM') {
-      await processes[index]?.stop(signal);
-      const [again] = launched.slice(index);
-      if (again !== undefined) processes[index] = await launch(again, index);
-    },
-    async [Symbol.asyncDispose]() {
-      await Promise.all(processes.map((each) => each.stop('SIGTERM')));
-      folder.remove();
-    },
-  };
-  try {
-    // Each one has to know a leader.
-    for (const endpoint of served.endpoints)
-      await until(async () => (await ready(endpoint)).code === 0, `${name} at ${endpoint} serves`);
-    return served;
-  } catch (error) {
-    await served[Symbol.asyncDispose]();
-    throw error;
+  /** Addresses like `127.0.0.1:2379`. */
+  get endpoints(): readonly string[] {
+    return this.nodes.map(endpointOf);
+  }
+
+  /** Starts all servers, and waits until `ready` succeeds at each, which needs a leader. */
+  async serve(
+    commandOf: (node: ProcessNode) => Command,
+    ready = (endpoint: string): Promise<CtlResult> => etcdctl([endpoint], ['get', 'x']),
+  ): Promise<this> {
+    return this.startAll(commandOf, async () => {
+      for (const each of this.endpoints) await until(async () => (await ready(each)).code === 0, `${each} serves`);
+    });
   }
 }
 
@@ -102,21 +78,17 @@ interface ServeOptions {
   readonly ready?: (endpoint: string) => Promise<CtlResult>;
 }
 
-export function serveKvs(nodes: number, more: readonly string[] = [], options: ServeOptions = {}): Promise<Served> {
-  const { scheme = 'ws', ready, preloads = [] } = options;
-  const first = preloads.flatMap(({ href }) => ['--import', href]);
-  const make = async (folder: string): Promise<readonly Launched[]> => {
-    const ports = await freePorts(2 * nodes);
-    const address = (i: number): string => `127.0.0.1:${String(ports[2 * i + 1])}`;
-    const members = Array.from({ length: nodes }, (_, i) => `n${String(i)}=${scheme}://${address(i)}`).join();
-    return Array.from({ length: nodes }, (_, i) => {
-      const endpoint = `127.0.0.1:${String(ports[2 * i])}`;
-      const where = ['--data-dir', path.join(folder, String(i)), '--etcd-listen', endpoint];
-      const args = [...first, PROGRAM, 'serve', '--id', `n${String(i)}`, '--members', members, ...where, ...more];
-      return { endpoint, command: process.execPath, args };
-    });
-  };
-  return serve('kvs-etcd', make, ready);
+export async function serveKvs(
+  nodes: number,
+  more: readonly string[] = [],
+  options: ServeOptions = {},
+): Promise<Served> {
+  const { scheme, ready, preloads = [] } = options;
+  const served = await new Served(scheme).add(...Array.from({ length: nodes }, (_, i) => `n${i}`));
+  return served.serve((node) => {
+    const [program, ...args] = served.serveCommand(PROGRAM, node.id, '--etcd-listen', endpointOf(node), ...more);
+    return [program, ...preloads.flatMap(({ href }) => ['--import', href]), ...args];
+  }, ready);
 }
 
 interface EtcdOptions extends ServeOptions {
@@ -126,19 +98,14 @@ interface EtcdOptions extends ServeOptions {
   readonly program?: string;
 }
 
-export function serveEtcd(more: readonly string[] = [], options: EtcdOptions = {}): Promise<Served> {
+export async function serveEtcd(more: readonly string[] = [], options: EtcdOptions = {}): Promise<Served> {
   const { scheme = 'http', ready, dataDir, program = 'etcd' } = options;
-  const make = async (folder: string): Promise<readonly Launched[]> => {
-    const [client = 0, peer = 0] = await freePorts(2);
-    const endpoint = `127.0.0.1:${String(client)}`;
-    const urls = [
-      ...['--listen-client-urls', `${scheme}://${endpoint}`, '--advertise-client-urls', `${scheme}://${endpoint}`],
-      ...['--listen-peer-urls', `http://127.0.0.1:${String(peer)}`, '--log-level', 'error'],
-    ];
-    const args = ['--data-dir', dataDir ?? path.join(folder, 'data'), ...urls, ...more];
-    return [{ endpoint, command: program, args }];
-  };
-  return serve('etcd', make, ready);
+  const served = await new Served('http').add('n0');
+  return served.serve((node) => {
+    const url = `${scheme}://${endpointOf(node)}`;
+    const urls = ['--listen-client-urls', url, '--advertise-client-urls', url, '--listen-peer-urls', node.address];
+    return [program, '--data-dir', dataDir ?? node.dataDir, ...urls, '--log-level', 'error', ...more];
+  }, ready);
 }
 
 export interface CtlResult {

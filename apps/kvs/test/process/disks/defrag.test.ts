@@ -2,11 +2,11 @@ import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { KvsClient } from '@lolraft/kvs-client';
 import { ShardAdmin } from '@lolraft/sharding';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { kvs, output } from '../../support/call.js';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 
 const VALUE = 'v'.repeat(16_384);
 const PREFIXES = ['0', 'z'];
@@ -16,7 +16,7 @@ describe('kvs defrag', function () {
 
   for (const flags of [[], ['--shards', '2']])
     it(`frees the space of every group, also after another node has failed ${flags.join(' ')}`, async () => {
-      await using fleet = await Fleet.bootstrap(['n1'], 2, flags);
+      await using fleet = await Fleet.bootstrap(['n1'], flags);
       const { address, dataDir } = fleet.node('n1');
       const options = { transport: fleet.transport, endpoints: [address], timeout: 60_000 };
       await using client = new KvsClient(options);
@@ -30,7 +30,7 @@ describe('kvs defrag', function () {
       for (const prefix of PREFIXES) await client.deleteRange({ prefix: `${prefix}0/` });
       await client.compact();
 
-      const stopped = fleet.declare('n2', undefined, ['n1']).address;
+      const { address: stopped } = await fleet.declare('n2', ['n1']);
       const { code, out, err } = await kvs(['defrag', '--endpoints', `${stopped},${address}`, '--timeout', '60000']);
       expect(code).to.equal(1);
       expect(err).to.include(`kvs: ${stopped}: UNAVAILABLE`);

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { KvsClient } from '@lolraft/kvs-client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 
 const KEYS = 150_000;
 const PREFIXES = 10;
@@ -15,7 +15,7 @@ describe('kvs serve after a delete and a compaction', function () {
 
   it('returns the memory of small values to the operating system', async function () {
     if (process.platform !== 'linux') this.skip();
-    await using fleet = await Fleet.bootstrap(['n1'], 1);
+    await using fleet = await Fleet.bootstrap(['n1']);
     const endpoints = fleet.addressesOf('n1');
     await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
     const status = `/proc/${String(fleet.node('n1').process?.pid)}/status`;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { get, put } from '@lolraft/tool-demo';
-import { until } from '../support/processes.js';
+import { until } from '@lolraft/tool-process-kit';
 import { SingleNode } from '../support/serve.js';
 
 /** Just over the reserve that a store keeps by default. */

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { copyDirectory, Processes, until } from '../support/processes.js';
+import { copyDirectory, Processes } from '../support/processes.js';
 
 for (const storage of STORAGE_NAMES)
   describe(`three processes whose directories are kept by storage ${storage}`, function () {
@@ -17,14 +17,14 @@ for (const storage of STORAGE_NAMES)
      * phases.
      */
     before(async () => {
-      processes = await Processes.start(storage);
+      processes = await Processes.start('--storage', storage);
       const { cluster, folder } = processes;
       processes.startStream();
       await processes.more(15);
       await processes.stopStream();
       await cluster.kill('n3');
       copyDirectory(path.join(folder, 'n3'), path.join(folder, 'older'));
-      await cluster.startNode('n3');
+      await cluster.launch('n3');
       await cluster.whenLed();
       // Otherwise n2 could not detect that n3 starts from an older copy.
       await processes.hasMet(cluster.node('n2'));
@@ -58,16 +58,14 @@ for (const storage of STORAGE_NAMES)
       };
       const before = await held();
       for (const id of ['n1', 'n3']) await rm(path.join(folder, id), { recursive: true });
-      const logLengths = cluster.nodes.map(({ logFile }) => readFileSync(logFile, 'utf8').length);
-      await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
+      const logLengths = cluster.nodes.map(({ id }) => cluster.log(id).length);
+      await Promise.all(cluster.nodes.map(({ id }) => cluster.launch(id)));
       await until(
         () =>
-          cluster.nodes.every(({ logFile }, i) =>
-            readFileSync(logFile, 'utf8').slice(logLengths[i]).includes('"role":"preCandidate"'),
-          ),
+          cluster.nodes.every(({ id }, i) => cluster.log(id).slice(logLengths[i]).includes('"role":"preCandidate"')),
         'each has asked the others for their votes',
       );
-      expect(cluster.leader).to.equal(undefined);
+      for (const { id } of cluster.nodes) expect((await cluster.status(id))?.role, id).to.not.equal('leader');
       await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
       expect(await held()).to.be.at.least(before);
     });
@@ -77,11 +75,10 @@ for (const storage of STORAGE_NAMES)
       await putBack();
       await rm(path.join(folder, 'n3'), { recursive: true });
       await rename(path.join(folder, 'older'), path.join(folder, 'n3'));
-      await cluster.startNode('n2');
-      const third = cluster.nodes.find(({ id }) => id === 'n3');
-      await cluster.startNode('n3').catch(() => undefined);
-      await until(() => third?.process === undefined, 'n3 is refused, and ends');
-      await cluster.startNode('n1');
+      await cluster.launch('n2');
+      const third = await cluster.launch('n3');
+      await until(() => !third.isRunning, 'n3 is refused, and ends');
+      await cluster.launch('n1');
       await writes.untilServed();
       for (const { id, address } of cluster.nodes.slice(0, 2))
         expect(await writes.problemOn(cluster.transport, address), id).to.equal(undefined);

@@ -2,9 +2,10 @@ import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { NumberedWrites, put } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { withBucket } from '../support/bucket.js';
 import { Fleet } from '../support/fleet.js';
-import { retryUnavailable, LARGE_VALUE, until } from '../support/processes.js';
+import { retryUnavailable, LARGE_VALUE } from '../support/processes.js';
 import { bytesServed, bytesWritten, withEnvironment } from '../support/resources.js';
 
 const LARGE_COUNT = 4;

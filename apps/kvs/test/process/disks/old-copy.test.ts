@@ -1,17 +1,17 @@
-import { findFreePorts, type LocalNode, NodeProcess } from '@lolraft/node-kit/local';
 import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { LOCAL_KVS } from '@lolraft/tool-demo';
-import { copyDirectory, Processes, until } from '../support/processes.js';
+import { freePort, type ProcessNode, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { copyDirectory, Processes } from '../support/processes.js';
+import { PROGRAM } from '../../support/program.js';
 
 /** Writes by which one state is newer than another. */
 const SOME = 5;
 
 /** Restores an older copy of a follower's directory, and leaves the node stopped. */
-async function putBackOldCopy(processes: Processes): Promise<LocalNode> {
+async function putBackOldCopy(processes: Processes): Promise<ProcessNode> {
   const { cluster, writes, folder } = processes;
   await writes.many(SOME, 1);
   const victim = await processes.follower();
@@ -19,7 +19,7 @@ async function putBackOldCopy(processes: Processes): Promise<LocalNode> {
   rmSync(`${directory}.later`, { recursive: true, force: true });
   await cluster.kill(victim.id);
   copyDirectory(directory, `${directory}.backup`);
-  await cluster.startNode(victim.id);
+  await cluster.launch(victim.id);
   await writes.many(SOME, 1);
   await processes.caughtUp(victim);
   await cluster.kill(victim.id);
@@ -43,7 +43,7 @@ describe('a node whose directory was put back from an old copy', function () {
     const { cluster, writes } = processes;
     const victim = await putBackOldCopy(processes);
     const before = (await processes.client.status()).membership.members.find(({ id }) => id === victim.id)?.store;
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
     await until(async () => {
       const { membership } = await processes.client.status();
       const seat = membership.members.find(({ id }) => id === victim.id);
@@ -55,7 +55,7 @@ describe('a node whose directory was put back from an old copy', function () {
     expect(oldCopies()).to.deep.equal([`${victim.id}.old-copy-1`]);
     // The same command finds the node as it is now.
     await cluster.kill(victim.id);
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
     await writes.many(SOME, 1);
     await processes.caughtUp(victim);
     await processes.check();
@@ -72,7 +72,7 @@ describe('a node whose directory was put back from an old copy', function () {
     const replaced = processes.client.changeMembership([{ type: 'renew', id: nodeId(victim.id) }]);
     const seat = async () => (await processes.client.status()).membership.members.find(({ id }) => id === victim.id);
     await until(async () => (await seat())?.role === 'learner', 'the replacement has begun');
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
     await replaced;
     expect((await seat())?.role).to.equal('voter');
     await writes.many(SOME, 1);
@@ -81,14 +81,11 @@ describe('a node whose directory was put back from an old copy', function () {
   });
 
   /** Starts a node with its usual flags, and a preload that kills it at a step of the replacement. */
-  async function dieInReplacement({ id }: LocalNode, after: 'move' | 'renewal'): Promise<void> {
-    const { cluster, folder } = processes;
-    const args = [
-      ...['--id', id, '--members', cluster.nodes.map((node) => `${node.id}=${node.address}`).join()],
-      ...['--data-dir', path.join(folder, id), '--cluster-name', 'local', '--cluster-token', cluster.plan.token],
-    ];
+  async function dieInReplacement({ id }: ProcessNode, after: 'move' | 'renewal'): Promise<void> {
+    const { cluster } = processes;
+    const [node, ...args] = cluster.commandOf(id);
     const preload = new URL(`../support/die-in-replacement.js?after=${after}`, import.meta.url).href;
-    const dying = await NodeProcess.start(LOCAL_KVS.program, args, path.join(folder, 'dying.log'), [preload]);
+    const dying = await cluster.launch(id, [node, '--import', preload, ...args]);
     expect((await dying.exited).signal).to.equal('SIGKILL');
   }
 
@@ -108,8 +105,8 @@ describe('a node whose directory was put back from an old copy', function () {
     await until(async () => (await seat())?.role === 'learner', 'the replacement has begun');
     const leader = await processes.leader();
     await cluster.kill(leader.id);
-    await cluster.startNode(leader.id);
-    await cluster.startNode(victim.id);
+    await cluster.launch(leader.id);
+    await cluster.launch(victim.id);
     await until(async () => (await seat())?.role === 'voter', 'it votes again', 30_000);
     expect((await seat())?.store).to.not.be.oneOf([undefined, before]);
     await until(() => !existsSync(path.join(disk, 'data.old-copy-1', 'REPLACING')), 'the replacement is finished');
@@ -122,7 +119,7 @@ describe('a node whose directory was put back from an old copy', function () {
     await cluster.kill(victim.id);
     rmSync(link);
     renameSync(path.join(disk, 'data'), link);
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
   });
 
   it('exits, and changes nothing, if its log is behind a symbolic link', async () => {
@@ -132,32 +129,29 @@ describe('a node whose directory was put back from an old copy', function () {
     const before = oldCopies();
     renameSync(path.join(directory, 'log'), path.join(folder, 'log-disk'));
     symlinkSync(path.join(folder, 'log-disk'), path.join(directory, 'log'));
-    await cluster.startNode(victim.id);
-    const { process } = cluster.node(victim.id);
-    await until(() => process?.exit !== undefined || oldCopies().length > before.length, 'it ends or goes on');
+    const process = await cluster.launch(victim.id);
+    await until(() => process.exit !== undefined || oldCopies().length > before.length, 'it ends or goes on');
     expect(oldCopies()).to.deep.equal(before);
-    expect(await process?.exited).to.deep.equal({ code: 1, signal: null });
+    expect(await process.exited).to.deep.equal({ code: 1, signal: null });
 
     rmSync(directory, { recursive: true });
     renameSync(`${directory}.later`, directory);
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
   });
 
   it('exits, and changes nothing, if the original runs', async () => {
     const { cluster, writes, folder } = processes;
-    const { plan } = cluster;
     const victim = await putBackOldCopy(processes);
     const directory = path.join(folder, victim.id);
     renameSync(directory, `${directory}.twin`);
     renameSync(`${directory}.later`, directory);
-    await cluster.startNode(victim.id);
+    await cluster.launch(victim.id);
     await processes.caughtUp(victim);
     const args = [
-      ...['--id', victim.id, '--members', cluster.nodes.map(({ id, address }) => `${id}=${address}`).join()],
-      ...['--listen', `127.0.0.1:${await findFreePorts(1)}`, '--data-dir', `${directory}.twin`],
-      ...['--cluster-name', 'local', '--cluster-token', plan.token],
+      ...[PROGRAM, 'serve', '--id', victim.id, '--members', cluster.members],
+      ...['--listen', `127.0.0.1:${await freePort()}`, '--data-dir', `${directory}.twin`],
     ];
-    const twin = await NodeProcess.start(LOCAL_KVS.program, args, `${directory}.twin.log`);
+    const twin = await ServerProcess.start('twin', process.execPath, args, `${directory}.twin.log`);
     await until(() => twin.exit !== undefined, 'it ends', 60_000).finally(() => {
       twin.kill('SIGKILL');
     });
@@ -173,12 +167,10 @@ describe('a node whose directory was put back from an old copy', function () {
     const { cluster, folder } = processes;
     const victim = await putBackOldCopy(processes);
     const before = oldCopies();
-    const other = cluster.nodes.find((node) => node.id !== victim.id && node.id !== cluster.leader?.id);
-    await cluster.kill(other?.id ?? '');
-    await cluster.startNode(victim.id);
-    const { process } = cluster.node(victim.id);
-    expect(await process?.exited).to.deep.equal({ code: 1, signal: null });
-    expect(process?.logTail(1)[0]).to.match(/^kvs: this data directory .* is an old copy/);
+    await cluster.kill((await processes.follower()).id);
+    const process = await cluster.launch(victim.id);
+    expect(await process.exited).to.deep.equal({ code: 1, signal: null });
+    expect(process.logTail(1)[0]).to.match(/^kvs: this data directory .* is an old copy/);
     expect(existsSync(path.join(folder, victim.id)), 'it is where it was').to.equal(true);
     expect(oldCopies()).to.deep.equal(before);
   });

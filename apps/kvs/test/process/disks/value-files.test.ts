@@ -6,13 +6,12 @@ import { fileURLToPath } from 'node:url';
 import { compareKey, encodeQuery, getKey, KvsClient, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
-import { changedProgram } from '@lolraft/tool-process-kit';
+import { changedProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { output } from '../../support/call.js';
 import { range } from '../../support/requests.js';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { RecordedLoad } from '../support/recorded-load.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -40,7 +39,7 @@ describe('kvs serve and its files of values', function () {
 
   it('upgrades under load, starts from its files, and repairs damage from a peer', async () => {
     const older = await olderBuild();
-    await using fleet = await Fleet.bootstrap(IDS, 3, [], older);
+    await using fleet = await Fleet.bootstrap(IDS, [], older);
     await using load = new RecordedLoad(fleet, IDS);
     const endpoints = fleet.addressesOf(...IDS);
     await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
@@ -49,7 +48,7 @@ describe('kvs serve and its files of values', function () {
     const first = fleet.client('n1');
     const restart = async (id: string, program?: string): Promise<void> => {
       await fleet.kill(id);
-      fleet.node(id).program = program;
+      fleet.programs.set(id, program);
       await fleet.start(id);
       await load.more(4);
     };
@@ -88,11 +87,11 @@ describe('kvs serve and its files of values', function () {
 
   for (const flags of [[], ['--shards', '1']])
     it(`restores to version 6, and reports damage that nobody reads ${flags.join(' ')}`, async () => {
-      await using old = await Fleet.bootstrap(['n1'], 1);
+      await using old = await Fleet.bootstrap(['n1']);
       const file = path.join(old.folder, 'backup.kvs');
       await output(['put', 'large', VALUE, ...on(old)]);
       await output(['snapshot', 'save', file, ...on(old)]);
-      await using fleet = await Fleet.bootstrap(['n1'], 1, [...flags, '--restore', file]);
+      await using fleet = await Fleet.bootstrap(['n1'], [...flags, '--restore', file]);
       const folder = path.join(fleet.node('n1').dataDir, 'state', 'main');
       await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
       expect(await output(['get', 'large', ...on(fleet)])).to.include(VALUE);
@@ -113,7 +112,7 @@ describe('kvs serve and its files of values', function () {
 
   for (const flags of [[], ['--shards', '1']])
     it(`replays a command that returns a damaged value, and keeps later writes [${flags.join(' ')}]`, async () => {
-      await using fleet = await Fleet.bootstrap(['n1'], 1, flags);
+      await using fleet = await Fleet.bootstrap(['n1'], flags);
       const { address, dataDir } = fleet.node('n1');
       const folder = path.join(dataDir, 'state', 'main');
       await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
@@ -140,7 +139,7 @@ describe('kvs serve and its files of values', function () {
     });
 
   it('names the command that needs the order of a damaged value, and serves after that is skipped', async () => {
-    await using fleet = await Fleet.bootstrap(['n1'], 1);
+    await using fleet = await Fleet.bootstrap(['n1']);
     const { address, dataDir } = fleet.node('n1');
     const folder = path.join(dataDir, 'state', 'main');
     await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
@@ -164,7 +163,7 @@ describe('kvs serve and its files of values', function () {
   });
 
   it('deletes those of a shard that has left the node', async () => {
-    await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);
+    await using fleet = await Fleet.bootstrap(['n1'], ['--shards', '1']);
     await fleet.join('n2', ['n1']);
     const options = { transport: fleet.transport, endpoints: fleet.addressesOf('n1'), timeout: 60_000 };
     await using admin = new ShardAdmin(options);

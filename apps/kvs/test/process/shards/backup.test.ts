@@ -5,10 +5,10 @@ import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Counters } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { kvs, output } from '../../support/call.js';
 import { failure } from '../../support/failure.js';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
@@ -83,7 +83,7 @@ describe('the backup of a store with shards', function () {
       { backup: later, flags: ['--shards', '3'], from: load.counts, to: load.counts },
     ]) {
       const restoring = ['--restore', backup, '--cluster-token', 'restored', ...flags];
-      await using target = new ShardedStore(await Fleet.bootstrap(['m1'], 1, restoring), ['m1']);
+      await using target = new ShardedStore(await Fleet.bootstrap(['m1'], restoring), ['m1']);
       if (flags.length > 0) await target.waitForShards(3);
       const found = await contents(target.client);
       for (const key of COUNTED) {

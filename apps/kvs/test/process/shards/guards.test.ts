@@ -10,7 +10,7 @@ describe('guards of a store with shards', function () {
 
   it('refuse old tokens for a key wherever it goes, also from a store that had no shards', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.bootstrap(ids, 3);
+    const fleet = await Fleet.bootstrap(ids);
     await using store = new ShardedStore(fleet, ids);
     const { admin, client } = store;
     const put = (key: string, token: number, name = 'lock'): Promise<unknown> =>

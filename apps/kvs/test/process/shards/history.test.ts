@@ -1,9 +1,9 @@
 import { CompactedError, CrossShardError, KvsClient, KvsError, NotOnShardsError } from '@lolraft/kvs-client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { kvs, output } from '../../support/call.js';
 import { failure } from '../../support/failure.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 describe('the history of a store with shards', function () {

@@ -1,14 +1,12 @@
 import { encodeQuery, getKey, resultOf } from '@lolraft/kvs-client';
-import { findFreePorts } from '@lolraft/node-kit/local';
 import { groupId } from '@lolraft/raft-core';
-import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 const KEYS = Array.from({ length: 36 }, (_, i) => `${i.toString(36)}/key`);
@@ -29,16 +27,11 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     writeFileSync(access, records.join(''), { mode: 0o600 });
     writeFileSync(token, admin.token, { mode: 0o600 });
     const flags = ['--shards', '3', '--access-file', access, '--shard-token-file', token, '--http-api', 'true'];
-    const first = await findFreePorts(2);
     const ids = ['n1', 'n2'];
-    const fleet = await Fleet.bootstrap(ids, 2, flags.slice(0, -2));
+    const fleet = await new Fleet().add(...ids);
+    await fleet.startAll(({ id, httpPort }) => [...fleet.commandOf(id), ...flags, '--http-listen', String(httpPort)]);
+    urls.push(...fleet.nodes.map(({ httpPort }) => `http://127.0.0.1:${httpPort}`));
     store = new ShardedStore(fleet, ids, { credential: admin.token });
-    for (const [i, id] of ids.entries()) {
-      urls.push(`http://127.0.0.1:${first + i}`);
-      fleet.flags = [...flags, '--http-listen', String(first + i)];
-      await fleet.terminate(id);
-      await fleet.start(id);
-    }
     await store.waitForShards(3);
   });
   after(async () => {

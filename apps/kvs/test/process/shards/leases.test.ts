@@ -1,9 +1,9 @@
 import { KvsError, leaseRoutingKey } from '@lolraft/kvs-client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { kvs } from '../../support/call.js';
 import { gone, KEYS, present } from '../support/leased-keys.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 describe('leases of a store with shards', function () {

@@ -5,15 +5,15 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { until } from '@lolraft/tool-process-kit';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 describe('a store with shards that began on one node', function () {
   this.timeout(300_000);
 
   it('ends its process if its start fails after it has opened its shards', async () => {
-    await using fleet = await Fleet.bootstrap(['n1'], 1, ['--shards', '2']);
+    await using fleet = await Fleet.bootstrap(['n1'], ['--shards', '2']);
     await fleet.terminate('n1');
     const [address = ''] = fleet.addressesOf('n1');
     const other = createServer().listen(Number(new URL(address).port), '127.0.0.1');
@@ -31,7 +31,7 @@ describe('a store with shards that began on one node', function () {
   });
 
   it('ends a second map of that node when a host returns that shares no group with it', async () => {
-    await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);
+    await using fleet = await Fleet.bootstrap(['n1'], ['--shards', '1']);
     await fleet.join('n2', ['n1']);
     await using admin = new ShardAdmin({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
     await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
@@ -54,7 +54,7 @@ describe('a store with shards that began on one node', function () {
 
   it('gets no second, empty shard when that node loses its directory, and repairs the node once it joins', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.bootstrap(['n1'], 3, ['--shards', '2']);
+    const fleet = await Fleet.bootstrap(['n1'], ['--shards', '2']);
     await Promise.all(['n2', 'n3'].map((id) => fleet.join(id, ['n1'])));
     await using store = new ShardedStore(fleet, ids);
     await store.waitForShards(2);
@@ -97,7 +97,7 @@ describe('a store with shards that began on one node', function () {
     if ((await startEmpty()) === 'ended') expect(fleet.log('n1')).to.include('STORE_REFUSED');
 
     const node = fleet.node('n1');
-    Object.assign(node, { args: [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()] });
+    fleet.joins.set(node.id, fleet.addressesOf('n2', 'n3'));
     expect(await startEmpty()).to.equal('repaired');
   });
 });
@@ -107,7 +107,7 @@ describe('an initial member of a store with shards', function () {
 
   it('expires keys and compacts as the leader of a replica that was refused after a lost disk', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.bootstrap(ids, ids.length, ['--shards', '1']);
+    const fleet = await Fleet.bootstrap(ids, ['--shards', '1']);
     await using store = new ShardedStore(fleet, ids);
     const { admin, client } = store;
     await store.waitForShards(1);

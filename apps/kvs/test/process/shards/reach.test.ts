@@ -1,16 +1,16 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { mapAt } from '@lolraft/sharding/client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 describe('a new node of a store with shards', function () {
   this.timeout(120_000);
 
   it('joins by a host that has no replica', async () => {
-    const fleet = await Fleet.bootstrap(['n1'], 3, ['--shards', '1', '--replicas', '1']);
+    const fleet = await Fleet.bootstrap(['n1'], ['--shards', '1', '--replicas', '1']);
     await using store = new ShardedStore(fleet, ['n1']);
     await store.waitForShards(1);
     await fleet.join('n2', ['n1']);

@@ -1,7 +1,7 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -10,7 +10,7 @@ describe('the readiness of a node with shards', function () {
   this.timeout(300_000);
 
   it('waits for lost replicas, and only notes a shard that has lost its majority elsewhere', async () => {
-    const fleet = await Fleet.bootstrap(IDS, IDS.length, ['--shards', '2', '--http-listen', '127.0.0.1:0']);
+    const fleet = await Fleet.bootstrap(IDS, ['--shards', '2', '--http-listen', '127.0.0.1:0']);
     await using store = new ShardedStore(fleet, IDS);
     const untilPage = async (id: string, path: string, ...texts: readonly string[]): Promise<string> => {
       let page = '';
@@ -35,7 +35,7 @@ describe('the readiness of a node with shards', function () {
     await fleet.kill('n2');
     fleet.wipe('n2');
     const node = fleet.node('n2');
-    Object.assign(node, { args: [...node.args.slice(0, -2), '--join', fleet.addressesOf('n1').join()] });
+    fleet.joins.set(node.id, fleet.addressesOf('n1'));
     await fleet.start('n2');
     await untilPage('n2', READY, '[-]group/main/voter failed', 'readyz check failed');
     await store.admin.renew('n2');

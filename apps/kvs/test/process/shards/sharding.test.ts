@@ -4,10 +4,10 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
 import { Counters } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { kvs, output } from '../../support/call.js';
 import { Fleet } from '../support/fleet.js';
 import { gone, present } from '../support/leased-keys.js';
-import { until } from '../support/processes.js';
 import { more, ShardedStore } from '../support/sharded-store.js';
 import { WatchReader } from '../support/watch-reader.js';
 
@@ -37,7 +37,7 @@ describe('a store without shards', function () {
 
   it('gets shards by a rolling restart: revisions stay, and watches and leases continue', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.bootstrap(ids, 3);
+    const fleet = await Fleet.bootstrap(ids);
     await using store = new ShardedStore(fleet, ids);
     const { client } = store;
     const kept = await filled(client);
@@ -80,7 +80,7 @@ describe('a store without shards', function () {
 
   it('can be saved before the last node has shards, and can go back after a snapshot', async () => {
     const ids = ['n1', 'n2'];
-    const fleet = await Fleet.bootstrap(ids, 2);
+    const fleet = await Fleet.bootstrap(ids);
     await using store = new ShardedStore(fleet, ids);
     await store.client.put('a', 'kept');
     await fleet.terminate('n1');
@@ -104,13 +104,13 @@ describe('a store without shards', function () {
   });
 
   it('is restored from a backup as a store with shards, and keeps the revisions of its keys', async () => {
-    await using source = new ShardedStore(await Fleet.bootstrap(['n1'], 1), ['n1']);
+    await using source = new ShardedStore(await Fleet.bootstrap(['n1']), ['n1']);
     const kept = await filled(source.client);
     const file = path.join(source.fleet.folder, 'backup.kvs');
     await output(['snapshot', 'save', file]);
     const flags = ['--shards', '4', '--restore', file, '--cluster-token', 'restored'];
     const ids = ['m1', 'm2', 'm3'];
-    await using target = new ShardedStore(await Fleet.bootstrap(ids, 3, flags), ids);
+    await using target = new ShardedStore(await Fleet.bootstrap(ids, flags), ids);
     await hasAll(target, kept);
     for (const [group, { hosts }] of Object.entries((await target.admin.map()).groups))
       expect(hosts, group).to.deep.equal(ids);

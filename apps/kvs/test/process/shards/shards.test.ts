@@ -1,5 +1,5 @@
 import { asKvsError, CrossShardError, KvsClient, NotOnShardsError, putKey } from '@lolraft/kvs-client';
-import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -8,7 +8,6 @@ import path from 'node:path';
 import { output } from '../../support/call.js';
 import { failure } from '../../support/failure.js';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { ShardedStore } from '../support/sharded-store.js';
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
@@ -90,7 +89,7 @@ describe('kvs serve --shards', function () {
       writeFileSync(access, `${formatToken(nodes.record)}\n${formatToken(user.record)}\n`, { mode: 0o600 });
       writeFileSync(token, nodes.token, { mode: 0o600 });
       const flags = ['--shards', '3', '--access-file', access, '--shard-token-file', token];
-      await using store = new ShardedStore(await Fleet.bootstrap(['n1'], 1, flags), ['n1'], { credential: user.token });
+      await using store = new ShardedStore(await Fleet.bootstrap(['n1'], flags), ['n1'], { credential: user.token });
       await store.client.put('z', 'v');
       await store.waitForShards(3);
       expect(await store.keys()).to.deep.equal(['z']);

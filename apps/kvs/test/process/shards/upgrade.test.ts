@@ -6,8 +6,8 @@ import { ShardClient } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Counters } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { Fleet } from '../support/fleet.js';
-import { until } from '../support/processes.js';
 import { RecordedLoad } from '../support/recorded-load.js';
 import { more, ShardedStore } from '../support/sharded-store.js';
 
@@ -25,7 +25,7 @@ const KVS = fileURLToPath(new URL('../../../../bin/kvs.cjs', import.meta.url));
   this.timeout(600_000);
 
   it('survive a rolling upgrade under load, and then repair themselves', async () => {
-    const fleet = await Fleet.bootstrap(FIRST, ALL.length, ['--shards', '4'], RELEASED);
+    const fleet = await Fleet.bootstrap(FIRST, ['--shards', '4'], RELEASED);
     await using store = new ShardedStore(fleet, FIRST);
     const { admin, client } = store;
     /** Runs the raftctl of the same build as `kvs`. */
@@ -47,7 +47,8 @@ const KVS = fileURLToPath(new URL('../../../../bin/kvs.cjs', import.meta.url));
 
     // The released hosts split a shard, and move replicas to a fourth host.
     await raftctl(RELEASED, 'shards', 'split', 'k3');
-    fleet.declare('n4', undefined, FIRST).program = RELEASED;
+    await fleet.declare('n4', FIRST);
+    fleet.programs.set('n4', RELEASED);
     await fleet.start('n4');
     await until(async () => 'n4' in (await admin.map()).hosts, 'the map has n4');
     await raftctl(RELEASED, 'shards', 'apply', '--yes');
@@ -56,7 +57,7 @@ const KVS = fileURLToPath(new URL('../../../../bin/kvs.cjs', import.meta.url));
 
     const restart = async (id: string, program?: string): Promise<void> => {
       expect((await fleet.terminate(id))?.code, id).to.equal(0);
-      fleet.node(id).program = program;
+      fleet.programs.set(id, program);
       await store.restart(id);
       await makesProgress();
     };

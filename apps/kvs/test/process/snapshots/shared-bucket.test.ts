@@ -1,10 +1,7 @@
-import { type LocalNode } from '@lolraft/node-kit/local';
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { withBucket } from '../support/bucket.js';
-import { LARGE_VALUE, Processes, until } from '../support/processes.js';
+import { LARGE_VALUE, Processes } from '../support/processes.js';
 import { bytesServed, bytesWritten, withEnvironment } from '../support/resources.js';
 
 const LARGE_COUNT = 4;
@@ -21,7 +18,7 @@ interface CatchUp {
 /** A follower is down until the others have compacted their logs, and returns to an idle cluster. */
 async function catchUp(): Promise<CatchUp> {
   await using processes = await Processes.start();
-  const { cluster, writes, folder } = processes;
+  const { cluster, writes } = processes;
   await processes.fill(LARGE_COUNT);
   const away = await processes.follower();
   await cluster.kill(away.id);
@@ -30,20 +27,19 @@ async function catchUp(): Promise<CatchUp> {
   // After large writes, a log preallocates 1 MiB within 33 small ones. That must happen before bytes are counted.
   await writes.many(40, 1);
   for (const node of others) await processes.takeSnapshot(node);
-  await until(() => others.every(({ status }) => (status?.firstIndex ?? 0) > held), 'the others have compacted');
-  const logOf = ({ id }: LocalNode): string => readFileSync(path.join(folder, `${id}.log`), 'utf8');
+  await processes.compacted(others, held);
   const counts = (): (number | undefined)[] => others.map(({ process }) => bytesWritten(process?.pid));
   const begun = counts();
-  await cluster.startNode(away.id);
-  await until(() => (away.status?.appliedIndex ?? 0) >= writes.lastIndex, 'it has caught up', 60_000);
+  await cluster.launch(away.id);
+  await processes.caughtUp(away);
   const ended = counts();
   const deltas = ended.map((end, i) => (end ?? NaN) - (begun[i] ?? NaN));
   await processes.check(false);
-  const size = Number(/"size":(\d+),"msg":"snapshot installed"/.exec(logOf(away))?.[1]);
+  const size = Number(/"size":(\d+),"msg":"snapshot installed"/.exec(cluster.log(away.id))?.[1]);
   expect(size, 'it has installed the large state').to.be.above(LARGE_COUNT * LARGE_VALUE.length);
   return {
     written: begun.includes(undefined) ? undefined : deltas.reduce((sum, delta) => sum + delta),
-    served: others.reduce((sum, node) => sum + bytesServed(logOf(node)), 0),
+    served: others.reduce((sum, node) => sum + bytesServed(cluster.log(node.id)), 0),
     size,
   };
 }

@@ -1,12 +1,11 @@
-import { type LocalNode } from '@lolraft/node-kit/local';
-import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { get } from '@lolraft/tool-demo';
-import { LARGE_VALUE, Processes, until } from '../support/processes.js';
+import { type ProcessNode, until } from '@lolraft/tool-process-kit';
+import { LARGE_VALUE, Processes } from '../support/processes.js';
 import { isPartial, resources, withEnvironment } from '../support/resources.js';
 
 /** Enough data that taking, fetching and installing a snapshot each last long enough to be interrupted. */
@@ -26,10 +25,10 @@ async function soon(condition: () => boolean, bound = 120_000): Promise<boolean>
 /** A cluster with a large state, and one node that is about to be killed. */
 class Scene implements AsyncDisposable {
   readonly processes: Processes;
-  readonly victim: LocalNode;
+  readonly victim: ProcessNode;
   #logFrom = 0;
 
-  private constructor(processes: Processes, victim: LocalNode) {
+  private constructor(processes: Processes, victim: ProcessNode) {
     this.processes = processes;
     this.victim = victim;
   }
@@ -46,7 +45,7 @@ class Scene implements AsyncDisposable {
     }
   }
 
-  folderOf({ id }: LocalNode): string {
+  folderOf({ id }: ProcessNode): string {
     return path.join(this.processes.folder, id, 'snapshots');
   }
 
@@ -56,21 +55,19 @@ class Scene implements AsyncDisposable {
 
   /** What the victim has logged since it was started. */
   get log(): string {
-    const file = path.join(this.processes.folder, `${this.victim.id}.log`);
-    return existsSync(file) ? readFileSync(file).subarray(this.#logFrom).toString() : '';
+    return this.processes.cluster.log(this.victim.id).slice(this.#logFrom);
   }
 
+  /** Starts the victim unless it runs. */
   async start(): Promise<void> {
-    const file = path.join(this.processes.folder, `${this.victim.id}.log`);
-    this.#logFrom = existsSync(file) ? readFileSync(file).length : 0;
-    await this.processes.cluster.startNode(this.victim.id);
+    this.#logFrom += this.log.length;
+    if (this.victim.process?.isRunning !== true) await this.processes.cluster.launch(this.victim.id);
   }
 
   /** Starts the victim, and waits until it has everything. */
   async comeBack(): Promise<void> {
     await this.start();
-    const { writes } = this.processes;
-    await until(() => (this.victim.status?.appliedIndex ?? 0) >= writes.lastIndex, 'it has caught up');
+    await this.processes.caughtUp(this.victim);
   }
 
   kill(): Promise<void> {
@@ -90,10 +87,7 @@ class Scene implements AsyncDisposable {
     await writes.many(30, 4);
     const others = cluster.nodes.filter((node) => node !== this.victim);
     for (const node of others) await this.processes.takeSnapshot(node);
-    await until(
-      () => others.every(({ status }) => (status?.firstIndex ?? 0) > writes.lastIndex - 20),
-      'the others have compacted',
-    );
+    await this.processes.compacted(others, writes.lastIndex - 20);
   }
 
   /** Checks that every node has all acknowledged writes, and that each folder has only the files in use. */

@@ -1,17 +1,18 @@
-import { findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { NodeStatus } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { kvs as call } from '../../support/call.js';
 import { PROGRAM } from '../../support/program.js';
-import { retryUnavailable, Processes, until } from '../support/processes.js';
+import { retryUnavailable, Processes } from '../support/processes.js';
 import { resources, withEnvironment } from '../support/resources.js';
 import { SingleNode } from '../support/serve.js';
+import { Fleet } from '../support/fleet.js';
 
 /** The writes before a node stops: enough for a snapshot. */
 const WRITES = 50;
@@ -48,27 +49,19 @@ describe('snapshots of three processes', function () {
     const now = await Promise.all(others.map((node) => processes.status(node)));
     const last = Math.max(...now.map(({ lastIndex }) => lastIndex));
     // Wait for both: either may lead when the follower returns.
-    await until(
-      () => others.every(({ status }) => (status?.firstIndex ?? 0) > last),
-      'the others have compacted what it lacks',
-    );
-    await cluster.startNode(away.id);
+    await processes.compacted(others, last);
+    await cluster.launch(away.id);
     await processes.more(30);
     for (const node of cluster.nodes) {
       const short = ({ snapshotIndex, firstIndex, lastIndex }: NodeStatus): boolean =>
         Math.min(snapshotIndex, firstIndex) > WRITES && lastIndex - firstIndex < 500;
       // While writes go on: the next snapshot is due only once the log has grown by a multiple of the last one.
-      await until(
-        () => node.status !== undefined && short(node.status),
-        () => `${node.id} keeps a short log: ${JSON.stringify(node.status)}`,
-      );
+      await cluster.waitForStatus(node.id, 'keeps a short log', short);
     }
     await processes.stopStream();
     await cluster.whenLed();
     await processes.check();
-    expect(readFileSync(path.join(processes.folder, `${away.id}.log`), 'utf8')).to.include(
-      '"msg":"snapshot installed"',
-    );
+    expect(cluster.log(away.id)).to.include('"msg":"snapshot installed"');
     for (const { id } of cluster.nodes) {
       const folder = path.join(processes.folder, id, 'snapshots');
       await until(() => resources(folder).length <= 2, `few snapshots of ${id}`);
@@ -83,7 +76,7 @@ describe('snapshots of three processes', function () {
       const victim = await (round % 2 === 0 ? processes.leader() : processes.follower());
       await cluster.kill(victim.id);
       await processes.more(30);
-      await cluster.startNode(victim.id);
+      await cluster.launch(victim.id);
       await cluster.whenLed();
     }
     await processes.more(30);
@@ -94,10 +87,9 @@ describe('snapshots of three processes', function () {
 
   it('a saved snapshot is a file that a new cluster starts from', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-snapshots-'));
-    const started: NodeProcess[] = [];
     try {
       const file = path.join(folder, 'backup.kvs');
-      const cluster = ['--endpoints', processes.cluster.endpoints.join()];
+      const cluster = ['--endpoints', processes.cluster.addresses.join()];
       for (const n of [1, 2, 3]) {
         const { code } = await kvs('put', `key${n}`, `value${n}`, ...cluster);
         expect(code).to.equal(0);
@@ -111,7 +103,7 @@ describe('snapshots of three processes', function () {
       expect((await kvs('snapshot', 'save', file, '--force', ...cluster)).code).to.equal(0);
       expect((await kvs('snapshot', 'now', ...cluster)).out).to.match(/^ws:\S+ was asked for a snapshot\n$/);
       expect((await kvs('snapshot', 'now', '--wait', ...cluster)).out).to.match(/^ws:\S+: index \d+, \d+ bytes\n$/);
-      const node = processes.cluster.endpoints[1] ?? '';
+      const node = processes.cluster.addresses[1] ?? '';
       const requested = await kvs('snapshot', 'now', '--node', node, '--json', ...cluster);
       expect(JSON.parse(requested.out)).to.deep.equal({ node, requested: true });
       const waited = await kvs('snapshot', 'now', '--wait', '--node', node, '--json', ...cluster);
@@ -134,31 +126,22 @@ describe('snapshots of three processes', function () {
       const info = await kvs('snapshot', 'info', file, '--json');
       expect(JSON.parse(info.out)).to.include({ group: 'main' }).and.to.have.property('keys').that.is.at.least(3);
 
-      const first = await findFreePorts(3);
-      const members = ['m1', 'm2', 'm3'].map((id, i) => `${id}=ws://127.0.0.1:${first + i}`).join();
-      const serve = (id: string): Promise<NodeProcess> =>
-        NodeProcess.start(
-          PROGRAM,
-          [
-            ...['--id', id, '--members', members, '--cluster-token', 'restored', '--restore', file],
-            ...['--data-dir', path.join(folder, id)],
-          ],
-          path.join(folder, `${id}.log`),
-        );
-      for (const id of ['m1', 'm2', 'm3']) started.push(await serve(id));
-      const endpoints = ['--endpoints', `ws://127.0.0.1:${first}`, '--timeout', '30000'];
+      await using restored = await Fleet.bootstrap(
+        ['m1', 'm2', 'm3'],
+        ['--cluster-token', 'restored', '--restore', file],
+      );
+      const endpoints = ['--endpoints', restored.node('m1').address, '--timeout', '30000'];
       const get = await kvs('get', 'key2', ...endpoints);
       expect(get).to.include({ code: 0, out: 'value2\n' });
       expect((await kvs('put', 'key4', 'value4', ...endpoints)).code).to.equal(0);
 
       // After the bootstrap, a node does not read the file again.
-      await started[2]?.stop(10_000);
+      await restored.terminate('m3');
       rmSync(file);
-      started[2] = await serve('m3');
-      const level = ['--level', 'local', '--endpoints', `ws://127.0.0.1:${first + 2}`, '--timeout', '30000'];
+      await restored.start('m3');
+      const level = ['--level', 'local', '--endpoints', restored.node('m3').address, '--timeout', '30000'];
       expect((await kvs('get', 'key1', ...level)).out).to.equal('value1\n');
     } finally {
-      for (const each of started) await each.stop(10_000);
       rmSync(folder, { recursive: true, force: true });
     }
   });

@@ -1,96 +1,34 @@
-import { describeExit, type Exit, findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { KvsClient } from '@lolraft/kvs-client';
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientConnection, DEFAULT_GROUP, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { type Command, ProcessCluster, type ProcessNode, type ServerProcess, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { PROGRAM } from '../../support/program.js';
-import { nextBuild } from './next-build.js';
-import { until } from './processes.js';
 
-const GRACE = 10_000;
-
-/** One node of a fleet, whether it runs or not. */
-export interface FleetNode {
-  readonly id: string;
-  readonly address: string;
-  readonly dataDir: string;
-  readonly logFile: string;
-  readonly args: readonly string[];
-  /** The latest process, whether it still runs or not. */
-  process: NodeProcess | undefined;
-  /** The build for the node's next start. */
-  build: 'this' | 'next';
-  /** Another program in place of that build. */
-  program?: string | undefined;
-}
-
-/** Real processes that bootstrap a cluster, join it and leave it, in a temporary folder. */
-export class Fleet implements AsyncDisposable {
-  readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-fleet-'));
+/** Processes of `kvs serve` that bootstrap a cluster, join it and leave it. */
+export class Fleet extends ProcessCluster {
   readonly transport = new WsClientTransport();
   /** Extra flags for each node's next start. */
-  flags: readonly string[];
-  readonly #nodes = new Map<string, FleetNode>();
-  readonly #free: number[];
+  flags: readonly string[] = [];
+  /** The script for a node's next start. Default: that of this build. */
+  readonly programs = new Map<string, string | undefined>();
+  /** The addresses at which a node asks for the cluster. Other nodes start as initial members. */
+  readonly joins = new Map<string, readonly string[]>();
+  #initialMembers: string | undefined;
   readonly #clients: RaftClient[] = [];
   /** The connections for status requests. */
   readonly #connections = new Map<string, Promise<ClientConnection>>();
-  /** The program of the next build, made on first use. */
-  #next: Promise<string> | undefined;
 
-  private constructor(firstPort: number, count: number, flags: readonly string[]) {
-    this.flags = flags;
-    this.#free = Array.from({ length: count }, (_, i) => firstPort + i);
+  static async bootstrap(ids: readonly string[], flags: readonly string[] = [], program?: string): Promise<Fleet> {
+    const fleet = await new Fleet().add(...ids);
+    fleet.flags = flags;
+    for (const id of ids) fleet.programs.set(id, program);
+    return fleet.startAll();
   }
 
-  /** Bootstraps a cluster of these nodes, with capacity for so many nodes in total. */
-  static async bootstrap(
-    ids: readonly string[],
-    capacity = 8,
-    flags: readonly string[] = [],
-    program?: string,
-  ): Promise<Fleet> {
-    const fleet = new Fleet(await findFreePorts(capacity), capacity, flags);
-    try {
-      const initialMembers = ids.map((id) => ({ id, port: fleet.#port() }));
-      const members = initialMembers.map(({ id, port }) => `${id}=ws://127.0.0.1:${port}`).join();
-      for (const { id, port } of initialMembers) fleet.#add(id, port, ['--members', members]).program = program;
-      await Promise.all(ids.map((id) => fleet.start(id)));
-      return fleet;
-    } catch (error) {
-      await fleet[Symbol.asyncDispose]();
-      throw error;
-    }
-  }
-
-  #port(): number {
-    const port = this.#free.shift();
-    if (port === undefined) throw new Error('the fleet has no free port for another node');
-    return port;
-  }
-
-  #add(id: string, port: number, how: readonly string[], dataDir = path.join(this.folder, `${id}-${port}`)): FleetNode {
-    const listen = ['--listen', `127.0.0.1:${port}`];
-    const node: FleetNode = {
-      id,
-      address: `ws://127.0.0.1:${port}`,
-      dataDir,
-      logFile: path.join(this.folder, `${id}.log`),
-      args: ['--id', id, '--data-dir', dataDir, ...listen, ...how],
-      process: undefined,
-      build: 'this',
-    };
-    this.#nodes.set(id, node);
-    return node;
-  }
-
-  node(id: string): FleetNode {
-    const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`there is no node ${id}`);
-    return node;
+  /** The nodes at the first start, without those that joined later. */
+  override get members(): string {
+    return (this.#initialMembers ??= super.members);
   }
 
   addressesOf(...ids: readonly string[]): string[] {
@@ -98,60 +36,30 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Declares a node that will join, without starting it. */
-  declare(id: string, dataDir: string | undefined, via: readonly string[]): FleetNode {
-    return this.#add(id, this.#port(), ['--join', this.addressesOf(...via).join()], dataDir);
+  async declare(id: string, via: readonly string[]): Promise<ProcessNode> {
+    this.joins.set(id, this.addressesOf(...via));
+    this.programs.delete(id);
+    await this.add(id);
+    return this.node(id);
   }
 
   /** Starts a new node that asks `via` for the cluster, and waits to be added. */
-  async join(id: string, via: readonly string[]): Promise<FleetNode> {
-    const node = this.declare(id, undefined, via);
+  async join(id: string, via: readonly string[]): Promise<ProcessNode> {
+    const node = await this.declare(id, via);
     await this.start(id);
     return node;
   }
 
-  /** Starts a node that does not run, the way it was started at first, and waits until it serves. */
-  async start(id: string): Promise<void> {
-    const from = this.log(id).length;
-    const started = await this.launch(id);
-    await until(
-      () => {
-        if (started.exit !== undefined) throw new Error(`${id} ended: ${describeExit(started.exit)}\n${this.log(id)}`);
-        return this.log(id).slice(from).includes('"msg":"ready"');
-      },
-      `${id} is ready`,
-      120_000,
-    );
+  commandOf(id: string): Command {
+    const program = this.programs.get(id) ?? PROGRAM;
+    const via = this.joins.get(id);
+    return via === undefined
+      ? this.serveCommand(program, id, ...this.flags)
+      : this.joinCommand(program, id, via, ...this.flags);
   }
 
-  /** Starts a node, and does not wait until it serves. */
-  async launch(id: string): Promise<NodeProcess> {
-    const node = this.node(id);
-    const program = node.program ?? (node.build === 'next' ? await (this.#next ??= nextBuild()) : PROGRAM);
-    node.process = await NodeProcess.start(program, [...node.args, ...this.flags], node.logFile);
-    return node.process;
-  }
-
-  log(id: string): string {
-    try {
-      return readFileSync(this.node(id).logFile, 'utf8');
-    } catch {
-      return '';
-    }
-  }
-
-  async terminate(id: string): Promise<Exit | undefined> {
-    return this.node(id).process?.stop(GRACE);
-  }
-
-  async kill(id: string): Promise<void> {
-    const { process } = this.node(id);
-    process?.kill('SIGKILL');
-    await process?.exited;
-  }
-
-  /** Deletes the data of a stopped node. */
-  wipe(id: string): void {
-    rmSync(this.node(id).dataDir, { recursive: true, force: true });
+  override launch(id: string, command = this.commandOf(id)): Promise<ServerProcess> {
+    return super.launch(id, command);
   }
 
   /** A client that knows these nodes and no others; closed with the fleet. */
@@ -220,6 +128,22 @@ export class Fleet implements AsyncDisposable {
     return last as NodeStatus;
   }
 
+  get running(): ProcessNode[] {
+    return this.nodes.filter(({ process }) => process?.isRunning);
+  }
+
+  /** Waits until these nodes agree that one of them leads, and returns its status. */
+  async whenLed(nodes = this.running): Promise<NodeStatus> {
+    let leader: NodeStatus | undefined;
+    await until(async () => {
+      for (const { process } of nodes) process?.check();
+      const all = await Promise.all(nodes.map(({ id }) => this.status(id)));
+      leader = all.find((status) => status?.role === 'leader');
+      return leader !== undefined && all.every((one) => one?.term === leader?.term && one?.leader === leader?.id);
+    }, 'the nodes agree on a leader');
+    return leader as NodeStatus;
+  }
+
   /** Resolves when a node's process has exited because the node was removed. */
   async removed(id: string): Promise<void> {
     const { process } = this.node(id);
@@ -231,10 +155,9 @@ export class Fleet implements AsyncDisposable {
       throw new Error(`${id} did not end as removed:\n${this.log(id).slice(-2_000)}`);
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  override async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close()));
     await Promise.all([...this.#connections.keys()].map((address) => this.#disconnect(address)));
-    await Promise.all([...this.#nodes.values()].map(async ({ process }) => process?.stop(GRACE)));
-    rmSync(this.folder, { recursive: true, force: true });
+    await super[Symbol.asyncDispose]();
   }
 }

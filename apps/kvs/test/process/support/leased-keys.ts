@@ -1,5 +1,5 @@
 import type { KvsClient } from '@lolraft/kvs-client';
-import { until } from './processes.js';
+import { until } from '@lolraft/tool-process-kit';
 
 /** Keys in each of the first shards, and after them. */
 export const KEYS = ['1', '5', 'a', 'f', 'm', 'mm', 'n', 'z'];

@@ -38,8 +38,14 @@ const PATCHES: readonly Patch[] = [
   { folder: '/kvs/', file: '/machine/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 7' },
 ];
 
+let built: Promise<string> | undefined;
+
 /** The path of the next build's `kvs`: this build with patches. It lets a cluster run two builds. */
-export async function nextBuild(): Promise<string> {
+export function nextBuild(): Promise<string> {
+  return (built ??= build());
+}
+
+async function build(): Promise<string> {
   const done = new Set<Patch>();
   const program = await changedProgram(new URL('../../../src/main.js', import.meta.url), (address, before) =>
     PATCHES.filter(({ folder, file }) => address.includes(folder) && address.endsWith(file)).reduce((text, patch) => {

@@ -1,49 +1,25 @@
-import { LocalCluster, type LocalNode, type StorageKind } from '@lolraft/node-kit/local';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import { type NodeStatus, RaftError, type TakenSnapshot } from '@lolraft/raft-core';
-import { LOCAL_KVS, NumberedWrites, put } from '@lolraft/tool-demo';
+import { NumberedWrites, put } from '@lolraft/tool-demo';
+import { type ProcessNode, until } from '@lolraft/tool-process-kit';
 import { LOAD } from '../../support/load.js';
+import { Fleet } from './fleet.js';
 
 /** A million bytes: a large state takes few writes. */
 export const LARGE_VALUE = 'x'.repeat(1_000_000);
 
-const OPTIONS = {
-  data: undefined,
-  nodes: 3,
-  basePort: undefined,
-  storage: undefined,
-  demo: false,
-  writes: 0,
-  keep: false,
-} as const;
-
-/** The initial and the maximum polling interval (milliseconds). Pauses leave CPU time for the nodes. */
+const IDS = ['n1', 'n2', 'n3'];
+/** Milliseconds between two attempts. */
 const PAUSE = 10;
-const LONGEST_PAUSE = 60;
 /** Milliseconds between two writes of a stream. */
 const STREAM_PAUSE = 40 / LOAD;
 
 /** Copies a data directory, without the sockets that killed processes leave in its folder `lock`. */
 export function copyDirectory(from: string, to: string): void {
   cpSync(from, to, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
-}
-
-/** `what` may be a function, which is called at the timeout to describe the progress. */
-export async function until(
-  condition: () => boolean | Promise<boolean>,
-  what: string | (() => string),
-  bound = 120_000,
-): Promise<void> {
-  const end = performance.now() + bound;
-  for (let pause = PAUSE; !(await condition()); pause = Math.min(LONGEST_PAUSE, pause * 1.2)) {
-    if (performance.now() >= end)
-      throw new Error(`after ${bound} ms still not: ${typeof what === 'string' ? what : what()}`);
-    await sleep(pause);
-  }
 }
 
 /** Retries while no node responds: on a busy machine, a node may be silent for longer than the keep-alive timeout. */
@@ -59,71 +35,59 @@ export async function retryUnavailable<T>(call: () => Promise<T>, bound = 120_00
   }
 }
 
-/** Three real processes in a temporary folder, and a stream of numbered writes to them. */
+/** A fleet of three, and a stream of numbered writes to it. */
 export class Processes implements AsyncDisposable {
   readonly folder: string;
-  readonly cluster: LocalCluster;
+  readonly cluster: Fleet;
   readonly client: RaftClient;
   readonly writes: NumberedWrites;
   #streaming: AbortController | undefined;
   #stream: Promise<void> | undefined;
 
-  private constructor(folder: string, cluster: LocalCluster) {
-    this.folder = folder;
+  private constructor(cluster: Fleet) {
+    this.folder = cluster.folder;
     this.cluster = cluster;
-    this.client = new RaftClient({ transport: cluster.transport, endpoints: cluster.endpoints, timeout: 30_000 });
+    this.client = cluster.client(...IDS);
     this.writes = new NumberedWrites(this.client);
   }
 
-  /** @param storage The storage engine. Default: that of `kvs serve`. */
-  static async start(storage?: StorageKind): Promise<Processes> {
-    const folder = mkdtempSync(path.join(tmpdir(), 'lol-processes-'));
-    const cluster = await LocalCluster.open(
-      LOCAL_KVS,
-      folder,
-      { ...OPTIONS, storage },
-      {
-        onStatus: () => undefined,
-        onExit: () => undefined,
-      },
-    );
-    const processes = new Processes(folder, cluster);
-    try {
-      await cluster.start();
-    } catch (error) {
-      await processes[Symbol.asyncDispose]();
-      throw error;
-    }
-    return processes;
+  static async start(...flags: readonly string[]): Promise<Processes> {
+    const cluster = await new Fleet().add(...IDS);
+    cluster.flags = flags;
+    return new Processes(await cluster.startAll(undefined, () => cluster.whenLed()));
   }
 
-  /** Waits until a leader is known: on a busy machine there may be an election at any time. */
-  async leader(): Promise<LocalNode> {
-    await until(() => this.cluster.leader !== undefined, 'a leader');
-    return this.cluster.leader ?? this.leader();
+  async leader(): Promise<ProcessNode> {
+    return this.cluster.node((await this.cluster.whenLed()).id);
   }
 
   /** A node that does not lead. */
-  async follower(): Promise<LocalNode> {
+  async follower(): Promise<ProcessNode> {
     const leader = await this.leader();
-    const found = this.cluster.nodes.find((node) => node !== leader && node.process !== undefined);
+    const found = this.cluster.running.find((node) => node !== leader);
     if (found === undefined) throw new Error('there is no follower');
     return found;
   }
 
   /** A node's current status, if it responds in time. */
-  status({ address }: LocalNode): Promise<NodeStatus> {
+  status({ address }: ProcessNode): Promise<NodeStatus> {
     return retryUnavailable(() => this.client.status(address));
   }
 
   /** Waits until a node has applied all writes. */
-  caughtUp(node: LocalNode): Promise<void> {
+  async caughtUp({ id }: ProcessNode): Promise<void> {
     const { lastIndex } = this.writes;
-    return until(async () => (await this.status(node)).appliedIndex >= lastIndex, `${node.id} has everything`);
+    await this.cluster.waitForStatus(id, 'has everything', ({ appliedIndex }) => appliedIndex >= lastIndex);
+  }
+
+  /** Waits until each of these nodes has compacted its log beyond `index`. */
+  async compacted(nodes: readonly ProcessNode[], index: number): Promise<void> {
+    for (const { id } of nodes)
+      await this.cluster.waitForStatus(id, `has compacted ${index}`, ({ firstIndex }) => firstIndex > index);
   }
 
   /** Waits until a node has met all others, and has stored that durably. */
-  async hasMet(node: LocalNode): Promise<void> {
+  async hasMet(node: ProcessNode): Promise<void> {
     await until(
       async () => (await this.status(node)).peers.every(({ connected }) => connected),
       `${node.id} is connected with all others`,
@@ -135,7 +99,7 @@ export class Processes implements AsyncDisposable {
   }
 
   /** Has a node take a snapshot, and waits until it is recorded. */
-  takeSnapshot({ address }: LocalNode): Promise<TakenSnapshot> {
+  takeSnapshot({ address }: ProcessNode): Promise<TakenSnapshot> {
     return retryUnavailable(() => this.client.takeSnapshot(address));
   }
 
@@ -174,8 +138,6 @@ export class Processes implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.stopStream();
-    await this.client.close();
-    await this.cluster.stop();
-    rmSync(this.folder, { recursive: true, force: true });
+    await this.cluster[Symbol.asyncDispose]();
   }
 }

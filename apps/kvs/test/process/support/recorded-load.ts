@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Expectation, KvsClient } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { checkLinearizability, mapModel, type MapInput, type MapOutput, type Operation } from '@lolraft/raft-testkit';
+import { until } from '@lolraft/tool-process-kit';
 import type { Fleet } from './fleet.js';
 import { LOAD } from '../../support/load.js';
-import { until } from './processes.js';
 
 const KEYS = 6;
 /** Milliseconds between two calls of a client. The pause leaves CPU time for the nodes. */

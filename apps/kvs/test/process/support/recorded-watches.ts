@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { deleteKey, KvsClient, putKey, type WatchedKeys } from '@lolraft/kvs-client';
 import { type ClientTransport, RaftError } from '@lolraft/raft-core';
 import { checkWatches, type RecordedChange, type RecordedWatch } from '@lolraft/raft-testkit';
+import { until } from '@lolraft/tool-process-kit';
 import { LOAD } from '../../support/load.js';
-import { until } from './processes.js';
 
 const KEYS = 40;
 /** Milliseconds between two writes of a writer. The pause leaves CPU time for the nodes. */

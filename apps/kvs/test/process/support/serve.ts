@@ -1,12 +1,8 @@
-import { describeExit, findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
+import { freePort, ProcessCluster } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../../support/program.js';
-import { until } from './processes.js';
 
 export interface Ended {
   readonly code: number | string | null;
@@ -19,49 +15,40 @@ export class SingleNode implements AsyncDisposable {
   readonly address: string;
   readonly dataDir: string;
   readonly client: RaftClient;
-  readonly #logFile: string;
-  #process: NodeProcess | undefined;
+  readonly #cluster: ProcessCluster;
 
-  private constructor(folder: string, address: string) {
-    this.folder = folder;
-    this.address = address;
-    this.dataDir = path.join(folder, 'n1');
-    this.#logFile = path.join(folder, 'n1.log');
-    this.client = new RaftClient({
-      transport: new AnyClientTransport(undefined),
-      endpoints: [this.address],
-      timeout: 20_000,
-    });
+  private constructor(cluster: ProcessCluster) {
+    this.#cluster = cluster;
+    this.folder = cluster.folder;
+    ({ address: this.address, dataDir: this.dataDir } = cluster.node('n1'));
+    const transport = new AnyClientTransport(undefined);
+    this.client = new RaftClient({ transport, endpoints: [this.address], timeout: 20_000 });
   }
 
-  static async create(scheme = 'ws'): Promise<SingleNode> {
-    const folder = mkdtempSync(path.join(tmpdir(), 'lol-serve-'));
-    return new SingleNode(folder, `${scheme}://127.0.0.1:${await findFreePorts(1)}`);
+  static async create(scheme?: string): Promise<SingleNode> {
+    return new SingleNode(await new ProcessCluster({ scheme }).add('n1'));
   }
 
   #args(id: string, token: string, dataDir: string, address = this.address): string[] {
     return ['--id', id, '--members', `${id}=${address}`, '--cluster-token', token, '--data-dir', dataDir];
   }
 
-  /** Starts the node, and waits until it is ready. */
-  async start(dataDir = this.dataDir, more: readonly string[] = []): Promise<void> {
-    rmSync(this.#logFile, { force: true });
-    const process = await NodeProcess.start(PROGRAM, [...this.#args('n1', 'blue', dataDir), ...more], this.#logFile);
-    this.#process = process;
-    await until(() => {
-      if (process.exit !== undefined)
-        throw new Error(`ended: ${describeExit(process.exit)}\n${process.logTail(5).join('\n')}`);
-      return this.log.includes('"msg":"ready"');
-    }, 'the node is ready');
+  start(dataDir = this.dataDir, more: readonly string[] = []): Promise<void> {
+    return this.#cluster.start('n1', [
+      process.execPath,
+      PROGRAM,
+      'serve',
+      ...this.#args('n1', 'blue', dataDir),
+      ...more,
+    ]);
   }
 
   get log(): string {
-    return existsSync(this.#logFile) ? readFileSync(this.#logFile, 'utf8') : '';
+    return this.#cluster.log('n1');
   }
 
   async stop(): Promise<void> {
-    await this.#process?.stop(10_000);
-    this.#process = undefined;
+    await this.#cluster.terminate('n1');
   }
 
   /**
@@ -75,7 +62,7 @@ export class SingleNode implements AsyncDisposable {
       readonly more?: readonly string[];
     } = {},
   ): Promise<Ended> {
-    const address = `ws://127.0.0.1:${await findFreePorts(1)}`;
+    const address = `ws://127.0.0.1:${await freePort()}`;
     const { id = 'n1', token = 'blue', dataDir = this.dataDir, more = [] } = options;
     const args = [...this.#args(id, token, dataDir, address), ...more];
     return new Promise((resolve) => {
@@ -87,7 +74,6 @@ export class SingleNode implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.client.close();
-    await this.stop();
-    rmSync(this.folder, { recursive: true, force: true });
+    await this.#cluster[Symbol.asyncDispose]();
   }
 }

@@ -2,8 +2,8 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { type ClientConnection, GroupNotFoundError, groupId } from '@lolraft/raft-core';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { Counters } from '@lolraft/tool-demo';
+import { until } from '@lolraft/tool-process-kit';
 import { Fleet } from './fleet.js';
-import { until } from './processes.js';
 import { withEnvironment } from './resources.js';
 
 /** A store with shards, and its clients. */
@@ -22,7 +22,7 @@ export class ShardedStore implements AsyncDisposable {
   }
 
   static async bootstrap(ids: readonly string[], shards: number): Promise<ShardedStore> {
-    return new ShardedStore(await Fleet.bootstrap(ids, ids.length + 1, ['--shards', String(shards)]), ids);
+    return new ShardedStore(await Fleet.bootstrap(ids, ['--shards', String(shards)]), ids);
   }
 
   /** Waits until there are so many shards, and nothing moves. */

@@ -1,6 +1,6 @@
 import type { Change, KeyValue, KvsClient, Watch, WatchedKeys } from '@lolraft/kvs-client';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { until } from './processes.js';
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 

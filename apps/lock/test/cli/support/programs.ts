@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { until } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../../support/program.js';
-import { until } from './live-cluster.js';
 
 export interface Ended {
   readonly code: number | null;

@@ -1,11 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { findFreePorts, LOOPBACK, NodeProcess } from '@lolraft/node-kit/local';
 import { RaftClient } from '@lolraft/raft-client';
 import type { NodeStatus } from '@lolraft/raft-core';
+import { type Command, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import { until } from '../../cli/support/live-cluster.js';
 import { PROGRAM } from '../../support/program.js';
 
 const NODES = [0, 1, 2] as const;
@@ -35,61 +31,51 @@ async function textOf(page: string): Promise<string> {
 }
 
 /** A lock service of three processes on this machine. */
-export class ThreeProcesses implements AsyncDisposable {
-  readonly endpoints: readonly string[];
-  readonly #pages: readonly string[];
-  readonly #folder = mkdtempSync(path.join(tmpdir(), 'lol-lock-three-'));
-  readonly #nodes: NodeProcess[] = [];
-  readonly #args: string[][] = [];
-  readonly #client: RaftClient;
+export class ThreeProcesses extends ProcessCluster {
+  #opened: RaftClient | undefined;
 
-  private constructor(base: number) {
-    this.endpoints = NODES.map((n) => `ws://${LOOPBACK}:${base + n}`);
-    this.#pages = NODES.map((n) => `http://${LOOPBACK}:${base + NODES.length + n}/metrics`);
-    this.#client = new RaftClient({ transport: new WsClientTransport(), endpoints: this.endpoints, session: false });
+  static async start(program = PROGRAM): Promise<ThreeProcesses> {
+    const cluster = await new ThreeProcesses().add('n0', 'n1', 'n2');
+    return cluster.startAll(
+      ({ id }) => cluster.#commandOf(id, program),
+      () => cluster.whenLed(),
+    );
   }
 
-  /** @param flags Extra flags for each node. */
-  static async start(flags: readonly string[] = [], program = PROGRAM): Promise<ThreeProcesses> {
-    const base = await findFreePorts(2 * NODES.length);
-    const cluster = new ThreeProcesses(base);
-    try {
-      const members = cluster.endpoints.map((address, n) => `n${n}=${address}`).join(',');
-      for (const n of NODES) {
-        const args = ['--id', `n${n}`, '--members', members, '--data-dir', path.join(cluster.#folder, `n${n}`)];
-        args.push('--http-listen', `${LOOPBACK}:${base + NODES.length + n}`, ...flags);
-        cluster.#args.push(args);
-        await cluster.#launch(n, program);
-      }
-      await until(async () => (await cluster.led()) !== undefined, 'all nodes follow one leader', 60_000);
-      return cluster;
-    } catch (error) {
-      await cluster[Symbol.asyncDispose]();
-      throw error;
-    }
+  get #client(): RaftClient {
+    this.#opened ??= new RaftClient({ transport: new WsClientTransport(), endpoints: this.addresses, session: false });
+    return this.#opened;
   }
 
-  async #launch(n: number, program: string): Promise<void> {
-    this.#nodes[n] = await NodeProcess.start(program, this.#args[n]!, path.join(this.#folder, `n${n}.log`));
+  #commandOf(id: string, program: string): Command {
+    return this.serveCommand(program, id, '--http-listen', `127.0.0.1:${this.node(id).httpPort}`);
   }
 
   /** Ends a node, starts it with this program, and waits until it follows or leads. */
-  async restart(n: number, program = PROGRAM): Promise<void> {
-    await this.#nodes[n]?.stop(10_000);
-    await this.#launch(n, program);
-    await until(async () => (await this.led()) !== undefined, 'all nodes follow one leader', 60_000);
+  async restartWith(n: number, program = PROGRAM): Promise<void> {
+    await this.restart(`n${n}`, this.#commandOf(`n${n}`, program));
+    await this.whenLed();
   }
 
-  /** The index of the leader, or undefined if the nodes disagree. */
+  /** Waits until the running nodes agree on a leader, and returns its id. */
+  async whenLed(): Promise<string> {
+    let leader: number | undefined;
+    await until(async () => (leader = await this.led()) !== undefined, 'all nodes follow one leader');
+    return `n${String(leader)}`;
+  }
+
+  /** The index of the leader, or undefined if the running nodes disagree. */
   async led(): Promise<number | undefined> {
-    const statuses = await Promise.all(NODES.map((n) => this.status(n).catch(() => undefined)));
+    this.check();
+    const running = NODES.filter((n) => this.node(`n${n}`).process?.isRunning);
+    const statuses = await Promise.all(running.map((n) => this.status(n).catch(() => undefined)));
     const [first] = statuses;
     const agreed = statuses.every((one) => one?.leader !== undefined && one.leader === first?.leader);
-    return agreed ? Number(first?.leader?.slice(1)) : undefined;
+    return agreed ? running.find((n) => `n${n}` === first?.leader) : undefined;
   }
 
   status(n: number): Promise<NodeStatus> {
-    return this.#client.status(this.endpoints[n]);
+    return this.#client.status(this.addresses[n]);
   }
 
   /** Hands leadership to another node. */
@@ -103,16 +89,15 @@ export class ThreeProcesses implements AsyncDisposable {
   /** Each node's values of these metrics. */
   async metrics<N extends string>(...names: readonly N[]): Promise<Record<N, number>[]> {
     return Promise.all(
-      this.#pages.map(async (page) => {
-        const text = await textOf(page);
+      this.nodes.map(async ({ httpPort }) => {
+        const text = await textOf(`http://127.0.0.1:${httpPort}/metrics`);
         return Object.fromEntries(names.map((name) => [name, valueOf(text, name)])) as Record<N, number>;
       }),
     );
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.#client.close();
-    await Promise.all(this.#nodes.map((node) => node.stop(10_000)));
-    rmSync(this.#folder, { recursive: true, force: true });
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await this.#opened?.close();
+    await super[Symbol.asyncDispose]();
   }
 }
