@@ -25,7 +25,6 @@ describe('kvs watch', function () {
   /** Collects `length` bytes of the watch's output, then stops it unless it has exited. */
   async function watch(args: readonly string[], length: number): Promise<{ out: string; err: string; code: unknown }> {
     const child = served.spawn(['watch', ...args]);
-    const exited = once(child, 'exit');
     const closed = once(child, 'close');
     let out = Buffer.alloc(0);
     let err = '';
@@ -36,8 +35,7 @@ describe('kvs watch', function () {
       () => `${length} bytes: ${out.toString('latin1')} ${err}`,
     );
     if (length < Infinity) child.kill();
-    const [code] = (await exited) as [number | null];
-    await closed;
+    const [code] = (await closed) as [number | null];
     return { out: out.toString('latin1'), err, code };
   }
 

@@ -133,15 +133,16 @@ describe('etcdctl', () => {
             return late.every(({ stdout }) => stdout.includes('begin'));
           }, 'watches have begun');
           for (const { args, input } of changes) await etcdctl(endpoints, args, input);
+          // etcdctl writes each line of an event separately, so wait for the last one.
           await until(
             () =>
               [...running.filter((each) => !late.includes(each)), last].every((each) =>
-                each.stdout.includes(`${prefix}end`),
+                each.stdout.endsWith(`${prefix}end\ne\n`),
               ),
             'all watches receive the last change',
           );
           await until(
-            () => late.every(({ stdout }) => stdout.includes('DELETE')),
+            () => late.every(({ stdout }) => stdout.endsWith(`DELETE\n${prefix}2\n\n`)),
             'the late watches receive the deletion',
           );
           const beginnings = new RegExp(`PUT\n${prefix}2\n(begin\n${prefix}2\n)?begin\n`, 'g');

@@ -12,6 +12,8 @@ export interface Ended {
 export class Program {
   readonly #child: ChildProcess;
   readonly ended: Promise<Ended>;
+  /** Unlike after the exit, all output has arrived then. */
+  #isClosed = false;
   out = '';
   err = '';
 
@@ -21,7 +23,10 @@ export class Program {
     this.#child.stdout?.on('data', (chunk: Buffer) => (this.out += chunk.toString()));
     this.#child.stderr?.on('data', (chunk: Buffer) => (this.err += chunk.toString()));
     this.ended = new Promise((resolve) => {
-      this.#child.once('close', (code) => resolve({ code, out: this.out, err: this.err }));
+      this.#child.once('close', (code) => {
+        this.#isClosed = true;
+        resolve({ code, out: this.out, err: this.err });
+      });
     });
   }
 
@@ -36,7 +41,7 @@ export class Program {
   async prints(text: string | RegExp): Promise<void> {
     await until(
       () => {
-        if (!this.isRunning && this.out === '') throw new Error(`it ended: ${this.err}`);
+        if (this.#isClosed && this.out === '') throw new Error(`it ended: ${this.err}`);
         return typeof text === 'string' ? this.out.includes(text) : text.test(this.out);
       },
       `it prints ${String(text)}`,

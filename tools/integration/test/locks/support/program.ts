@@ -13,13 +13,15 @@ export class Program<Message extends { readonly type: string }> implements Async
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   #errors = '';
+  /** Unlike after the exit, all output has arrived then. */
+  #isClosed = false;
 
   constructor(name: string, settings: object, onMessage: (message: Message) => void = () => undefined) {
     this.#name = name;
     const file = fileURLToPath(new URL(`../${name}.js`, import.meta.url));
     const child = spawn(process.execPath, ['--enable-source-maps', file, JSON.stringify(settings)], { stdio: 'pipe' });
     this.#child = child;
-    this.#ended = once(child, 'close');
+    this.#ended = once(child, 'close').then(() => (this.#isClosed = true));
     // An exit is noticed by the methods that wait for the process.
     child.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.#errors += text));
@@ -43,7 +45,7 @@ export class Program<Message extends { readonly type: string }> implements Async
     await until(
       () => {
         const { exitCode, signalCode } = this.#child;
-        if (find() === undefined && this.#errors !== '' && (exitCode ?? signalCode) !== null)
+        if (find() === undefined && this.#errors !== '' && this.#isClosed)
           throw new Error(`${this.#name} ended (${exitCode ?? signalCode}): ${this.#errors}`);
         return find() !== undefined;
       },
