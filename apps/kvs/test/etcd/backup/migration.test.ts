@@ -55,7 +55,7 @@ describe('a move from etcd to kvs', () => {
 
   before(async function () {
     skipWithout(this, 'etcdctl', 'etcd');
-    await using etcd = await serveEtcd(['--bcrypt-cost', '4'], { dataDir: fileOf('etcd') });
+    await using etcd = await serveEtcd([], { dataDir: fileOf('etcd') });
     const [endpoint = ''] = etcd.endpoints;
     const run = (line: string): Promise<string> => outputOf(endpoint, ...line.split(' '));
     for (let i = 0; i < 8; i++) await run(`put key/${i % 5} ${'x'.repeat(1 + i ** 5)}`);
@@ -84,10 +84,10 @@ describe('a move from etcd to kvs', () => {
     await outputOf(endpoint, ...ROOT, 'auth', 'disable');
 
     ({ endpoints } = await cluster.add('n0', 'n1', 'n2'));
-    await cluster.startAll(({ id, httpPort }) => [
-      'sh',
-      ...shell(SERVE, { ID: id, MEMBERS: cluster.members, DATA: id, LISTEN: `127.0.0.1:${httpPort}` }),
-    ]);
+    for (const { id, httpPort } of cluster.nodes) {
+      const variables = { ID: id, MEMBERS: cluster.members, DATA: id, LISTEN: `127.0.0.1:${httpPort}` };
+      await cluster.launch(id, ['sh', ...shell(SERVE, variables)]);
+    }
     const init = shell(INIT, { MEMBER: cluster.node('n0').address });
     await until(() => promisify(execFile)('sh', init).then(Boolean, () => false), 'all members run');
     for (const each of endpoints)
