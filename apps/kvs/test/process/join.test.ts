@@ -39,8 +39,16 @@ describe('kvs serve --join', function () {
     await one.terminate('n2');
     const { dataDir } = one.node('n2');
     (await other.declare('n2', ['o1'])).dataDir = dataDir;
-    const { exited } = await other.launch('n2');
-    expect(await exited).to.deep.equal({ code: 1, signal: null });
+    // A node that knows its cluster starts anyway if no member responds within a second, as on a busy machine.
+    await until(async () => {
+      const from = other.log('n2').length;
+      const started = await other.launch('n2');
+      const hasGivenUp = (): boolean => other.log('n2').includes('no member responds yet', from);
+      await until(() => !started.isRunning || hasGivenUp(), 'n2 ends or gives up');
+      await other.kill('n2');
+      return !hasGivenUp();
+    }, 'a member responds in time');
+    expect(other.node('n2').process?.exit).to.deep.equal({ code: 1, signal: null });
     expect(other.log('n2')).to.match(
       /kvs: the data directory belongs to cluster [0-9a-f]{32}, and ws:\S+ to cluster [0-9a-f]{32}: name members of the former, or join with a new directory/,
     );
