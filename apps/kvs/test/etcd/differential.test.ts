@@ -146,7 +146,7 @@ describe('random requests to etcd and to a follower of kvs', () => {
     const folder = makeDataFolder(undefined, 'etcd-build');
     using _ = { [Symbol.dispose]: () => folder.remove() };
     const program = IS_BUILT ? buildEtcd(ETCD, folder.path) : ETCD;
-    await using etcd = await serveEtcd(['--bcrypt-cost', '4', '--unsafe-no-fsync'], { program });
+    await using etcd = await serveEtcd([], { program });
     await using kvs = await serveKvs(3, [], { preloads: [new URL('support/quick-passwords.js', import.meta.url)] });
     const [endpoint = ''] = etcd.endpoints;
     const { etcdserver } = (await (await fetch(`http://${endpoint}/version`)).json()) as Message;

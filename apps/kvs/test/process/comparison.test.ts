@@ -1,7 +1,7 @@
 import { existingFormat } from '@lolraft/data-directory';
 import { encodeCommand } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, EntryKind, nodeId } from '@lolraft/raft-core';
-import { freePorts, until } from '@lolraft/tool-process-kit';
+import { freePorts, isListening, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
@@ -10,6 +10,7 @@ import { NumberedWrites } from '@lolraft/tool-demo';
 import { put } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
+import { retryUnavailable } from './support/processes.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const ALARM = '"msg":"replicas differ"';
@@ -59,24 +60,19 @@ describe('the comparison of replicas', function () {
     await fleet.launch('n1');
     await fleet.waitForStatus('n1', 'waits for a repair', ({ divergence }) => divergence?.repairing === true);
     const requests = { 'maintenance/snapshot': {}, watch: { create_request: { key: 'YQ==' } } };
-    for (const [route, request] of Object.entries(requests)) {
-      const post = (): Promise<Response> =>
-        fetch(`http://127.0.0.1:${port}/v3/${route}`, { method: 'POST', body: JSON.stringify(request) });
-      await until(
-        () =>
-          post()
-            .then((response) => response.body?.cancel())
-            .then(
-              () => true,
-              () => false,
-            ),
-        'it listens',
-      );
+    await until(() => isListening(port), 'it listens');
+    // Each request waits some seconds for the repair, so both are sent at once.
+    const checks = Object.entries(requests).map(async ([route, request]) => {
+      const response = await fetch(`http://127.0.0.1:${port}/v3/${route}`, {
+        method: 'POST',
+        body: JSON.stringify(request),
+      });
       // The gateway reports the failure of a stream in its first message, with gRPC's code for UNAVAILABLE.
-      const reader = (await post()).body?.getReader();
+      const reader = response.body?.getReader();
       expect(new TextDecoder().decode((await reader?.read())?.value), route).to.match(/code":14\b/);
       await reader?.cancel();
-    }
+    });
+    await Promise.all(checks);
   });
 
   it('raises no alarm while members without it come and go, under load', async () => {
@@ -86,7 +82,9 @@ describe('the comparison of replicas', function () {
     const writes = new NumberedWrites(fleet.client(...IDS));
     const administrator = fleet.client(...IDS);
     const checkEvery = (id: string, milliseconds: number): Promise<unknown> =>
-      administrator.tune(new Map([['consensus.checkInterval', milliseconds]]), { node: fleet.node(id).address });
+      retryUnavailable(() =>
+        administrator.tune(new Map([['consensus.checkInterval', milliseconds]]), { node: fleet.node(id).address }),
+      );
     const change = async (id: string, compares: boolean): Promise<void> => {
       await fleet.terminate(id);
       fleet.programs.set(id, compares ? undefined : RELEASED);

@@ -1,16 +1,14 @@
-import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { promisify } from 'node:util';
 import { KvsClient, QuotaExceededError } from '@lolraft/kvs-client';
 import { ShardAdmin } from '@lolraft/sharding';
 import { freePortRange, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { PROGRAM } from '../support/program.js';
 import { Fleet } from './support/fleet.js';
 import { SingleNode } from './support/serve.js';
 import { ShardedStore } from './support/sharded-store.js';
+import { output } from '../support/call.js';
 
 const QUOTA = 2_000_000;
 const VALUE = new Uint8Array(16_000);
@@ -33,8 +31,7 @@ describe('a full store', function () {
       const etcd = http + 1;
       const kind = hasShards ? ['--shards', '2'] : ['--etcd-listen', `127.0.0.1:${etcd}`];
       await node.start(node.dataDir, ['--quota-bytes', String(QUOTA), '--http-listen', `127.0.0.1:${http}`, ...kind]);
-      const kvs = async (command: string): Promise<string> =>
-        (await promisify(execFile)(process.execPath, [PROGRAM, command, '--endpoints', node.address])).stdout;
+      const kvs = (command: string): Promise<string> => output([command, '--endpoints', node.address]);
       const alarms = (): Promise<string> => page(etcd, '/v3/maintenance/alarm', { action: 'GET' });
       const transport = new WsClientTransport();
       await using client = new KvsClient({ transport, endpoints: [node.address], timeout: 60_000 });

@@ -1,14 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { type AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readTokenFile } from '@lolraft/cli-kit';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { freePorts, isListening, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
@@ -125,7 +124,7 @@ describe('the files of a node', function () {
     const hash = createHash('sha256').update(token).digest('hex');
     const access = readFileSync(file('access'), 'utf8');
     writeFileSync(file('access'), access.replace(/^(token dashboard .*sha256:).*$/m, `$1${hash}`));
-    const [port, http] = await freePorts();
+    const [port = 0, http = 0] = await freePorts(2);
     const address = `wss://127.0.0.1:${port}`;
     const config = readFileSync(file('node.jsonc'), 'utf8')
       .replace(/"members": \{[^}]*\}/, `"members": { "n1": "${address}" }`)
@@ -136,6 +135,7 @@ describe('the files of a node', function () {
     running.stdout?.resume();
     running.stderr?.resume();
     const health = (): Promise<Ended> => kvs(['health', '--config', 'node.jsonc']);
+    await until(() => isListening(http), 'the node listens');
     let response = await health();
     for (const end = Date.now() + 40_000; response.code !== 0 && Date.now() < end; ) response = await health();
     expect(response.out).to.include('[+]files ok').and.to.include('readyz check passed');
@@ -144,16 +144,3 @@ describe('the files of a node', function () {
     expect((await kvs(call)).err).to.include('no token');
   });
 });
-
-async function freePorts(): Promise<readonly [number, number]> {
-  const servers = [createServer(), createServer()] as const;
-  const ports = await Promise.all(
-    servers.map(async (server) => {
-      await once(server.listen(0, '127.0.0.1'), 'listening');
-      return (server.address() as AddressInfo).port;
-    }),
-  );
-  for (const server of servers) server.close();
-  const [first = 0, second = 0] = ports;
-  return [first, second];
-}

@@ -2,10 +2,8 @@ import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { PROGRAM } from '../../support/program.js';
 import {
   etcdctl,
   skipWithout,
@@ -16,6 +14,7 @@ import {
   serveKvs,
   type Served,
 } from '../support/servers.js';
+import { kvs as call } from '../../support/call.js';
 
 const ROOT = ['--user', 'root:rootpw'];
 const ALICE = ['--user', 'alice:pw'];
@@ -207,11 +206,9 @@ describe("etcd's users and roles", () => {
         ['del', 'mine/1'],
         ['watch', 'mine/1'],
       ]) {
-        const { status, stderr } = spawnSync(process.execPath, [PROGRAM, ...args, '--endpoints', endpoints], {
-          encoding: 'utf8',
-        });
-        expect(status, args.join(' ')).to.not.equal(0);
-        expect(stderr, args.join(' ')).to.include("etcd's users are enabled");
+        const { code, err } = await call([...args, '--endpoints', endpoints]);
+        expect(code, args.join(' ')).to.not.equal(0);
+        expect(err, args.join(' ')).to.include("etcd's users are enabled");
       }
       expect(await must(...ALICE, 'get', 'mine/1', '--print-value-only')).to.equal('seen\n');
     });

@@ -104,7 +104,9 @@ export async function serveEtcd(more: readonly string[] = [], options: EtcdOptio
   return served.serve((node) => {
     const url = `${scheme}://${endpointOf(node)}`;
     const urls = ['--listen-client-urls', url, '--advertise-client-urls', url, '--listen-peer-urls', node.address];
-    return [program, '--data-dir', dataDir ?? node.dataDir, ...urls, '--log-level', 'error', ...more];
+    // etcd is only the reference, so it need not spend time on hashes and syncs.
+    const quick = ['--bcrypt-cost', '4', '--unsafe-no-fsync'];
+    return [program, '--data-dir', dataDir ?? node.dataDir, ...urls, ...quick, '--log-level', 'error', ...more];
   }, ready);
 }
 
