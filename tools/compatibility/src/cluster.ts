@@ -1,49 +1,52 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { freePorts, ServerProcess } from '@lolraft/tool-process-kit';
+import { ProcessCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { FIXTURES } from './fixtures.js';
 
 const run = promisify(execFile);
 
 /** The ports are those in the stored data. Nothing listens on them: see `fixtures/programs/map-ports.cjs`. */
 export const MEMBERS = [1, 2, 3].map((i) => ({ id: `n${i}`, port: 14_700 + i, url: `ws://127.0.0.1:${14_700 + i}` }));
-export const MEMBER_LIST = MEMBERS.map(({ id, url }) => `${id}=${url}`).join(',');
 
 /** A command of lol, or a file in `fixtures/programs`. */
-export type Program = 'kvs' | 'lock' | 'raftctl' | 'bank.mjs' | 'stock.mjs';
+export type Program = 'kvs' | 'lock' | 'raftctl' | `${string}.mjs`;
 
-/** Three server processes and their clients, in a temporary folder. All run the code of one built checkout. */
+/** Server processes and their clients, in a temporary folder. All run the code of one built checkout. */
 export class Cluster implements AsyncDisposable {
-  readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-compatibility-'));
+  readonly folder: string;
+  /** The value of `--members`, with the stored ports. */
+  readonly memberList: string;
   readonly #checkout: string;
   readonly #variables: readonly string[];
-  readonly #servers: ServerProcess[] = [];
+  readonly #servers: ProcessCluster;
 
-  private constructor(checkout: string, ports: readonly number[]) {
+  private constructor(checkout: string, servers: ProcessCluster) {
     this.#checkout = checkout;
-    const endpoints = MEMBERS.map(({ url }) => url).join(',');
+    this.#servers = servers;
+    this.folder = servers.folder;
+    const members = MEMBERS.slice(0, servers.nodes.length);
+    this.memberList = members.map(({ id, url }) => `${id}=${url}`).join(',');
+    const endpoints = members.map(({ url }) => url).join(',');
+    const ports = Object.fromEntries(members.map(({ id, port }) => [port, servers.node(id).port]));
     this.#variables = [
-      `LOL_PORT_MAP=${JSON.stringify(Object.fromEntries(MEMBERS.map(({ port }, i) => [port, ports[i]])))}`,
-      `MEMBERS=${MEMBER_LIST}`,
+      `LOL_PORT_MAP=${JSON.stringify(ports)}`,
+      `MEMBERS=${this.memberList}`,
+      `LOL_SQLITE=${SQLITE_BINDING}`,
       ...['KVS', 'LOCK', 'RAFTCTL'].flatMap((name) => [`${name}_ENDPOINTS=${endpoints}`, `${name}_TIMEOUT=120000`]),
     ];
     cpSync(path.join(FIXTURES, 'programs'), this.folder, { recursive: true });
     symlinkSync(path.join(checkout, 'node_modules'), path.join(this.folder, 'node_modules'));
   }
 
-  static async create(checkout: string): Promise<Cluster> {
-    return new Cluster(checkout, await freePorts(MEMBERS.length));
+  static async create(checkout: string, size = MEMBERS.length): Promise<Cluster> {
+    return new Cluster(checkout, await new ProcessCluster().add(...MEMBERS.slice(0, size).map(({ id }) => id)));
   }
 
-  /** Starts each member. `argsOf` gives its arguments. */
+  /** Starts each member, and waits until all are ready. `argsOf` gives its arguments. */
   async start(program: Program, argsOf: (id: string, dataDir: string) => readonly string[]): Promise<void> {
-    for (const { id } of MEMBERS) {
-      const args = this.#envArgs(program, argsOf(id, path.join(this.folder, id)));
-      this.#servers.push(await ServerProcess.start(id, 'env', args, path.join(this.folder, `${id}.log`)));
-    }
+    await this.#servers.startAll(({ id, dataDir }) => ['env', ...this.#envArgs(program, argsOf(id, dataDir))]);
   }
 
   /** Runs a client to its end, and returns its standard output. @throws if it fails, or if a server has ended. */
@@ -54,13 +57,14 @@ export class Cluster implements AsyncDisposable {
     try {
       return (await running).stdout;
     } finally {
-      for (const server of this.#servers) server.check();
+      this.#servers.check();
     }
   }
 
   /** Kills the first member and shuts down the others, so that the data covers both a crash and a clean stop. */
   async stop(): Promise<void> {
-    for (const [i, server] of this.#servers.entries()) await server.stop(i === 0 ? 'SIGKILL' : 'SIGTERM');
+    await this.#servers.kill('n1');
+    for (const { id } of this.#servers.nodes) await this.#servers.terminate(id);
   }
 
   /** Writes the data directories, without their lock sockets, into a `.tgz` file. */
@@ -73,8 +77,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#servers.map((server) => server.stop('SIGKILL')));
-    rmSync(this.folder, { recursive: true, force: true });
+    await this.#servers[Symbol.asyncDispose]();
   }
 
   #envArgs(program: Program, args: readonly string[]): string[] {

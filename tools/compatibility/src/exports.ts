@@ -11,7 +11,7 @@ interface Manifest {
 
 /**
  * Lists what a built checkout offers to programs, one sorted line each: `command NAME`, `entry SPECIFIER`, and
- * `value`, `type` or `member`, followed by a specifier and a name.
+ * `value`, `type` or `member`, followed by a specifier and a name. The entries `./internal` carry no promise.
  */
 export async function listExports(checkout: string): Promise<string[]> {
   const lines = new Set<string>();
@@ -20,6 +20,7 @@ export async function listExports(checkout: string): Promise<string[]> {
     const manifest = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')) as Manifest;
     for (const command of Object.keys(manifest.bin ?? {})) lines.add(`command ${command}`);
     for (const [subpath, target] of Object.entries(manifest.exports ?? {})) {
+      if (subpath === './internal') continue;
       const specifier = path.posix.join(manifest.name, subpath);
       lines.add(`entry ${specifier}`);
       if (typeof target === 'string') continue;

@@ -1,24 +1,40 @@
-import { type Cluster, MEMBER_LIST, type Program } from './cluster.js';
+import { createHash } from 'node:crypto';
+import { rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { prepareSqlite } from '@lolraft/tool-process-kit';
+import type { Cluster, Program } from './cluster.js';
 
 /** A service whose data directories are kept as fixtures. */
 export interface Service {
   readonly name: string;
   readonly isSharded: boolean;
-  /** Without `storage`, each node detects the storage of its directory. */
-  start(cluster: Cluster, storage?: string): Promise<void>;
+  /** The storages that are recorded. The default is `wal` alone, because a storage does not know its app. */
+  readonly storages?: readonly string[];
+  /** Takes only checkpoints of kvs. A node that cannot read one then has no snapshot to fall back on. */
+  readonly hasOnlyCheckpoints?: boolean;
+  /** The command that saves its backup, if one is recorded. */
+  readonly backupTool?: Program;
+  /** `storage` creates a new cluster, and `restore` does so from a backup. Otherwise each node opens its directory. */
+  start(cluster: Cluster, options?: { readonly storage?: string; readonly restore?: string }): Promise<void>;
   /** Writes what the snapshots will hold. */
   fill(cluster: Cluster): Promise<void>;
   /** Writes a little more. Each call changes what `contents` returns. */
   write(cluster: Cluster): Promise<void>;
   /** All that clients can read, as text. */
   contents(cluster: Cluster): Promise<string>;
+  /** Reads an old revision, which a backup lacks. */
+  history?(cluster: Cluster): Promise<string>;
+  /** Restarts a new cluster with the second version of its app. */
+  upgrade?(cluster: Cluster): Promise<void>;
+  /** Lets all waiting timers, effects and cron jobs run. @throws unless each has done its work. */
+  finish?(cluster: Cluster): Promise<void>;
 }
 
 function serve(program: Program, ...flags: readonly string[]): Service['start'] {
-  return (cluster, storage) =>
+  return (cluster, options = {}) =>
     cluster.start(program, (id, dataDir) => [
-      ...['serve', '--id', id, '--members', MEMBER_LIST, '--data-dir', dataDir, ...flags],
-      ...(storage === undefined ? [] : ['--storage', storage]),
+      ...['serve', '--id', id, '--members', cluster.memberList, '--data-dir', dataDir, ...flags],
+      ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
     ]);
 }
 
@@ -45,13 +61,38 @@ function kvs(name: string, isSharded: boolean): Service {
     async write(cluster) {
       await cluster.run('kvs', ['load'], keyValues(12, 'new'));
     },
-    async contents(cluster) {
-      const keys = await cluster.run('kvs', ['range', '--json']);
-      // Without shards, reading an old revision shows that the history was preserved too.
-      return isSharded ? keys : keys + (await cluster.run('kvs', ['get', 'first', '--revision', '2']));
-    },
+    contents: (cluster) => cluster.run('kvs', ['range', '--json']),
   };
 }
+
+const firstValue = (cluster: Cluster): Promise<string> => cluster.run('kvs', ['get', 'first', '--revision', '2']);
+
+/** Values of over 1 KiB are kept in files. */
+const large = (word: string): string => word.repeat(400);
+const hashLarge = (text: string): string =>
+  text.replaceAll(/\w{1024,}/g, (value) => createHash('sha256').update(value).digest('base64'));
+
+const kvsValues: Service = {
+  name: 'kvs-values',
+  isSharded: false,
+  storages: ['wal', 'rocksdb'],
+  hasOnlyCheckpoints: true,
+  backupTool: 'kvs',
+  start: serve('kvs'),
+  async fill(cluster) {
+    await cluster.run('kvs', ['put', 'first', large('one')]);
+    await cluster.run('kvs', ['load'], keyValues(12, large('old')));
+    await cluster.run('kvs', ['put', 'first', 'two']);
+    await cluster.run('kvs', ['del', 'e/8']);
+    const lease = await cluster.run('kvs', ['lease', 'grant', '24h']);
+    await cluster.run('kvs', ['put', 'leased', large('yes'), '--lease', lease.trim()]);
+  },
+  async write(cluster) {
+    await cluster.run('kvs', ['load'], keyValues(4, large('new')));
+  },
+  contents: async (cluster) => hashLarge(await cluster.run('kvs', ['range', '--json'])),
+  history: async (cluster) => hashLarge(await firstValue(cluster)),
+};
 
 /** Takes a lock and dies with it, so that the lock stays held. Its name is the number of the locks before it. */
 async function holdLock(cluster: Cluster, ...flags: readonly string[]): Promise<void> {
@@ -85,7 +126,7 @@ function app(name: string, program: Program, isSharded: boolean): Service {
   return {
     name,
     isSharded,
-    start: (cluster, storage) =>
+    start: (cluster, { storage } = {}) =>
       cluster.start(program, (id, dataDir) => ['serve', id, dataDir, ...(storage === undefined ? [] : [storage])]),
     async fill(cluster) {
       await cluster.run(program, ['write', '40']);
@@ -97,10 +138,41 @@ function app(name: string, program: Program, isSharded: boolean): Service {
   };
 }
 
+/** See `fixtures/programs/declared.mjs`. */
+function declaredApp(name: string, program: Program, isSharded: boolean): Service {
+  // While this file exists, servers and clients run the first version.
+  const marker = (cluster: Cluster): string => path.join(cluster.folder, 'first-version');
+  return {
+    ...app(name, program, isSharded),
+    backupTool: 'raftctl',
+    async start(cluster, options) {
+      if (program.includes('sqlite')) await prepareSqlite();
+      if (options?.storage !== undefined) writeFileSync(marker(cluster), '');
+      await serve(program)(cluster, options);
+    },
+    async fill(cluster) {
+      await cluster.run(program, ['write', '6']);
+    },
+    async upgrade(cluster) {
+      await cluster.stop();
+      rmSync(marker(cluster));
+      await serve(program)(cluster);
+      await cluster.run(program, ['upgraded']);
+    },
+    async finish(cluster) {
+      await cluster.run(program, ['finish']);
+    },
+  };
+}
+
 export const SERVICES: readonly Service[] = [
-  kvs('kvs', false),
-  kvs('kvs-shards', true),
+  { ...kvs('kvs', false), history: firstValue },
+  { ...kvs('kvs-shards', true), backupTool: 'kvs' },
+  kvsValues,
   lock,
   app('class-app', 'bank.mjs', false),
   app('keyed-app', 'stock.mjs', true),
+  declaredApp('declared-app', 'shop.mjs', false),
+  { ...declaredApp('declared-shards', 'shop-shards.mjs', true), storages: ['wal', 'rocksdb'] },
+  declaredApp('sqlite-app', 'shop-sqlite.mjs', false),
 ];
