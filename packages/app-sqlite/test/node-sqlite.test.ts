@@ -3,9 +3,8 @@ import { expect } from 'chai';
 import { ROOT } from './support/binding.js';
 import { Cluster, run } from './support/cluster.js';
 
-/** Other versions of Node are fetched from npm only in CI. */
-async function nodeOf(test: Mocha.Context, major: number): Promise<string> {
-  if (process.env['CI'] === undefined) test.skip();
+/** Fetches another version of Node from npm. */
+async function nodeOf(major: number): Promise<string> {
   return (
     await run('npm', ['exec', '--yes', `--package=node@${major}`, '--', 'node', '-p', 'process.execPath'])
   ).stdout.trim();
@@ -15,7 +14,7 @@ describe('node:sqlite', function () {
   this.timeout(300_000);
 
   for (const major of [22, 24])
-    it(`passes the same tests on Node ${major}`, async function () {
+    it(`passes the same tests on Node ${major}`, async () => {
       const files = [
         'damage',
         'determinism',
@@ -28,14 +27,14 @@ describe('node:sqlite', function () {
         'worker-queries',
       ].map((name) => fileURLToPath(new URL(`${name}.test.js`, import.meta.url)));
       const args = [`${ROOT}node_modules/mocha/bin/mocha.js`, '--no-config', '--timeout=60000', ...files];
-      await run(await nodeOf(this, major), args, { env: { ...process.env, LOL_SQLITE: 'node:sqlite' } }).catch(
+      await run(await nodeOf(major), args, { env: { ...process.env, LOL_SQLITE: 'node:sqlite' } }).catch(
         (error: unknown) => expect.fail(`${String(error)}${(error as { stdout: string }).stdout}`),
       );
     });
 
-  it('beside better-sqlite3 is reported as a mix', async function () {
+  it('beside better-sqlite3 is reported as a mix', async () => {
     await using cluster = await Cluster.of(2);
-    cluster.spawn('n2', 'node:sqlite', [await nodeOf(this, 24)]);
+    cluster.spawn('n2', 'node:sqlite', [await nodeOf(24)]);
     const node = await cluster.start('n1');
     await node.commands.sql('INSERT INTO t (v) VALUES (random())');
     await cluster.prints(/(different builds of SQLite[^]*){2}/);

@@ -5,8 +5,7 @@ import { runExpensive } from '../src/expensive/run.js';
 import { HistoryViolation } from '../src/load/epochs.js';
 import { DEFAULTS, run, type RunOptions, SHARDED_DEFAULTS } from '../src/run.js';
 
-const IN_CI = process.env['CI'] !== undefined && process.env['CI'] !== 'false';
-const SECONDS = IN_CI ? 20 : 10;
+const SECONDS = 20;
 /** With shards. More nodes and shards, for longer: `npm run soak`. */
 const SHARDED_SECONDS = 10;
 /** An upper bound: a stale read is found much sooner. */

@@ -1,7 +1,7 @@
 import { describe, it } from 'mocha';
 import { Explorer } from '../support/explorer.js';
 
-/** `SEEDS=1..50000 npm test -- --grep "random walks"` runs more seeds. A failure names its seed. */
+/** `SEEDS=1..50000 npm test -- FILE` runs more seeds. A failure names its seed. */
 const [FROM = 1, TO = 250] = (process.env['SEEDS'] ?? '1..250').split('..').map(Number);
 /** Seeds per test, so that long runs show progress. */
 const BLOCK = 50;

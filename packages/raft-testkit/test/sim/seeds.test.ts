@@ -4,10 +4,8 @@ import { runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
 import { drawBasicScenario } from '../../src/sim/scenarios/scenario.js';
 import { GOLDEN } from './golden.js';
 
-/** CI has time to run fresh seeds too. */
-const IN_CI = process.env['CI'] !== undefined && process.env['CI'] !== 'false';
-const CI_MS = 10_000;
-/** The number of fixed seeds, which run everywhere. */
+const FRESH_MS = 10_000;
+/** The number of fixed seeds. */
 const FIXED = 40;
 const AT_ONCE = 20;
 
@@ -68,8 +66,8 @@ describe('random clusters under random faults', () => {
   }).timeout(300_000);
 
   // By time and not by number, so that a slow machine does not take longer.
-  (IN_CI ? it : it.skip)('fresh seeds, for as long as there is time', async () => {
-    const end = performance.now() + CI_MS;
+  it('fresh seeds, for as long as there is time', async () => {
+    const end = performance.now() + FRESH_MS;
     const from = Math.floor(Date.now() / 1000) % 0x7000_0000;
     let seed = from;
     for (; performance.now() < end; seed++) await pass(seed);
