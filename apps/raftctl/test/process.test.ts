@@ -1,13 +1,12 @@
 import { execFile } from 'node:child_process';
 import { mkdtemp, readdir, rm, truncate } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { RaftHost } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { RocksStorage } from '@lolraft/storage-rocksdb';
-import { until } from '@lolraft/tool-process-kit';
+import { freePort, until } from '@lolraft/tool-process-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -28,15 +27,6 @@ function raftctl(env: NodeJS.ProcessEnv, ...args: string[]): Promise<Ended> {
       resolve({ code: error === null ? 0 : (error.code ?? null), out, err });
     });
   });
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await new Promise((resolve) => server.once('listening', resolve));
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  if (address === null || typeof address === 'string') throw new Error('it listens on no port');
-  return address.port;
 }
 
 describe('the process raftctl', function () {

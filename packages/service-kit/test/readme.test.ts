@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import { until } from '@lolraft/tool-process-kit';
+import { freePort, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import ts from 'typescript';
@@ -11,15 +10,6 @@ import ts from 'typescript';
 const README = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
 /** Beside this test, so that the packages are found from there. */
 const PROGRAM = fileURLToPath(new URL('./readme-service.mjs', import.meta.url));
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-}
 
 describe('the example of the README', () => {
   it('compiles, serves as documented, and shuts down gracefully', async function () {

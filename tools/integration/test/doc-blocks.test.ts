@@ -92,7 +92,7 @@ const sources = new Map<string, string>();
 
 /** The sources of the tool behind an npm script, which contain its option names. */
 function sourcesOf(folder: string, script: string): string {
-  const tool = folder === '.' ? (/\btools\/\w+(?=[\w./-]*\.m?js$)/.exec(script)?.[0] ?? '.') : folder;
+  const tool = folder === '.' ? (/\btools\/\w+(?=[\w./-]*\.m?js( --\S+)*$)/.exec(script)?.[0] ?? '.') : folder;
   const known = sources.get(tool);
   if (known !== undefined) return known;
   const text = execFileSync('git', ['grep', '-h', '--untracked', '-e', '', '--', `${tool}/*.ts`, `${tool}/*.mjs`], {

@@ -16,7 +16,7 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import ts from 'typescript';
-import { changedProgram, freePortRange } from '@lolraft/tool-process-kit';
+import { type Condition, changedProgram, freePortRange, until } from '@lolraft/tool-process-kit';
 
 const SOURCE = fileURLToPath(new URL('../../../../examples/parts.ts', import.meta.url));
 /** Beside this test, so that the packages are found from there. */
@@ -92,14 +92,8 @@ describe('the counter from its parts', () => {
     counters = ['n1', 'n2', 'n3'].map((id) => new Counter(program, id, folder));
   }
 
-  async function until<T>(what: string, condition: () => T | undefined | Promise<T | undefined>): Promise<T> {
-    for (const end = Date.now() + 60_000; Date.now() < end; ) {
-      const found = await condition();
-      if (found !== undefined) return found;
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
-    throw new Error(`waited in vain until ${what}:\n${counters.map((c) => c.output).join('\n')}`);
-  }
+  const waitFor = <T>(what: string, condition: Condition<T>): Promise<T> =>
+    until(condition, () => `${what}:\n${counters.map((c) => c.output).join('\n')}`, 60_000);
 
   /** Calls one specific node, retrying until it responds. */
   async function callNode<T extends ServiceResponse['type']>(
@@ -136,7 +130,7 @@ describe('the counter from its parts', () => {
 
   /** The counter value at `index`, from the leaders' output. Known once a later write is printed. */
   function printedAt(index: number): Promise<number> {
-    return until(`a write after ${index} is printed`, () => {
+    return waitFor(`a write after ${index} is printed`, () => {
       const all = [...killed, ...counters].flatMap(({ written }) => written).sort(([a], [b]) => a - b);
       if (!all.some(([at]) => at > index)) return undefined;
       return all.findLast(([at]) => at <= index)?.[1] ?? 0;
@@ -146,7 +140,7 @@ describe('the counter from its parts', () => {
   const lastPrinted = (): number => Math.max(0, ...counters.flatMap(({ written }) => written.map(([index]) => index)));
   /** The status of a node, once it responds and has applied `least`. */
   const applied = (id: number, least: number): Promise<NodeStatus> =>
-    until(`n${id} has applied ${least}`, async () => {
+    waitFor(`n${id} has applied ${least}`, async () => {
       try {
         const { status } = await callNode(id, { type: 'status', group: DEFAULT_GROUP });
         return status.appliedIndex >= least ? status : undefined;
@@ -165,17 +159,17 @@ describe('the counter from its parts', () => {
 
   it('counts on three nodes, and goes on from there when the leader is killed', async function () {
     this.timeout(300_000);
-    const first = await until('one leads', () => counters.find((c) => c.value >= 2));
+    const first = await waitFor('one leads', () => counters.find((c) => c.value >= 2));
     await first.kill();
     const { value } = first;
-    const next = await until('another leads', () => counters.find((c) => c !== first && c.value > value));
+    const next = await waitFor('another leads', () => counters.find((c) => c !== first && c.value > value));
     expect(next.output).to.not.include('Error');
   });
 
   it('folds a first snapshot, folds the next onto it, and restarts from that', async function () {
     this.timeout(300_000);
     const nodes = [1, 2, 3];
-    await until('one leads', () => counters.find((c) => c.value >= 2));
+    await waitFor('one leads', () => counters.find((c) => c.value >= 2));
     const first = new Map<number, number>();
     for (const id of nodes) {
       await applied(id, lastPrinted());
@@ -188,7 +182,7 @@ describe('the counter from its parts', () => {
     }
     const second = new Map<number, number>();
     for (const id of nodes) {
-      await until('it counts on', () => (lastPrinted() > Math.max(...first.values()) ? true : undefined));
+      await waitFor('it counts on', () => (lastPrinted() > Math.max(...first.values()) ? true : undefined));
       await applied(id, lastPrinted());
       second.set(id, await takeSnapshot(id));
       const { index, total } = await stored(id);
@@ -201,7 +195,7 @@ describe('the counter from its parts', () => {
     await Promise.all(counters.map((counter) => counter.kill()));
     killed.push(...counters);
     start();
-    await until('one leads again', () => counters.find((c) => c.value > 0));
+    await waitFor('one leads again', () => counters.find((c) => c.value > 0));
     for (const id of nodes) {
       const { snapshotIndex } = await applied(id, lastPrinted());
       expect(snapshotIndex, `n${id} has started from its second snapshot`).to.equal(second.get(id));

@@ -13,29 +13,19 @@ import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, RaftHost, type Transport } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { until } from '@lolraft/tool-process-kit';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport, GrpcTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { credentials, loadPackageDefinition } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { LockApp, LockFeed, LockService } from '../../src/index.js';
 import { sessionOf } from './support/cluster.js';
 
 const IDS = ['n1', 'n2', 'n3'] as const;
 const folder = fileURLToPath(LOCK_PROTO.folder);
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as { port: number }).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
-}
 
 interface Kind {
   readonly name: string;

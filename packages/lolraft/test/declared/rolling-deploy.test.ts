@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { ServerProcess, until } from '@lolraft/tool-process-kit';
+import { quickProgram, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
 import { FEES, v2 } from './support/bank.js';
 import { rejection, Service } from './support/service.js';
 
-const NODE = fileURLToPath(new URL('support/bank-node.js', import.meta.url));
+const NODE = await quickProgram(new URL('support/bank-node.js', import.meta.url));
 const LONG = { timeout: 120_000 };
 
 describe('a deploy to processes', () => {
