@@ -7,7 +7,7 @@ let block = new ArrayBuffer(0);
 let used = 0;
 
 /**
- * Makes a short-lived copy in a shared block, which saves an `ArrayBuffer`: `costs.test.ts` counts those. For
+ * Makes a short-lived copy in a shared block, which saves an `ArrayBuffer`: `costs.system.ts` counts those. For
  * internal use only: retaining the copy pins the block, and transferring it to a thread detaches all other copies. Use
  * `copyBytes` for apps and callers.
  */

@@ -8,7 +8,7 @@ let spare: ArrayBuffer | undefined;
 
 /**
  * The send buffer of a connection. The kernel usually accepts a frame synchronously, so all connections can use the
- * same block in turn. That saves an `ArrayBuffer` for each frame: `costs.test.ts` counts those.
+ * same block in turn. That saves an `ArrayBuffer` for each frame: `costs.system.ts` counts those.
  */
 export class SendMemory {
   #block: ArrayBuffer | undefined;

@@ -1,4 +1,4 @@
-// Connects many clients to one node, with one call each, until the parent disconnects. See many-clients.test.ts.
+// Connects many clients to one node, with one call each, until the parent disconnects. See many-clients.system.ts.
 import { DEFAULT_GROUP, type ClientConnection } from '@lolraft/raft-core';
 import { WsClientTransport } from '../../src/index.js';
 

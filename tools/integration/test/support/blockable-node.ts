@@ -1,4 +1,4 @@
-// A node in a process of its own; see blocked-loop.test.ts. Ends when its parent does.
+// A node in a process of its own; see blocked-loop.system.ts. Ends when its parent does.
 import { RaftHost } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { blockLoop } from '@lolraft/tool-process-kit';

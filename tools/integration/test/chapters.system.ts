@@ -73,7 +73,7 @@ describe('the programs of the chapters', function () {
   });
 
   it('docs/verification.md simulates, finds a stale read, and names an existing mutant', async () => {
-    // The npm scripts take minutes or hours. doc-blocks.test.ts checks their options.
+    // The npm scripts take minutes or hours. doc-blocks.system.ts checks their options.
     await follow(blocksOf('docs/verification.md').filter(({ text }) => !text.startsWith('npm ')));
     const [, mutant = ''] = /mutants -- --only (\S+)/.exec(read('docs/verification.md')) ?? [];
     expect(JSON.parse(read('tools/mutants/record.json'))).to.have.property(mutant);

@@ -23,9 +23,9 @@ const CHECKED_HERE = new Set(['ts', 'sh', 'json']);
 const NOTHING_TO_RUN = new Set(['text', 'mermaid']);
 /** Blocks that a specific test checks, with their page and count. Any additional block would go unchecked. */
 const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: number]>> = {
-  // testkit-readme.test.ts runs them.
+  // testkit-readme.system.ts runs them.
   js: ['packages/raft-testkit/README.md', 3],
-  // apps/kvs/test/cli/client-readme.test.ts and apps/lock/test/client/readme.test.ts run them.
+  // apps/kvs/test/cli/client-readme.system.ts and apps/lock/test/client/readme.system.ts run them.
   'js kvs': ['packages/kvs-client/README.md', 1],
   'js lock': ['packages/lock-client/README.md', 1],
   // Below.
@@ -40,9 +40,9 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'hex hello-reply': ['docs/protocol.md', 1],
   'hex call': ['docs/protocol.md', 1],
   'hex reply': ['docs/protocol.md', 1],
-  // guide.test.ts runs the rest of the page, with these packages from the checkout.
+  // guide.system.ts runs the rest of the page, with these packages from the checkout.
   'sh packages': ['docs/guide.md', 1],
-  // nginx.test.ts takes it as it is.
+  // nginx.system.ts takes it as it is.
   nginx: ['docs/operations.md', 1],
 };
 
@@ -237,7 +237,7 @@ describe('code in the docs', function () {
 
     it('uses only existing programs, commands and options', () => {
       const faults: string[] = [];
-      // The runbooks are run as a whole, by runbooks.test.ts.
+      // The runbooks are run as a whole, by runbooks.system.ts.
       for (const page of pages().filter((name) => !name.startsWith('docs/runbooks/'))) {
         const scripts = all.filter((block) => block.page === page && block.language.startsWith('sh'));
         const known = new Set(

@@ -16,16 +16,16 @@ describe('node:sqlite', function () {
   for (const major of [22, 24])
     it(`passes the same tests on Node ${major}`, async () => {
       const files = [
-        'damage',
-        'determinism',
-        'declared',
-        'dropped-promises',
-        'dump',
-        'migration',
-        'statements',
-        'wal',
-        'worker-queries',
-      ].map((name) => fileURLToPath(new URL(`${name}.test.js`, import.meta.url)));
+        'damage.test',
+        'determinism.test',
+        'declared.test',
+        'dropped-promises.test',
+        'dump.test',
+        'migration.test',
+        'statements.test',
+        'wal.test',
+        'worker-queries.system',
+      ].map((name) => fileURLToPath(new URL(`${name}.js`, import.meta.url)));
       const args = [`${ROOT}node_modules/mocha/bin/mocha.js`, '--no-config', '--timeout=60000', ...files];
       await run(await nodeOf(major), args, { env: { ...process.env, LOL_SQLITE: 'node:sqlite' } }).catch(
         (error: unknown) => expect.fail(`${String(error)}${(error as { stdout: string }).stdout}`),
