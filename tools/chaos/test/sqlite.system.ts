@@ -1,8 +1,7 @@
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
-import { prepareSqlite, Random, until } from '@lolraft/tool-process-kit';
+import { prepareSqlite, quickProgram, Random, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredClient } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -13,7 +12,7 @@ import { APP_FAULTS, type Fault } from '../src/faults/fault.js';
 import { runNemesis } from '../src/faults/nemesis.js';
 import { orders } from './support/orders.js';
 
-const ORDERS = { name: 'orders', file: fileURLToPath(new URL('support/orders-node.js', import.meta.url)) };
+const ORDERS = { name: 'orders', file: await quickProgram(new URL('support/orders-node.js', import.meta.url)) };
 /** Both are set by `npm run soak`. */
 const SECONDS = Number(process.env['LOL_CHAOS_SECONDS'] ?? 5);
 const SEED = Number(process.env['LOL_CHAOS_SEED'] ?? 1);

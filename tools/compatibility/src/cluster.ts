@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { ProcessCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { FIXTURES } from './fixtures.js';
+import { ProcessCluster, quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { FIXTURES, ROOT } from './fixtures.js';
 
 const run = promisify(execFile);
 
@@ -37,11 +37,13 @@ export class Cluster implements AsyncDisposable {
       ...['KVS', 'LOCK', 'RAFTCTL'].flatMap((name) => [`${name}_ENDPOINTS=${endpoints}`, `${name}_TIMEOUT=120000`]),
     ];
     cpSync(path.join(FIXTURES, 'programs'), this.folder, { recursive: true });
-    symlinkSync(path.join(checkout, 'node_modules'), path.join(this.folder, 'node_modules'));
   }
 
   static async create(checkout: string, size = MEMBERS.length): Promise<Cluster> {
-    return new Cluster(checkout, await new ProcessCluster().add(...MEMBERS.slice(0, size).map(({ id }) => id)));
+    const servers = await new ProcessCluster().add(...MEMBERS.slice(0, size).map(({ id }) => id));
+    const modules = checkout === ROOT ? await quickModules() : path.join(checkout, 'node_modules');
+    symlinkSync(modules, path.join(servers.folder, 'node_modules'));
+    return new Cluster(checkout, servers);
   }
 
   /** Starts each member, and waits until all are ready. `argsOf` gives its arguments. */

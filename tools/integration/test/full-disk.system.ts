@@ -1,8 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { freePortRange } from '@lolraft/tool-process-kit';
+import { freePortRange, quickProgram } from '@lolraft/tool-process-kit';
 import { mountSmallDisk } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -13,7 +12,7 @@ import { runShell } from './support/shell.js';
 const MIB = 2 ** 20;
 const DISK_MIB = 400;
 const NODES = ['n1', 'n2', 'n3'];
-const CLIENT = `node '${fileURLToPath(new URL('runbooks/full-disk-client.js', import.meta.url))}'`;
+const CLIENT = `node '${await quickProgram(new URL('runbooks/full-disk-client.js', import.meta.url))}'`;
 const RESTART = 'for step in stop start ready; do for n in n1 n2 n3; do $step $n; done; done';
 const AWAIT_SPACE = `for n in n1 n2 n3; do
   until (( $(df -m --output=avail "$CLUSTER/$n" | tail -1) > 320 )); do sleep 0.2; done

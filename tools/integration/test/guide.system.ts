@@ -1,10 +1,9 @@
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { freePorts } from '@lolraft/tool-process-kit';
+import { freePorts, quickModules } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type Block, blocksOf } from './support/pages/pages.js';
-import { root } from './support/pages/root.js';
 import { runShell } from './support/shell.js';
 
 const PORTS = /\b([78])00([1-3])\b/g;
@@ -26,7 +25,7 @@ describe('the guide', function () {
       .replaceAll(PORTS, (_, kind, node) => String(ports[3 * (kind - 7) + (node - 1)]));
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-guide-'));
     try {
-      symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'));
+      symlinkSync(await quickModules(), path.join(folder, 'node_modules'));
       const { code, out, err } = await runShell(script, folder, 570_000, {});
       expect(code, `${out}\n${err}`).to.equal(0);
       const results = /paid \d+, and \d+ are left/g;

@@ -1,13 +1,12 @@
 import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { freePortRange } from '@lolraft/tool-process-kit';
+import { freePortRange, quickModules } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { DAYS } from './runbooks/days.js';
 import { blocksOf, FOLDER, read } from './runbooks/pages.js';
-import { ROOT, runShell } from './support/shell.js';
+import { runShell } from './support/shell.js';
 
 /** The index page, followed by the runbooks in its order. */
 function pages(): string[] {
@@ -56,7 +55,7 @@ describe('the runbooks', function () {
       .map((name) => `echo '${mark(name)}'\n${commandsOf(name)}`)
       .join('\n');
     // The page on backups runs a program that imports lolraft.
-    symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(folder, 'node_modules'));
+    symlinkSync(await quickModules(), path.join(folder, 'node_modules'));
     const { code, out, err } = await runShell(script, folder, 570_000, {
       CLUSTER: path.join(folder, 'practice'),
       PORT: String((await freePortRange(PORTS)) - 1),

@@ -4,12 +4,13 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 
-/** Not bundled: native code, packages that load their own files, and rarely used ones. */
+/** Not bundled: native code, packages that load their own files or keep global state, and rarely used ones. */
 const EXTERNAL = [
   'rocksdb',
   'bufferutil',
   'utf-8-validate',
   'pino',
+  'prom-client',
   '@aws-sdk/*',
   '@smithy/*',
   '@grpc/*',
@@ -35,14 +36,17 @@ const modules = (change: Change): Plugin => ({
   },
 });
 
-async function bundleProgram(program: string, change: Change): Promise<string> {
+/** Bundles modules into NAME.mjs, with shared chunks. Returns their folder, which exists until this process exits. */
+export async function bundleModules(
+  entryPoints: Record<string, string>,
+  change: Change = (_, text) => text,
+): Promise<string> {
   mkdirSync(CACHE, { recursive: true });
   const folder = mkdtempSync(path.join(CACHE, 'program-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const name = path.parse(program).name;
   const { build } = await import('esbuild');
   await build({
-    entryPoints: { [name]: program },
+    entryPoints,
     outdir: folder,
     outExtension: { '.js': '.mjs' },
     bundle: true,
@@ -51,12 +55,19 @@ async function bundleProgram(program: string, change: Change): Promise<string> {
     platform: 'node',
     format: 'esm',
     target: 'node20',
+    // An error takes its name from its class.
+    keepNames: true,
     external: EXTERNAL,
     banner: { js: REQUIRE },
     plugins: [modules(change)],
     logLevel: 'error',
   });
-  return path.join(folder, `${name}.mjs`);
+  return folder;
+}
+
+async function bundleProgram(program: string, change?: Change): Promise<string> {
+  const { name } = path.parse(program);
+  return path.join(await bundleModules({ [name]: program }, change), `${name}.mjs`);
 }
 
 const bundles = new Map<string, Promise<string>>();
@@ -70,7 +81,7 @@ export function quickProgram(program: URL): Promise<string> {
   // Coverage is counted by module.
   if (process.env['NODE_V8_COVERAGE'] !== undefined) return Promise.resolve(file);
   let quick = bundles.get(file);
-  if (quick === undefined) bundles.set(file, (quick = bundleProgram(file, (_, text) => text)));
+  if (quick === undefined) bundles.set(file, (quick = bundleProgram(file)));
   return quick;
 }
 

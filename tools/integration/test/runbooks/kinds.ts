@@ -1,9 +1,8 @@
-import { fileURLToPath } from 'node:url';
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import type { ClientTransport } from '@lolraft/raft-core';
 import { ShardedAppClient } from '@lolraft/sharding/declared';
-import { prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { prepareSqlite, quickProgram, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect } from 'lolraft';
 import { shardedTally, tally } from './app.js';
 import { sqliteTally } from './sqlite-app.js';
@@ -80,9 +79,11 @@ function tallyStore(client: TallyClient): Store {
 /** Only kvs has keys to put and get. The load checks the data of every kind. */
 const withoutKeys = (commands: string): string => commands.replaceAll(/^kvs (get|put) .*\n/gm, '');
 
+const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
+
 function forApp(commands: string): string {
   return withoutKeys(commands)
-    .replaceAll('kvs serve', `node '${fileURLToPath(new URL('app-main.js', import.meta.url))}'`)
+    .replaceAll('kvs serve', `node '${APP_MAIN}'`)
     .replaceAll('kvs snapshot', 'raftctl snapshot')
     .replaceAll('KVS_', 'APP_');
 }

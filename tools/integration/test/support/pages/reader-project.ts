@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { freePort } from '@lolraft/tool-process-kit';
+import { freePort, quickModules } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { endGroup, linkPrograms } from '../shell.js';
 import { openingOf, statedOutput } from './opening.js';
-import { root } from './root.js';
 
+const MODULES = await quickModules();
 const PORTS = /\b(?:[78]00\d|2379|238[01])\b/g;
 /** Marks the end of a script's output. The pipe stays open while its background processes run. */
 const END = 'the script has exited with';
@@ -24,7 +24,7 @@ export class ReaderProject {
   readonly #shells: { readonly shell: ChildProcess; readonly closed: Promise<unknown> }[] = [];
 
   constructor() {
-    symlinkSync(path.join(root, 'node_modules'), path.join(this.#folder, 'node_modules'));
+    symlinkSync(MODULES, path.join(this.#folder, 'node_modules'));
     linkPrograms(this.#folder);
   }
 
