@@ -81,7 +81,7 @@ async function start(kind: Kind, access?: AccessPolicy): Promise<Fixture> {
     },
   });
   if (service === undefined) throw new Error('nothing was mounted');
-  await until(() => host.group('main').status().role === 'leader', 'it leads');
+  await until(() => host.group('main').status().role === 'leader', 'it leads', 20_000);
   const clients: RaftClient[] = [];
   return {
     host,
@@ -143,7 +143,7 @@ describe('metrics over any transport', function () {
       expect(second.catalogue).to.deep.equal(first.catalogue);
       expect(second.elapsed - first.elapsed).to.be.at.least(99);
       await stream.return();
-      await until(() => service.watchers === 0, 'the slot is released');
+      await until(() => service.watchers === 0, 'the slot is released', 20_000);
 
       for (const [options, code] of [
         [{ interval: 5 }, 'INVALID_ARGUMENT'],
@@ -157,7 +157,7 @@ describe('metrics over any transport', function () {
       const last = watchMetrics(client, { node: address, interval: 3_600_000 });
       await last.next();
       const end = failureOf(last.next());
-      await until(() => service.watchers === 1, 'it waits');
+      await until(() => service.watchers === 1, 'it waits', 20_000);
       await host.close();
       expect((await end).code).to.be.oneOf(['CLOSED', 'UNAVAILABLE']);
       expect(service.watchers).to.equal(0);
@@ -197,7 +197,7 @@ describe('metrics over any transport', function () {
     reflectionCall.on('error', () => undefined);
     reflectionCall.write({ listServices: '' });
     reflectionCall.write({ fileContainingSymbol: METRICS_SERVICE });
-    await until(() => responses.length === 2, 'all responses arrive');
+    await until(() => responses.length === 2, 'all responses arrive', 20_000);
     reflectionCall.end();
     reflection.close();
     expect(responses[0].listServicesResponse.service.map(({ name }: { name: string }) => name)).to.include(
@@ -212,7 +212,7 @@ describe('metrics over any transport', function () {
     const samples: any[] = [];
     stream.on('data', (sample: unknown) => samples.push(sample));
     stream.on('error', () => undefined);
-    await until(() => samples.length >= 2, 'two have come');
+    await until(() => samples.length >= 2, 'two have come', 20_000);
     stream.cancel();
     stub.close();
     const [first, second] = samples;
@@ -221,6 +221,6 @@ describe('metrics over any transport', function () {
     expect(second.catalogue).to.deep.equal([]);
     const leads = second.families[0].series.find(({ labels }: { labels: string[] }) => labels[1] === 'leader');
     expect(leads).to.deep.include({ labels: ['main', 'leader'], value: 'gauge', gauge: 1 });
-    await until(() => fixture.service.watchers === 0, 'the slot is released');
+    await until(() => fixture.service.watchers === 0, 'the slot is released', 20_000);
   });
 });

@@ -42,6 +42,8 @@ export abstract class MemoryCluster<N extends Node, O = never> implements AsyncD
   readonly nodes = new Map<string, N>();
   /** Milliseconds of a `VirtualClock` that `done` allows by default. */
   protected readonly callTimeout: number = 20_000;
+  /** Milliseconds that `until` allows by default. */
+  protected readonly waitTimeout: number = 120_000;
   readonly #name: string;
   readonly #clients: AsyncDisposable[] = [];
 
@@ -158,7 +160,7 @@ export abstract class MemoryCluster<N extends Node, O = never> implements AsyncD
   }
 
   /** Polls on the cluster's clock, and returns the value of the condition. */
-  until<T>(condition: Condition<T>, what: string | (() => string), timeout = 120_000): Promise<T> {
+  until<T>(condition: Condition<T>, what: string | (() => string), timeout = this.waitTimeout): Promise<T> {
     return this.#drive(until(condition, what, timeout, this.clock), 'a condition', 2 * timeout);
   }
 

@@ -132,7 +132,11 @@ for (const kind of KINDS)
         const waits = acquire(2, 1);
         const leaders = (): [string, Running][] =>
           [...nodes].filter(([, { service }]) => service.status().keepsSessions);
-        await until(() => leaders().some(([, { service }]) => service.status().waitingRequests === 1), 'it waits');
+        await until(
+          () => leaders().some(([, { service }]) => service.status().waitingRequests === 1),
+          'it waits',
+          30_000,
+        );
         const [id, { host, service }] = leaders()[0]!;
         await host.shutdown();
         service.close();
@@ -140,6 +144,7 @@ for (const kind of KINDS)
         await until(
           () => leaders().some(([, one]) => one.service.status().waitingRequests === 1),
           'it waits at the next leader',
+          30_000,
         );
         const kept = await call('KeepAlive', proto.KeepAliveRequest, proto.KeepAliveResponse, {
           sessions: [sessionOf(1), sessionOf(3)],
@@ -178,12 +183,12 @@ describe('the client of the lock service', () => {
       const waits = other.acquire('a');
       const leads = (): Running | undefined =>
         [...nodes.values()].find(({ service }) => service.status().keepsSessions);
-      await until(() => leads()?.service.status().waitingRequests === 1, 'it waits');
+      await until(() => leads()?.service.status().waitingRequests === 1, 'it waits', 30_000);
       const { host, service } = leads()!;
       await host.shutdown();
       service.close();
       nodes.delete(host.id);
-      await until(() => leads()?.service.status().waitingRequests === 1, 'it waits at the next leader');
+      await until(() => leads()?.service.status().waitingRequests === 1, 'it waits at the next leader', 30_000);
       await lock.release();
       const next = await waits;
       expect(next.token).to.be.above(token);

@@ -73,6 +73,7 @@ export interface ClusterOptions
 
 /** Runs in real time, which the metrics measure. */
 export class Cluster extends MemoryCluster<Node, ClusterOptions> {
+  protected override readonly waitTimeout = 20_000;
   static start({ size = 3, world, ...options }: ClusterOptions = {}): Promise<Cluster> {
     const ids = nodeIds(size);
     return new Cluster({ name: 'metrics', ids, world, clock: systemClock() }).start(ids, options);

@@ -37,6 +37,7 @@ interface Node {
 
 /** Hosts of a sharded map, each a `RaftHost` with `ShardRuntime`, whose directories can be lost. */
 export class Hosts extends MemoryCluster<Node, StartOptions> {
+  protected override readonly waitTimeout = 30_000;
   readonly warnings: string[] = [];
   readonly #caller = { ...this.connection('h1', 'h2', 'h3', 'h4', 'h5'), timeout: 30_000 };
   readonly admin = this.use(new ShardAdmin(this.#caller));

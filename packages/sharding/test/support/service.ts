@@ -7,6 +7,7 @@ import { type MapResponse, mapApp, mapCodec, type MapCommand } from './map-app.j
 
 /** Hosts of a sharded map, each a `ShardHost`. */
 export class MapService extends MemoryCluster<ShardHost, Partial<ShardHostOptions>> {
+  protected override readonly waitTimeout = 60_000;
   readonly errors: string[] = [];
   readonly client = this.use(new ShardClient({ ...this.connection(), timeout: 60_000 }));
   readonly #snapshots = new MemorySnapshotBucket();
