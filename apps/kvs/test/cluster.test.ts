@@ -7,15 +7,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { KvsApp } from '../src/machine/app.js';
 import { digest } from '../src/machine/state/digest.js';
 import { text } from './support/requests.js';
-
-async function failure(promise: Promise<unknown>): Promise<unknown> {
-  try {
-    await promise;
-  } catch (error) {
-    return error;
-  }
-  throw new Error('it did not fail');
-}
+import { failure } from './support/failure.js';
 
 describe('three stores in one cluster', function () {
   this.timeout(300_000);

@@ -1,10 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core';
+import { freePort, quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import type { FromNode, ToNode } from './support/blockable-node.js';
-import { freePort, quickProgram } from '@lolraft/tool-process-kit';
-import { until } from './support/wait.js';
 
 const PROGRAM = await quickProgram(new URL('support/blockable-node.js', import.meta.url));
 const LONG = 3 * DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMin;

@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { PROTO_FOLDER } from '@lolraft/raft-wire';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { Cluster, QUICK } from './support/cluster.js';
 import { grpcMemory } from './support/grpc-memory-surroundings.js';
-import { until } from './support/wait.js';
 
 const run = promisify(execFile);
 const PYTHON = '/usr/bin/python3';

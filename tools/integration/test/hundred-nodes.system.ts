@@ -1,10 +1,10 @@
 import { type MemberChange, nodeId, RaftError, type RaftGroup, RaftHost, waitFor } from '@lolraft/raft-core';
 import { MemoryCluster, type NodeDefaults, type SkippingClock } from '@lolraft/tool-cluster-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { bytes, Journal } from './support/journal.js';
 import { resources } from './support/resources.js';
-import { until } from './support/wait.js';
 
 const INITIAL_MEMBER = 'n1';
 

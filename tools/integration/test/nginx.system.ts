@@ -7,13 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, RaftHost, type Transport } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { freePorts } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport, GrpcTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+import { freePorts, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { Journal } from './support/journal.js';
-import { until } from './support/wait.js';
 
 const OPERATIONS = fileURLToPath(new URL('../../../../docs/operations.md', import.meta.url));
 const MIB = 1024 * 1024;

@@ -1,6 +1,7 @@
 import { CreateBucketCommand, ListObjectsV2Command, S3Client } from '@aws-sdk/client-s3';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { S3Snapshots } from '@lolraft/snapshot-s3';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { startFauxqs, type FauxqsServer } from 'fauxqs';
 import { after, before, describe, it } from 'mocha';
@@ -11,7 +12,6 @@ import { Cluster, type ClusterOptions, type Running } from './support/cluster.js
 import { fill } from './support/fill.js';
 import { bytes } from './support/journal.js';
 import { memory } from './support/surroundings.js';
-import { ends, until } from './support/wait.js';
 
 /** A leak per snapshot shows after a few. A soak run takes a thousand. */
 const SNAPSHOTS = Number(process.env['LOL_SNAPSHOTS'] ?? 60);

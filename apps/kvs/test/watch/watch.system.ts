@@ -6,6 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import { until } from '@lolraft/tool-process-kit';
 import { StoreCluster } from '../support/cluster.js';
 import { text } from '../support/requests.js';
+import { failure } from '../support/failure.js';
 
 /** `revision key=value`, with the previous value in parentheses. */
 function show(change: Change): string {
@@ -22,15 +23,6 @@ async function take(watch: AsyncIterator<Change, undefined>, count: number): Pro
     lines.push(show(next.value));
   }
   return lines;
-}
-
-async function failure(promise: Promise<unknown>): Promise<unknown> {
-  try {
-    await promise;
-  } catch (error) {
-    return error;
-  }
-  throw new Error('it did not fail');
 }
 
 /** Reads a watch until it ends. */

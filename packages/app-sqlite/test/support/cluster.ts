@@ -68,9 +68,10 @@ export class Cluster implements AsyncDisposable {
   }
 
   async prints(pattern: RegExp): Promise<void> {
-    await until(() => pattern.test(this.output), String(pattern)).catch((cause: unknown) => {
-      throw new Error(`${String(pattern)} is not in: ${this.output}`, { cause });
-    });
+    await until(
+      () => pattern.test(this.output),
+      () => `${String(pattern)} is in: ${this.output}`,
+    );
   }
 
   #options(id: string): Omit<NodeOptions, 'cluster'> {

@@ -1,31 +1,21 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { quickProgram, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from '../../src/index.js';
-import { freeMembers } from '../support/cluster.js';
 import { FEES, v2 } from './support/bank.js';
-import { rejection, Service } from './support/service.js';
+import { rejection } from './support/service.js';
 
 const NODE = await quickProgram(new URL('support/bank-node.js', import.meta.url));
 const LONG = { timeout: 120_000 };
 
 describe('a deploy to processes', () => {
   it('goes node by node under load, with kills, forwards, back and forwards again', async () => {
-    await using service = new Service<typeof v2>();
-    const members = await freeMembers(['n1', 'n2', 'n3']);
-    await using bank = connect(v2, Object.values(members), LONG);
-    const processes = new Map<string, ServerProcess>();
-    await using _stop = {
-      [Symbol.asyncDispose]: async () => {
-        await Promise.all([...processes.values()].map((each) => each.stop('SIGKILL')));
-      },
-    };
-    const logOf = (id: string) => path.join(service.folder, `${id}.log`);
+    await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
+    const members = Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address]));
+    await using bank = connect(v2, cluster.addresses, LONG);
     const launch = async (id: string, version: number, signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL') => {
-      await processes.get(id)?.stop(signal);
-      const args = [NODE, id, path.join(service.folder, id), JSON.stringify(members), String(version)];
-      processes.set(id, await ServerProcess.start(id, process.execPath, args, logOf(id)));
+      const node = cluster.node(id);
+      await node.process?.stop(signal);
+      await cluster.launch(id, [process.execPath, NODE, id, node.dataDir, JSON.stringify(members), String(version)]);
     };
     const acknowledged = new Map<string, { version: number; balance: number }>();
     const deploy = async (id: string, version: number, signal?: 'SIGTERM') => {
@@ -75,12 +65,12 @@ describe('a deploy to processes', () => {
       await using one = connect(v2, address, LONG);
       const state = await one.queries.all(undefined, { level: { type: 'local', minIndex } });
       expect(state).to.deep.equal({ balance, payments, migrated });
-      expect(readFileSync(logOf(id), 'utf8')).to.not.match(/replica|replay|stopped/);
+      expect(cluster.log(id)).to.not.match(/replica|replay|stopped/);
     }
 
     await launch('n1', 1);
     const tooOld = 'the cluster runs version 2 of bank, and this code is version 1';
-    await until(() => readFileSync(logOf('n1'), 'utf8').includes(tooOld), 'the error of old code');
+    await until(() => cluster.log('n1').includes(tooOld), 'the error of old code');
     expect((await bank.commands.pay('last')).balance).to.equal(balance + 120);
   });
 });

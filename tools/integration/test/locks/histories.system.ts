@@ -1,9 +1,8 @@
 import { LockClient } from '@lolraft/lock-client';
-import { Random } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
+import { Random, ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { ends, until } from '../support/wait.js';
 import { AppCluster } from './support/app-cluster.js';
 import { Program } from './support/program.js';
 import { problemsOf, type Section } from './support/sections.js';

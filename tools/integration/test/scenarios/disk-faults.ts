@@ -1,10 +1,10 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type Running } from '../support/cluster.js';
 import { bytes, text } from '../support/journal.js';
 import { failureOf, settled } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { until } from '../support/wait.js';
 import { Writer } from '../support/writer.js';
 
 const isFull = ({ host }: Running): boolean => host.group('main').consensusState.diskFull;

@@ -1,3 +1,4 @@
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster } from '../support/cluster.js';
@@ -5,7 +6,6 @@ import { bytes } from '../support/journal.js';
 import { failureOf, settled } from '../support/outcome.js';
 import { StoppableClock } from '../support/stoppable-clock.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 import { Writer } from '../support/writer.js';
 
 export function failover(surroundings: Surroundings): void {

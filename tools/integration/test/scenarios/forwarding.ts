@@ -1,11 +1,11 @@
 import { type GroupId, nodeId } from '@lolraft/raft-core';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type Running } from '../support/cluster.js';
 import { bytes, text } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 
 const group = 'main' as GroupId;
 

@@ -1,12 +1,12 @@
 import { type MemberChange, nodeId, QuorumAtRiskError } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster } from '../support/cluster.js';
 import { bytes, Journal, text } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 
 /** Retries the change until the voters are `wanted`. On a busy machine, hosts may respond too late. */
 async function changeTo(client: RaftClient, wanted: string, change: MemberChange): Promise<void> {

@@ -1,11 +1,11 @@
 import { IdentityMismatchError } from '@lolraft/raft-core';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type Running } from '../support/cluster.js';
 import { bytes } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 
 /** All members are bound to their stores, and every node knows it. */
 async function bound(cluster: Cluster): Promise<void> {

@@ -1,10 +1,10 @@
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type Running } from '../support/cluster.js';
 import { bytes } from '../support/journal.js';
 import { resources } from '../support/resources.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { until } from '../support/wait.js';
 
 export function lifecycle(surroundings: Surroundings): void {
   it('close leaks nothing in a hundred cycles', async function () {

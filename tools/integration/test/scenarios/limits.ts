@@ -1,11 +1,11 @@
 import { jsonCodec, RaftNode, typedApp } from '@lolraft/raft-core';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster } from '../support/cluster.js';
 import { bytes, describe as nameOf } from '../support/journal.js';
 import { failureOf, settled } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 
 /** For tests that count entries: no check entry comes in between. */
 const WRITES_ONLY = { checkInterval: Infinity };

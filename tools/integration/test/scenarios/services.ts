@@ -7,6 +7,7 @@ import {
   type RaftHost,
 } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -14,7 +15,6 @@ import { Cluster } from '../support/cluster.js';
 import { bytes, type Journal, text } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 
 const NAME = 'lol.scenario.v1.Journal';
 

@@ -1,5 +1,6 @@
 import { type CompactionOptions, SnapshotStoreError, type HostEvents } from '@lolraft/raft-core';
 import { MemorySnapshotBucket, MemorySnapshots, type SnapshotHook } from '@lolraft/raft-testkit';
+import { ends, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type ClusterOptions, type Running } from '../support/cluster.js';
@@ -7,7 +8,6 @@ import { fill } from '../support/fill.js';
 import { bytes } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
 import type { Surroundings } from '../support/surroundings.js';
-import { ends, until } from '../support/wait.js';
 import { Writer } from '../support/writer.js';
 
 const SMALL: Partial<CompactionOptions> = { entries: 50, growth: 0, trailingEntries: 5, retryMin: 20, retryMax: 100 };

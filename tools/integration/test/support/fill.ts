@@ -1,7 +1,7 @@
 import { RaftClient } from '@lolraft/raft-client';
+import { ends } from '@lolraft/tool-process-kit';
 import type { Cluster } from './cluster.js';
 import { bytes } from './journal.js';
-import { ends } from './wait.js';
 
 const AT_ONCE = 20;
 

@@ -1,5 +1,5 @@
 import { RaftError } from '@lolraft/raft-core';
-import { ends } from './wait.js';
+import { ends } from '@lolraft/tool-process-kit';
 
 /** The error that a call ends with. Everything that a call throws must be a `RaftError`. */
 export async function failureOf(call: Promise<unknown>, what: string): Promise<RaftError> {

@@ -1,7 +1,7 @@
 import { RaftError } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import type { Cluster } from './cluster.js';
 import { bytes } from './journal.js';
-import { until } from './wait.js';
 
 /** Sends numbered writes to the current leader, one at a time and without a session. */
 export class Writer {

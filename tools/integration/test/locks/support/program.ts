@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { until } from '../../support/wait.js';
+import { until } from '@lolraft/tool-process-kit';
 
 const TIMEOUT = 120_000;
 

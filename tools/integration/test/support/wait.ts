@@ -1,1 +1,0 @@
-export { ends, until } from '@lolraft/tool-process-kit';
