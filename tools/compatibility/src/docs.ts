@@ -54,7 +54,7 @@ export async function recordDocs(checkout: string, release: string): Promise<voi
   }
   writeFileSync(path.join(docs, 'ambient-declarations.ts'), AMBIENT_DECLARATIONS);
 
-  using project = new Project(checkout, release, 'examples/docs');
+  using project = new Project(path.join(checkout, 'node_modules'), release, 'examples/docs');
   if (project.problems !== '') throw new Error(project.problems);
   const outputs = Object.fromEntries(RUNNABLE.map((program) => [program, '']));
   const waiting = RUNNABLE.values();

@@ -41,13 +41,15 @@ export class Project implements Disposable {
   /** The errors of the compiler, or nothing. */
   readonly problems: string;
 
-  constructor(checkout: string, release: string, sources: keyof typeof CONFIGS) {
+  /** @param modules The folder `node_modules` of that checkout. */
+  constructor(modules: string, release: string, sources: keyof typeof CONFIGS) {
     const cwd = path.dirname(this.dist);
     cpSync(path.join(FIXTURES, release, sources), cwd, { recursive: true });
     writeFileSync(path.join(cwd, 'package.json'), '{ "type": "module" }\n');
     writeFileSync(path.join(cwd, 'tsconfig.json'), JSON.stringify(CONFIGS[sources]));
     // The tests of the examples build SQLite with a script in `tools`.
-    for (const name of ['node_modules', 'tools']) symlinkSync(path.join(checkout, name), path.join(this.#home, name));
+    symlinkSync(path.join(ROOT, 'tools'), path.join(this.#home, 'tools'));
+    symlinkSync(modules, path.join(this.#home, 'node_modules'));
     const { status, stdout, stderr } = spawnSync(process.execPath, [TSC], { cwd, encoding: 'utf8' });
     this.problems = status === 0 ? '' : `tsc failed:\n${stdout}${stderr}`;
   }

@@ -12,7 +12,7 @@ for (const release of releases('examples/docs'))
     const outputs = JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>;
     let project: Project;
     before(() => {
-      project = new Project(ROOT, release, 'examples/docs');
+      project = new Project(path.join(ROOT, 'node_modules'), release, 'examples/docs');
     });
     after(() => project[Symbol.dispose]());
 

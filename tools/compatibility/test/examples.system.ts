@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { freePorts, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { freePorts, quickModules, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { releases, ROOT } from '../src/fixtures.js';
@@ -26,8 +26,8 @@ for (const release of releases())
     let project: Project;
     const nodes: ServerProcess[] = [];
 
-    before(() => {
-      project = new Project(ROOT, release, 'examples');
+    before(async () => {
+      project = new Project(await quickModules(), release, 'examples');
     });
     afterEach(() => Promise.all(nodes.splice(0).map((node) => node.stop('SIGKILL'))));
     after(() => project[Symbol.dispose]());

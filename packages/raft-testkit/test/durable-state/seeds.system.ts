@@ -2,7 +2,8 @@ import { expect } from 'chai';
 import { decodeReplay, encodeReplay, runScenario } from '../../src/sim/index.js';
 import { durableReplay } from '../../src/sim/scenarios/durable-scenario.js';
 
-const SEEDS = [1, 2, 3, 4, 5];
+/** The last test runs seed 2. */
+const SEEDS = [1, 3, 4, 5];
 
 describe('random clusters with durable state', function () {
   this.timeout(300_000);
@@ -17,6 +18,7 @@ describe('random clusters with durable state', function () {
   it('repeat a run from its file', async () => {
     const replay = durableReplay(2);
     const first = await runScenario(replay);
+    expect(first.violation).to.equal(undefined, first.violation?.what);
     expect((await runScenario(decodeReplay(encodeReplay(replay)))).hash).to.equal(first.hash);
   });
 });
