@@ -131,7 +131,9 @@ function faultOfNpx(words: readonly string[]): string | undefined {
   const [command = ''] = words.slice(isOffline ? 1 : 0);
   // lol owns no name in the public registry, from which npx fetches a command that is not installed.
   if (command in (manifestOf('.').bin ?? {}) && !isOffline) return `npx ${command} needs --offline`;
-  const isInstalled = existsSync(path.join(root, 'node_modules/.bin', command));
+  const isInstalled = ['.', 'tools/packaging'].some((at) =>
+    existsSync(path.join(root, at, 'node_modules/.bin', command)),
+  );
   return FETCHED.has(command) || isInstalled ? undefined : `no ${command}`;
 }
 

@@ -111,7 +111,7 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** Starts a node, and waits until it serves. @throws with the end of its log if it ends first. */
   async start(id: string, command?: Command): Promise<void> {
-    const { isReady = (_, output) => output.includes('"msg":"ready"') } = this.#options;
+    const { isReady = (_: ProcessNode, output: string) => output.includes('"msg":"ready"') } = this.#options;
     const from = this.log(id).length;
     const started = await this.launch(id, command);
     await until(

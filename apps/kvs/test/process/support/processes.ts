@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RaftClient } from '@lolraft/raft-client';
+import type { RaftClient } from '@lolraft/raft-client';
 import { type NodeStatus, RaftError, type TakenSnapshot } from '@lolraft/raft-core';
 import { NumberedWrites, put } from '@lolraft/tool-demo';
 import { type ProcessNode, until } from '@lolraft/tool-process-kit';
