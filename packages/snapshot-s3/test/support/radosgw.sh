@@ -88,6 +88,8 @@ rgw_enable_usage_log = false
 rgw_gc_obj_min_wait = 1
 rgw_gc_processor_period = 1
 rgw_gc_processor_max_time = 10
+# The collector locks and lists each of these objects in every period, even if the server is idle.
+rgw_gc_max_objs = 1
 rgw_enable_lc_threads = false
 rgw_run_sync_thread = false
 END
