@@ -3,11 +3,8 @@ import path from 'node:path';
 import { freePorts, quickModules, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
-import { releases, ROOT } from '../src/fixtures.js';
+import { releases } from '../src/fixtures.js';
 import { Project } from '../src/project.js';
-
-const MOCHA = path.join(ROOT, 'node_modules/mocha/bin/mocha.js');
-const SUITE_TIMEOUT = 900_000;
 
 /** Starts three nodes on `JournalStorage` three times. */
 const RESTARTS = `
@@ -50,14 +47,8 @@ for (const release of releases())
       expect(project.problems).to.equal('');
     });
 
-    if (releases('examples/test').includes(release)) {
-      it('pass the tests that were released with them', async () => {
-        // Tests with README in their titles check the pages of the release, and run no code.
-        const options = ['--no-config', '--fail-zero', '--exit', '--timeout=300000', '--fgrep=README', '--invert'];
-        await project.run([MOCHA, ...options, 'test/*.js'], SUITE_TIMEOUT);
-      }).timeout(2 * SUITE_TIMEOUT);
-      return;
-    }
+    // examples.release.ts runs these with their own tests.
+    if (releases('examples/test').includes(release)) return;
 
     it('counter counts', () => prints('counter', [/the counter is 3\n/]));
 

@@ -1,44 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { Compiler } from '../src/compiler.js';
 import { MUTANTS } from '../src/list.js';
-import { applyEdit, projectOf, type Mutant } from '../src/mutant.js';
+import { projectOf, type Mutant } from '../src/mutant.js';
+import { changedBy, REPO } from './support/changed-by.js';
 import { inRounds } from './support/rounds.js';
 
-const REPO = fileURLToPath(new URL('../../../../', import.meta.url));
-
 describe('the list of mutants', () => {
-  it('has more than a hundred, each with a name of its own', () => {
-    expect(MUTANTS.length).to.be.above(100);
-    expect(new Set(MUTANTS.map((m) => m.name)).size).to.equal(MUTANTS.length);
-  });
-
-  const rules = Array.from({ length: 20 }, (_, i) => i + 1);
-  /** The catalogued bugs that lose data and apply to this implementation. */
-  const bugs = 'E1 E2 E3 E4 L1 L2 L3 L4 L5 M1 M2 M5 M8 M9 R1 R2 R3 D1 D2 D3 D4 F1 C1 C3 J1'.split(' ');
-  for (const what of [...rules.map((rule) => `rule ${String(rule)}`), ...bugs]) {
-    it(`has one that breaks ${what}`, () => {
-      expect(MUTANTS.some(({ breaks }) => new RegExp(`\\b${what}\\b`).test(breaks))).to.equal(true);
-    });
-  }
-
-  /** The mutations so far, to detect duplicates. */
-  const seen = new Set<string>();
-
-  /** The texts of the files that a mutant changes, by absolute path. */
-  function changedBy(mutant: Mutant): Map<string, string> {
-    const texts = new Map<string, string>();
-    for (const edit of mutant.edits) {
-      const file = path.join(REPO, edit.file);
-      const before = texts.get(file) ?? readFileSync(file, 'utf8');
-      texts.set(file, applyEdit(before, edit, mutant.name));
-    }
-    return texts;
-  }
-
   const projects = [...new Set(MUTANTS.map(projectOf))];
   let compiler: Compiler | undefined;
   /** The compile error, if any, of each single-file mutant. */
@@ -76,13 +46,9 @@ describe('the list of mutants', () => {
   for (const project of projects) {
     describe(`of ${project}`, () => {
       for (const mutant of MUTANTS.filter((m) => projectOf(m) === project)) {
-        it(`${mutant.name} fits the code as it is, and compiles`, () => {
-          const texts = changedBy(mutant);
-          const result = JSON.stringify([...texts]);
-          expect(seen.has(result), 'the same fault under another name').to.equal(false);
-          seen.add(result);
+        it(`${mutant.name} compiles`, () => {
           if (problems.has(mutant)) expect(problems.get(mutant)).to.equal(undefined);
-          else compiler!.compile(texts);
+          else compiler!.compile(changedBy(mutant));
         }).timeout(300_000);
       }
     });

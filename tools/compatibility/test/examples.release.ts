@@ -1,0 +1,17 @@
+import path from 'node:path';
+import { describe, it } from 'mocha';
+import { releases, ROOT } from '../src/fixtures.js';
+import { Project } from '../src/project.js';
+
+const MOCHA = path.join(ROOT, 'node_modules/mocha/bin/mocha.js');
+const SUITE_TIMEOUT = 900_000;
+
+for (const release of releases('examples/test'))
+  describe(`examples of ${release}`, () => {
+    it('pass the tests that were released with them', async () => {
+      using project = new Project(path.join(ROOT, 'node_modules'), release, 'examples');
+      // Tests with README in their titles check the pages of the release, and run no code.
+      const options = ['--no-config', '--fail-zero', '--exit', '--timeout=300000', '--fgrep=README', '--invert'];
+      await project.run([MOCHA, ...options, 'test/*.js'], SUITE_TIMEOUT);
+    }).timeout(2 * SUITE_TIMEOUT);
+  });
