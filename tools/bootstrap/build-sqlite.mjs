@@ -20,6 +20,8 @@ if (!existsSync(path.join(installed, ADDON))) {
     execSync('npm run build-release', { cwd: copy, env, stdio: 'pipe', maxBuffer: 64 * 1024 * 1024 });
     mkdirSync(path.dirname(path.join(installed, ADDON)), { recursive: true });
     renameSync(path.join(copy, ADDON), path.join(installed, ADDON));
+  } catch (error) {
+    throw new Error(`${error.message}\nbetter-sqlite3 did not compile: it needs Python, make and a C++ compiler`);
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }

@@ -1,14 +1,14 @@
 // npm test, and npm run test:TIER: installs and builds if needed, runs the tests, and prints a summary.
 import { randomInt } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
-import { projectFolders, root } from './projects.mjs';
-import { TIERS } from './runner/files.mjs';
+import { projectFolders, readManifest, root } from './projects.mjs';
+import { TIERS, tierOf } from './runner/files.mjs';
 import { covers, planJobs } from './runner/plan.mjs';
 import { runJobs } from './runner/run.mjs';
 import { progressLine, summary, totalsOf } from './runner/summary.mjs';
@@ -37,10 +37,19 @@ function readArguments() {
     help: { type: 'boolean', short: 'h' },
   };
   try {
-    return parseArgs({ options, allowPositionals: true });
+    const parsed = parseArgs({ options, allowPositionals: true });
+    // Throws if the pattern is invalid.
+    RegExp(parsed.values.grep);
+    return parsed;
   } catch (error) {
-    return refuse(error.message);
+    return refuse(error.message.split('. ')[0]);
   }
+}
+
+/** A path may start at the user's folder, the project or the root. So a printed command works in every folder. */
+function resolveTarget(name) {
+  const candidates = [process.env.INIT_CWD ?? '.', '.', root].map((base) => path.resolve(base, name));
+  return candidates.find(existsSync) ?? refuse(`there is no file or folder ${name}`);
 }
 
 const { values, positionals } = readArguments();
@@ -52,7 +61,7 @@ const tiers = values.tiers.split(',');
 if (!tiers.every((tier) => TIERS.includes(tier))) refuse(`unknown tier in ${values.tiers}`);
 for (const name of ['jobs', 'timeout'])
   if (!/^[1-9]\d*$/.test(values[name] ?? '1')) refuse(`--${name} must be an integer above 0`);
-const targets = (positionals.length > 0 ? positionals : ['.']).map((name) => path.resolve(name));
+const targets = positionals.length > 0 ? positionals.map(resolveTarget) : [process.cwd()];
 const jobs = planJobs(projectFolders(), tiers, targets);
 const files = jobs.flatMap((job) => job.files.map((file) => path.join(job.project, file)));
 for (const target of targets)
@@ -63,7 +72,8 @@ installIfNeeded();
 console.error('building what has changed');
 const built = build();
 if (built !== 0) process.exit(built);
-if (tiers.includes('system')) await import('./build-sqlite.mjs');
+const needsSqlite = (job) => readManifest(job.project).tests?.sqlite && tierOf(job.files[0]) !== 'test';
+if (jobs.some(needsSqlite)) await import('./build-sqlite.mjs');
 
 // One seed for the complete run, so that the summary can name it.
 if (process.env.LOL_SEED === 'fresh') process.env.LOL_SEED = String(randomInt(2 ** 31));
@@ -73,12 +83,15 @@ for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'exit']) process.on(event, (
 
 const parallel = Math.min(Number(values.jobs), jobs.length);
 const isVerbose = parallel === 1;
+const mochaArgs = ['grep', 'timeout'].flatMap((name) =>
+  values[name] === undefined ? [] : `--${name}=${values[name]}`,
+);
 const results = [];
 const began = process.uptime();
 await runJobs(jobs, {
   parallel,
   isVerbose,
-  mochaArgs: ['grep', 'timeout'].flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`)),
+  mochaArgs,
   signal: interrupt.signal,
   onResult(result) {
     results.push(result);
@@ -90,5 +103,5 @@ mkdirSync(path.join(root, 'reports'), { recursive: true });
 writeFileSync(path.join(root, 'reports/tests.json'), `${JSON.stringify(results, undefined, 2)}\n`);
 const { passed, failed, skipped } = totalsOf(results);
 if (passed + failed + skipped === 0) refuse('no test matches');
-console.log(summary(results, process.uptime() - began, process.env.LOL_SEED));
+console.log(summary(results, process.uptime() - began, { env: process.env, args: mochaArgs }));
 process.exitCode = failed > 0 || interrupt.signal.aborted ? 1 : 0;

@@ -31,21 +31,35 @@ function slowestLines(results) {
   ];
 }
 
-function failureLines(result, seed) {
+/** Whether tests read this variable. Credentials are left out. */
+const isSetting = (name) => /^(LOL_|SEEDS$|FIRST$)/.test(name) && !/(KEY|SECRET|TOKEN|ENDPOINT)$/.test(name);
+const quoted = (word) => (/^[\w.,:=/-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+function repeatCommand(result, { env, args }) {
+  const settings = Object.keys(env)
+    .filter(isSetting)
+    .map((name) => `${name}=${quoted(env[name])}`);
+  return [...settings, 'npm test --', namesOf(result), ...args.map(quoted)].join(' ');
+}
+
+function failureLines(result, settings) {
   if (result.failures.length === 0) return [];
   return [
     '',
     ...result.failures.map(({ title, message }) => `FAILED: ${title}\n    ${message.split('\n')[0]}`),
-    `To repeat it: ${seed === undefined ? '' : `LOL_SEED=${seed} `}npm test -- ${namesOf(result)}`,
+    `To repeat it: ${repeatCommand(result, settings)}`,
   ];
 }
 
-/** @param seed The seed of the property tests, unless it is the default. */
-export function summary(results, seconds, seed) {
+/** @param settings The variables (`env`) and options (`args`) of the run, which a repetition needs too. */
+export function summary(results, seconds, settings) {
   const { passed, failed, skipped } = totalsOf(results);
   return [
     ...slowestLines(results),
-    ...results.flatMap((result) => failureLines(result, seed)),
+    ...results.flatMap((result) => failureLines(result, settings)),
+    ...(skipped > 0
+      ? ['\nSkipped tests need more than Node, such as a SQLite binding: see CONTRIBUTING.md#tests.']
+      : []),
     `\nThe tests took ${Math.round(seconds)} s.`,
     `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
   ].join('\n');

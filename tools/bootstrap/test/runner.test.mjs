@@ -76,9 +76,9 @@ describe('the test runner', () => {
     expect(results.map(({ files }) => files)).to.deep.equal([[inTests('a.test.mjs')], [inTests('b.test.mjs')]]);
     for (const { seconds } of results) expect(seconds).to.be.above(0);
     expect(report).to.match(/the cause\n.*b\.test\.mjs:1/);
-    expect(summary(results, 1, '7'))
+    expect(summary(results, 1, { env: { LOL_SEED: '7', LOL_S3_SECRET: 'x', HOME: '/' }, args: ['--grep=b f'] }))
       .to.match(/slowest files.*\n.*\d s .*test\.mjs\n/)
-      .and.match(/FAILED: b fails\n +the cause\nTo repeat it: LOL_SEED=7 npm test -- \S+\/b\.test\.mjs\n/)
+      .and.match(/FAILED: b fails\n +the cause\nTo repeat it: LOL_SEED=7 npm test -- \S+\/b\.test\.mjs '--grep=b f'\n/)
       .and.match(/\n1 passed, 1 failed, 1 skipped$/);
   });
 
@@ -108,7 +108,7 @@ describe('the test runner', () => {
   });
 
   it('refuses a path without tests, and a wrong option', () => {
-    for (const wrong of ['raft-kore', '--jobs=0', '--tiers=unit', '--watch']) {
+    for (const wrong of ['raft-kore', 'docs', '--grep=(', '--jobs=0', '--tiers=unit', '--watch']) {
       const { status, stderr } = spawnSync(process.execPath, [path.join(root, 'tools/bootstrap/test.mjs'), wrong]);
       expect(status, wrong).to.equal(2);
       expect(String(stderr)).to.include('Usage: npm test');
