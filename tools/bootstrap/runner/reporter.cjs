@@ -24,12 +24,14 @@ function processorSeconds() {
 
 module.exports = class extends Mocha.reporters.Spec {
   #events;
+  #endTimeout;
   /** The result of the running file so far, and the clocks when it began. */
   #current;
 
   constructor(runner, options) {
     super(runner, options);
     this.#events = options.reporterOption?.events;
+    this.#endTimeout = Number(options.reporterOption?.endTimeout ?? END_TIMEOUT);
     // Mocha sets an unlimited stack depth. That makes errors four times as costly, and simulated clusters create very
     // many.
     Error.stackTraceLimit = STACK_LINES;
@@ -73,7 +75,9 @@ module.exports = class extends Mocha.reporters.Spec {
     // A handle or process that a test leaked would keep this process, and so the test run, alive forever.
     setTimeout(() => {
       console.error(`left running after the tests: ${process.getActiveResourcesInfo().join(', ')}`);
-      process.exit(1);
-    }, END_TIMEOUT).unref();
+      // Mocha's own listener sets the exit code to its count of failures.
+      process.on('exit', () => (process.exitCode = 1));
+      process.exit();
+    }, this.#endTimeout).unref();
   }
 };

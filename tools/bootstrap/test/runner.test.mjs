@@ -25,12 +25,12 @@ describe('the test runner', () => {
     for (const [name, text] of Object.entries(files)) writeFileSync(inTests(name), text);
   }
 
-  async function run(files, signal = new AbortController().signal) {
+  async function run(files, { signal = new AbortController().signal, mochaArgs = [] } = {}) {
     write(files);
     const results = [];
     let report = '';
     const callbacks = { onResult: (result) => results.push(result), onReport: (text) => (report += text) };
-    await runJobs(planJobs([project], TIERS, [project]), { parallel: 1, mochaArgs: [], signal, ...callbacks });
+    await runJobs(planJobs([project], TIERS, [project]), { parallel: 1, mochaArgs, signal, ...callbacks });
     return { results, report, totals: totalsOf(results) };
   }
 
@@ -92,6 +92,13 @@ describe('the test runner', () => {
       expect((await run({ 'a.test.mjs': text })).totals.failed).to.be.above(0);
     });
 
+  it('fails a file that leaves a timer running', async () => {
+    const files = { 'a.test.mjs': "it('leaks', () => void setInterval(() => {}, 1000));" };
+    const { totals, report } = await run(files, { mochaArgs: ['--reporter-option=endTimeout=1'] });
+    expect(totals).to.deep.equal({ passed: 1, failed: 1, skipped: 0 });
+    expect(report).to.match(/left running after the tests: .*Timeout/);
+  });
+
   it('ends the processes that a test has started if it is interrupted', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -99,7 +106,10 @@ describe('the test runner', () => {
     const blocks = `import { spawnSync } from 'node:child_process';
       it('blocks', () => void spawnSync(process.execPath, ['-e', '${program}']));`;
     const interrupt = new AbortController();
-    const running = run({ 'a.system.mjs': blocks, 'b.test.mjs': "it('never starts', () => {});" }, interrupt.signal);
+    const running = run(
+      { 'a.system.mjs': blocks, 'b.test.mjs': "it('never starts', () => {});" },
+      { signal: interrupt.signal },
+    );
     const [socket] = await once(server, 'connection');
     server.close();
     interrupt.abort();
