@@ -35,6 +35,8 @@ export function compileSources(folders, { declaration }) {
     const status = tsc('-p', output);
     if (status !== 0) return status;
     for (const folder of folders) {
+      // The incremental build must not take these files for its own.
+      rmSync(path.join(folder, 'dist/tsconfig.tsbuildinfo'), { force: true });
       const compiled = path.join(output, path.relative(root, folder));
       for (const name of readdirSync(compiled, { recursive: true }).filter((each) => /\.c?[jt]s$/.test(each))) {
         const file = `dist/${name.replaceAll(path.sep, '/')}`;

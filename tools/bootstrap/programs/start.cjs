@@ -7,7 +7,8 @@ const path = require('node:path');
 
 /** Exists only in a built checkout. A published package does not need it, because its modules never change. */
 const LOCAL = path.join(__dirname, '../local');
-const isLocal = existsSync(LOCAL);
+/** The bundle of a first `npm start` records no inputs, so it is stale once the compiler has built the app. */
+const isLocal = existsSync(LOCAL) || existsSync(path.join(__dirname, '../tsconfig.tsbuildinfo'));
 
 function readIfExists(file, absent = ['ENOENT']) {
   try {

@@ -171,11 +171,16 @@ describe('a first install', function () {
     // The clone has only what an install needs, and npm start also runs the demo.
     for (const part of ['tools/demo/package.json', 'tools/demo/src'])
       cpSync(path.join(root, part), path.join(clone, part), { recursive: true });
+    // The record of an earlier build would no longer describe the files.
+    const record = 'packages/raft-core/dist/tsconfig.tsbuildinfo';
+    cpSync(path.join(root, record), path.join(clone, record));
     const start = ['start', '--silent', '--', '--help'];
     const { status, stdout, stderr } = spawnSync('npm', start, { cwd: clone, env, encoding: 'utf8' });
     expect([status, stderr]).to.deep.equal([0, 'building the key-value server\n']);
     expect(stdout).to.match(/^Usage: npm start/);
     expect(readdirSync(path.join(clone, 'apps/kvs/dist'))).to.have.members(['src', 'program']);
+    for (const absent of [record, 'packages/raft-testkit/dist'])
+      expect(existsSync(path.join(clone, absent)), absent).to.equal(false);
   });
 
   it('finds all external dependencies in the root package.json, which npm reads before the build', () => {
