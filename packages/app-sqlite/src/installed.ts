@@ -1,4 +1,5 @@
 // Finds what a bundle cannot contain: the binding, and the program of the threads.
+import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,7 +11,11 @@ export function nodeRequire(): NodeJS.Require {
   return process.getBuiltinModule('node:module').createRequire(ownUrl ?? process.execPath);
 }
 
-export const programFolder = (): string => path.dirname(path.resolve(process.argv[1] ?? 'program'));
+/** Follows links, because an installed command is usually one. */
+export function programFolder(): string {
+  const program = path.resolve(process.argv[1] ?? 'program');
+  return path.dirname(existsSync(program) ? realpathSync(program) : program);
+}
 
 /** The folder of this module, or of the bundle that contains it. */
 export const ownFolder = (): string => (ownUrl === undefined ? programFolder() : path.dirname(fileURLToPath(ownUrl)));

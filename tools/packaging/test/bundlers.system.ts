@@ -79,6 +79,9 @@ describe('a bundled server', () => {
         cpSync(installed.path(SQLITE), server.path(SQLITE), { recursive: true });
         expect(await server.sh(start)).to.equal('total: 21\n');
         expect(await server.sh(start)).to.equal('total: 42\n');
+        using elsewhere = new Project();
+        const linked = `ln -s '${server.path('out')}'/main.*js server && node server ${await freePort()}`;
+        expect(await elsewhere.sh(linked)).to.equal('total: 21\n');
       });
     });
   }
