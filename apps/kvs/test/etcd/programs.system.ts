@@ -101,6 +101,8 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
 
     expect(await etcd.get('leased').string()).to.equal('here');
     expect(await etcd.election('boss').leader()).to.equal('me');
+    // etcd3 would reconnect an open watch forever, even after its client is closed.
+    await watcher.cancel();
     await lock.release();
     await campaign.resign();
     await lease.revoke();
