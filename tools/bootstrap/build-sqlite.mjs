@@ -1,5 +1,5 @@
 // Compiles better-sqlite3, unless that is done. It takes a minute, so `npm ci` leaves it out (`allowScripts`).
-import { execSync } from 'node:child_process';
+import { execSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -8,7 +8,8 @@ import { root } from './projects.mjs';
 const installed = path.join(root, 'node_modules', 'better-sqlite3');
 const ADDON = path.join('build', 'Release', 'better_sqlite3.node');
 
-if (!existsSync(path.join(installed, ADDON))) {
+// An addon that was compiled for another version of Node does not load.
+if (spawnSync(process.execPath, [path.join(installed, ADDON)]).status !== 0) {
   console.error('compiling better-sqlite3, which takes a minute');
   // In a copy, because several test suites may do this at once.
   const copy = mkdtempSync(path.join(root, 'node_modules', '.better-sqlite3-'));

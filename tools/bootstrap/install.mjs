@@ -34,10 +34,12 @@ export function installed() {
 
 export function installIfNeeded() {
   if (installed()) return;
-  console.error('installing dependencies: npm ci');
-  const { status } = spawnSync('npm', ['ci'], { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' });
-  if (status !== 0) {
-    console.error('npm ci failed');
-    process.exit(status ?? 1);
+  // npm 10 ignores `allowScripts`, so it may try to compile better-sqlite3. No command needs an install script.
+  for (const args of [['ci'], ['ci', '--ignore-scripts']]) {
+    console.error(`installing dependencies: npm ${args.join(' ')}`);
+    if (spawnSync('npm', args, { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' }).status === 0)
+      return;
   }
+  console.error('npm ci failed');
+  process.exit(1);
 }
