@@ -282,7 +282,9 @@ function run({ command: [program, ...args], env, resultLines }) {
       const figures = text
         .split('\n')
         .map((line) => line.trim())
-        .filter((line) => resultLines.test(line));
+        // The list of the slowest files may match by their names.
+        .filter((line) => !/^[\d.]+ s +[\d.]+ s /.test(line))
+        .filter((line) => resultLines.test(line) || line.startsWith('To repeat it'));
       resolve({ code, seconds: Math.round((Date.now() - began) / 1000), figures: figures.slice(-6) });
     };
     child.on('error', (error) => {

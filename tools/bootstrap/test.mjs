@@ -46,7 +46,7 @@ function readArguments() {
   }
 }
 
-/** A path may start at the user's folder, the project or the root. So a printed command works in every folder. */
+/** A path may start at the user's folder, the project or the root. So a printed command also works in a project. */
 function resolveTarget(name) {
   const candidates = [process.env.INIT_CWD ?? '.', '.', root].map((base) => path.resolve(base, name));
   return candidates.find(existsSync) ?? refuse(`there is no file or folder ${name}`);

@@ -32,7 +32,8 @@ function slowestLines(results) {
 }
 
 /** Whether tests read this variable. Credentials are left out. */
-const isSetting = (name) => /^(LOL_|SEEDS$|FIRST$)/.test(name) && !/(KEY|SECRET|TOKEN|ENDPOINT)$/.test(name);
+const isSetting = (name) =>
+  /^LOL_|^((RETURNING_)?SEEDS?|FIRST|RUNS|SHRINK)$/.test(name) && !/(KEY|SECRET|TOKEN|ENDPOINT)$/.test(name);
 const quoted = (word) => (/^[\w.,:=/-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 function repeatCommand(result, { env, args }) {
