@@ -3,7 +3,7 @@ export { blockLoop } from './block-loop.js';
 export { diskWarning, makeDataFolder } from './data-folder.js';
 export { compileGo } from './go-program.js';
 export { freePort, freePortRange, freePorts, isListening, privateLoopback } from './ports.js';
-export { type Command, ProcessCluster, type ProcessClusterOptions, type ProcessNode } from './process-cluster.js';
+export { type Command, ProcessCluster, type ProcessNode } from './process-cluster.js';
 export { quickModules } from './quick-modules.js';
 export { type Change, changedProgram, quickProgram } from './quick-program.js';
 export { Random } from './random.js';

@@ -24,7 +24,7 @@ export interface ProcessNode {
   process?: ServerProcess;
 }
 
-export interface ProcessClusterOptions {
+interface ProcessClusterOptions {
   /** The scheme of the nodes' addresses. Default: `ws`. */
   readonly scheme?: string | undefined;
   /** Whether a node serves. By default, its output since the launch must have the line "ready" of `serve`. */

@@ -73,7 +73,7 @@ async function bundleProgram(program: string, change?: Change): Promise<string> 
 const bundles = new Map<string, Promise<string>>();
 
 /**
- * Bundles a compiled program for tests that start it many times. Node loads the bundle in less than half the CPU time.
+ * Bundles a compiled program for tests that start it many times.
  * The returned file exists until this process exits.
  */
 export function quickProgram(program: URL): Promise<string> {
