@@ -5,7 +5,7 @@ import { root } from '../projects.mjs';
 const SLOWEST = 10;
 
 const namesOf = ({ files }) => files.map((file) => path.relative(root, file).replaceAll(path.sep, '/')).join(' ');
-const column = (seconds) => `${seconds.toFixed(1).padStart(6)} s`;
+const column = (seconds) => `${seconds.toFixed(1).padStart(7)} s`;
 
 export function totalsOf(results) {
   const sum = (count) => results.reduce((total, result) => total + count(result), 0);
