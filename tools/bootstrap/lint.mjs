@@ -1,4 +1,4 @@
-// Lints the project in the current folder with eslint, and checks its format with biome. --all lints every project and
+// Lints the project in the current folder with oxlint, and checks its format with biome. --all lints every project and
 // the root files in one run, so that types are computed once.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -13,9 +13,8 @@ const run = (name, args) =>
 
 const files = (ofRoot) =>
   all ? ['packages', 'apps', 'tools', 'examples', ...readdirSync(root).filter((name) => ofRoot.test(name))] : ['.'];
-const config = all ? ['--config', path.join(root, 'tools/bootstrap/eslint-all.config.mjs')] : [];
 const results = [
-  run('eslint', ['--max-warnings=0', ...config, ...files(/\.(c|m)?js$/)]),
+  run('oxlint', ['--deny-warnings', '--config', path.join(root, 'oxlint.config.js'), ...files(/\.(c|m)?js$/)]),
   run('biome', ['check', '--error-on-warnings', ...files(/^(?!package-lock).*\.((c|m)?js|json)$/)]),
 ];
 process.exit(results.some((status) => status !== 0) ? 1 : 0);

@@ -1,19 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type AddressInfo, type Server } from 'node:net';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePort, quickModules } from '@lolraft/tool-process-kit';
 
+const COMPILED = fileURLToPath(new URL('../../', import.meta.url));
 /** Matches the ports that the examples listen on. */
 const PORTS = /\b[78]00[1-3]\b/g;
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers: Server[] = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
-}
 
 /** A compiled example in processes of its own, as a user starts it, but at ports that are free. */
 export class Example implements AsyncDisposable {
@@ -32,12 +26,14 @@ export class Example implements AsyncDisposable {
 
   /** @param folder where it keeps its data. */
   static async prepare(name: string, folder: string): Promise<Example> {
-    const program = readFileSync(fileURLToPath(new URL(`../../${name}.js`, import.meta.url)), 'utf8');
+    const program = readFileSync(path.join(COMPILED, `${name}.js`), 'utf8');
     const names = [...new Set(program.match(PORTS))];
-    const free = await freePorts(names.length);
+    const free = await Promise.all(names.map(() => freePort()));
     const ports = new Map(names.map((each, i) => [each, free[i] ?? 0]));
-    // Beside the compiled one, so that packages are found from there.
-    const file = fileURLToPath(new URL(`../../${name}.${process.pid}.js`, import.meta.url));
+    // Packages are found from the copy's folder. Servers start often, so they load the bundled ones.
+    const beside =
+      !program.includes('import.meta.resolve') && names.length > 0 ? path.dirname(await quickModules()) : COMPILED;
+    const file = path.join(beside, `${name}.${process.pid}.mjs`);
     writeFileSync(
       file,
       program.replace(PORTS, (port) => String(ports.get(port))),

@@ -9,7 +9,7 @@ import { encode } from '../src/state/codec.js';
 import { hashEncoded } from '../src/state/digest.js';
 import { bytesOf, START, TestLog, thrown } from './support/log.js';
 
-const state = () => ({ total: 0, list: [] as unknown[], rows: new Table<string, unknown>() });
+const state = () => ({ total: 0, list: [] as unknown[], rows: new Table() });
 type State = ReturnType<typeof state>;
 /** The row that `seed` stores. */
 type Row = { n: number };

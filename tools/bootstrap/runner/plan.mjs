@@ -7,7 +7,7 @@ import { testSources, TIERS, tierOf } from './files.mjs';
  * Files of one job share loaded and optimized code, but small jobs keep all cores busy until the end. The release
  * checks of a project share their tarballs.
  */
-const FILES_PER_JOB = { test: 60, system: 10, release: Infinity };
+const FILES_PER_JOB = { test: 60, system: 15, release: Infinity };
 
 /** Whether an absolute path is this file, or a folder above it. */
 export const covers = (target, file) => file === target || file.startsWith(target + path.sep);

@@ -1,57 +1,57 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
-import { ESLint } from 'eslint';
-import lol from '../eslint-plugin.mjs';
 import { projectFolders, root } from '../projects.mjs';
 
-// Each snippet is linted with the repository's own configuration, under the name of a file that does not exist.
-const probes = [
-  ...['raft-core/src', 'raft-core/src/consensus', 'raft-core/src/node', 'raft-core/src/ports', 'raft-core/test'],
-  ...['raft-wire/src', 'raft-client/src', 'raft-testkit/src', 'storage-memory/src', 'storage-memory/test'],
-  ...['transport-ws/src', 'transport-ws/test', 'kvs-client/src', 'cli-kit/src', 'app-bridge/src', 'proto-kit/src'],
-].map((folder) => `packages/${folder}/probe.ts`);
-probes.push('packages/raft-core/src/node/probe-clock.ts', 'apps/kvs/src/probe.ts', 'apps/kvs/test/probe.ts');
+const PROJECTS = projectFolders().map((folder) => path.relative(root, folder));
+const SETTINGS = [
+  ...['package.json', 'oxlint.config.js', 'tsconfig.base.json'],
+  ...['tools/bootstrap/lint-plugin.mjs', 'tools/bootstrap/projects.mjs'],
+  ...PROJECTS.map((project) => `${project}/package.json`),
+];
 
-const eslint = new ESLint({
-  cwd: root,
-  overrideConfig: [
-    {
-      files: ['**/*.ts'],
-      languageOptions: {
-        parserOptions: {
-          projectService: {
-            allowDefaultProject: probes,
-            maximumDefaultProjectFileMatchCount_THIS_WILL_SLOW_DOWN_LINTING: probes.length,
-          },
-        },
-      },
-    },
-  ],
-});
-
-/** The rules that a snippet breaks, each once. Only errors count. */
-async function broken(file, code) {
-  const [result] = await eslint.lintText(code, { filePath: path.join(root, file) });
-  for (const { fatal, message } of result.messages) expect(fatal ?? false, message).to.equal(false);
-  return [...new Set(result.messages.filter(({ severity }) => severity === 2).map(({ ruleId }) => ruleId))];
+/** Lints files in a copy of the repository that has only its settings. Returns the diagnostics. */
+function lint(files) {
+  const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), 'lol-lint-')));
+  try {
+    for (const name of SETTINGS) cpSync(path.join(root, name), path.join(cwd, name));
+    symlinkSync(path.join(root, 'node_modules'), path.join(cwd, 'node_modules'));
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
+      writeFileSync(path.join(cwd, name), text);
+    }
+    const args = ['--config', 'oxlint.config.js', '--format', 'json', ...Object.keys(files)];
+    const { status, stdout, stderr } = spawnSync('node_modules/.bin/oxlint', args, { cwd, encoding: 'utf8' });
+    expect(status, stderr).to.equal(1);
+    return JSON.parse(stdout).diagnostics;
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
 }
 
-describe('lint rules', function () {
-  this.timeout(300_000);
+describe('lint rules', () => {
+  const files = {
+    'tools/demo/a.js': `import './b.js';\nexport const a = 1;`,
+    'tools/demo/b.js': `export * from './c.js';`,
+    'tools/demo/c.js': `import { a } from './a.js';\nexport const c = () => a;`,
+    'tools/demo/d.js': `import './a.js';`,
+    ...Object.fromEntries(PROJECTS.map((project) => [`${project}/src/self.ts`, `import './self.js';`])),
+  };
+  let diagnostics;
+  before(() => {
+    diagnostics = lint(files);
+  });
+  const errorsIn = (file) => diagnostics.filter(({ filename, severity }) => filename === file && severity === 'error');
+  const broken = (file) => errorsIn(file).map(({ code }) => code.replace(/\((.*)\)/, '/$1').replace(/^eslint\//, ''));
 
   const layering = 'lol/layering';
   const globals = 'no-restricted-globals';
   const properties = 'no-restricted-properties';
-  const syntax = 'no-restricted-syntax';
+  const syntax = 'lol/no-restricted-syntax';
   const bytes = 'lol/no-byte-slice';
   const ok = undefined;
-
-  it('limit the lines of a comment to 120 characters', async () => {
-    const lint = (length) => broken('apps/kvs/src/probe.ts', `${'// '.padEnd(length, 'x')}\nexport {};\n`);
-    expect([await lint(120), await lint(121)]).to.deep.equal([[], ['lol/comment-length']]);
-  });
 
   const cases = {
     layers: [
@@ -86,7 +86,7 @@ describe('lint rules', function () {
       ['transport-ws/src', `import '@lolraft/transport-kit';`, ok],
       ['transport-ws/src', `import '@lolraft/transport-grpc';`, layering],
       ['transport-ws/src', `import '@lolraft/storage-memory';`, layering],
-      ['transport-ws/test', `import '@lolraft/storage-memory';`, ok],
+      ['transport-ws/test', `import '@lolraft/raft-testkit';`, ok],
       ['kvs-client/src', `import '@lolraft/raft-client';\nimport '@lolraft/raft-core';`, ok],
       ['kvs-client/src', `import '@lolraft/transport-ws';`, layering],
       [
@@ -167,19 +167,23 @@ describe('lint rules', function () {
       ['raft-core/src', `export const a = (b: number[]): string => b.slice().join('').slice(1);`, ok],
       ['storage-memory/test', `export const a = (b: Uint8Array): Uint8Array => b.slice();`, ok],
     ],
+    'lines of comments': [
+      ['apps/kvs/src', `${'// '.padEnd(120, 'x')}\nexport {};`, ok],
+      ['apps/kvs/src', `${'// '.padEnd(121, 'x')}\nexport {};`, 'lol/comment-length'],
+    ],
     'strict TypeScript': [
       [
         'raft-core/src',
         `export function a(b: () => Promise<void>): void {\n  b();\n}`,
-        '@typescript-eslint/no-floating-promises',
+        'typescript/no-floating-promises',
       ],
-      ['raft-core/src', `export const a = (b: any): unknown => [b];`, '@typescript-eslint/no-explicit-any'],
-      ['raft-core/src', `export const a = (b: number[]): number => b[0]!;`, '@typescript-eslint/no-non-null-assertion'],
+      ['raft-core/src', `export const a = (b: any): unknown => [b];`, 'typescript/no-explicit-any'],
+      ['raft-core/src', `export const a = (b: number[]): number => b[0]!;`, 'typescript/no-non-null-assertion'],
       ['storage-memory/test', `export const a = (b: number | undefined): number => b!;`, ok],
       [
         'storage-memory/test',
         `export function a(b: () => Promise<void>): void {\n  b();\n}`,
-        '@typescript-eslint/no-floating-promises',
+        'typescript/no-floating-promises',
       ],
     ],
   };
@@ -187,60 +191,32 @@ describe('lint rules', function () {
   for (const [title, list] of Object.entries(cases)) {
     describe(title, () => {
       for (const [where, code, rule] of list) {
-        const folder = where.startsWith('apps/') ? where : `packages/${where}`;
-        const file = folder.endsWith('.ts') ? folder : `${folder}/probe.ts`;
-        it(`${rule === ok ? 'allows' : 'refuses'} in ${where}: ${code.split('\n').join(' ')}`, async () => {
-          const rules = await broken(file, code);
-          if (rule === ok) expect(rules).to.deep.equal([]);
-          else expect(rules).to.include(rule);
+        const target = where.startsWith('apps/') ? where : `packages/${where}`;
+        const stem = target.endsWith('.ts') ? target.slice(0, -3) : `${target}/probe`;
+        const file = `${stem}-${Object.keys(files).length}.ts`;
+        files[file] = code;
+        it(`${rule === ok ? 'allows' : 'refuses'} in ${where}: ${code.split('\n').join(' ')}`, () => {
+          if (rule === ok) expect(broken(file)).to.deep.equal([]);
+          else expect(broken(file)).to.include(rule);
         });
       }
     });
   }
 
   describe('circular imports', () => {
-    let folder;
+    const cycles = (name) => errorsIn(`tools/demo/${name}`).map(({ message }) => message);
 
-    before(() => {
-      folder = mkdtempSync(path.join(tmpdir(), 'lol-lint-'));
-      const files = {
-        'a.js': `import './b.js';\nexport const a = 1;`,
-        'b.js': `export * from './c.js';`,
-        'c.js': `import { a } from './a.js';\nexport const c = () => a;`,
-        'd.js': `import './a.js';`,
-        'self.js': `import './self.js';`,
-      };
-      for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
+    it('names the files of a cycle', () => {
+      expect(cycles('a.js')).to.deep.equal(['Circular import: a.js -> b.js -> c.js -> a.js.']);
+      expect(cycles('c.js')).to.deep.equal(['Circular import: c.js -> a.js -> b.js -> c.js.']);
     });
 
-    after(() => {
-      rmSync(folder, { recursive: true });
+    it('lets a file pass that only leads to a cycle', () => {
+      expect(cycles('d.js')).to.deep.equal([]);
     });
 
-    async function cycles(name) {
-      const config = [{ files: ['**/*.js'], plugins: { lol }, rules: { 'lol/no-cycle': 'error' } }];
-      const [result] = await new ESLint({ cwd: folder, overrideConfigFile: true, overrideConfig: config }).lintFiles(
-        name,
-      );
-      return result.messages.map(({ message }) => message);
-    }
-
-    it('names the files of a cycle', async () => {
-      expect(await cycles('a.js')).to.deep.equal(['Circular import: a.js -> b.js -> c.js -> a.js.']);
-      expect(await cycles('c.js')).to.deep.equal(['Circular import: c.js -> a.js -> b.js -> c.js.']);
-    });
-
-    it('sees a file that imports itself, and lets one pass that only leads to a cycle', async () => {
-      expect(await cycles('self.js')).to.have.lengthOf(1);
-      expect(await cycles('d.js')).to.deep.equal([]);
-    });
-
-    it('is an error in every project', async () => {
-      for (const project of projectFolders()) {
-        const config = await eslint.calculateConfigForFile(path.join(project, 'src/any.ts'));
-        expect(config.rules['lol/no-cycle'][0]).to.equal(2);
-        expect(config.rules['lol/layering'][0]).to.equal(2);
-      }
+    it('sees a file that imports itself, in every project', () => {
+      for (const project of PROJECTS) expect(broken(`${project}/src/self.ts`), project).to.include('lol/no-cycle');
     });
   });
 });

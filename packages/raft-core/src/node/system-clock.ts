@@ -32,6 +32,7 @@ function deferByMessage(): Defer {
  * whereas a message needs another trip through the kernel. It also runs microtasks between callbacks.
  */
 class SystemClock implements Clock {
+  // eslint-disable-next-line no-restricted-globals, no-restricted-properties -- a browser gets the fallback.
   readonly #defer = (globalThis as { setImmediate?: Defer }).setImmediate?.bind(globalThis) ?? deferByMessage();
 
   now(): number {

@@ -18,7 +18,7 @@ export function watched(base: FileSystem, before: (call: SystemCall) => void | P
     const handle: Record<string, unknown> = {};
     for (const name of ['read', 'write', 'stat', 'truncate', 'datasync', 'sync'] as const) {
       const call = (...args: unknown[]): Promise<unknown> =>
-        (file[name] as (...args: unknown[]) => Promise<unknown>).apply(file, args);
+        (file[name] as (...args: unknown[]) => Promise<unknown>)(...args);
       handle[name] = wrap(name, path, call);
     }
     // A failed close still closes the file.

@@ -8,7 +8,7 @@ export interface Account {
 
 export const bank1 = defineApp({
   name: 'map',
-  state: () => ({ balances: new Table<string, number>(), notes: new Table<[string, string | number], unknown>() }),
+  state: () => ({ balances: new Table<string, number>(), notes: new Table<[string, string | number]>() }),
   effects: { mail: effect<{ owner: string; id: number }>() },
   commands: {
     deposit({ balances }, { owner, amount }: Account & { amount: number }) {

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import ts from 'typescript';
+import { projectFolders, root, sourcesByName } from './projects.mjs';
 
 // Imports only go down: for each package, the packages of this repository that its src may import.
 export const layers = {
@@ -221,6 +222,25 @@ const noCycle = {
   },
 };
 
+let program;
+
+/** The sources below the current folder. Projects import each other's sources, so no build is needed. */
+function createProgram() {
+  const { config } = ts.readConfigFile(path.join(root, 'tsconfig.base.json'), ts.sys.readFile);
+  const include = ['packages/*/src', 'apps/*/src'];
+  const { fileNames, options } = ts.parseJsonConfigFileContent({ ...config, include }, ts.sys, root);
+  const sources = fileNames.filter((name) => path.resolve(name).startsWith(process.cwd()) && !name.endsWith('.d.ts'));
+  return ts.createProgram(sources, { ...options, paths: sourcesByName(projectFolders()) });
+}
+
+/** The type of the object in a member expression. oxlint gives no types to a plugin. */
+function typeOfObject(file, { range: [, end] }) {
+  program ??= createProgram();
+  const find = (node) => (ts.isPropertyAccessExpression(node) && node.end === end ? node : ts.forEachChild(node, find));
+  const checker = program.getTypeChecker();
+  return checker.getNonNullableType(checker.getTypeAtLocation(find(program.getSourceFile(file)).expression));
+}
+
 /**
  * Forbids `slice()` on bytes. It copies a `Uint8Array` but returns a view of a `Buffer`, and any `Uint8Array` may be a
  * `Buffer`.
@@ -232,17 +252,24 @@ const noByteSlice = {
     messages: { slice: 'slice() of a Buffer shares its memory: use copyBytes() for a copy, or subarray() for a view.' },
   },
   create(context) {
-    const { program, esTreeNodeToTSNodeMap } = context.sourceCode.parserServices;
-    const checker = program.getTypeChecker();
     return {
       'CallExpression > MemberExpression.callee[property.name="slice"]'(node) {
-        const type = checker.getNonNullableType(checker.getTypeAtLocation(esTreeNodeToTSNodeMap.get(node.object)));
+        const type = typeOfObject(context.filename, node);
         const types = type.isUnion() ? type.types : [type];
         if (types.some((each) => ['Uint8Array', 'Buffer'].includes(each.getSymbol()?.name)))
           context.report({ node, messageId: 'slice' });
       },
     };
   },
+};
+
+/** Its options are `{ selector, message }`, one for each forbidden kind of node. */
+const noRestrictedSyntax = {
+  meta: { type: 'problem', schema: false },
+  create: (context) =>
+    Object.fromEntries(
+      context.options.map(({ selector, message }) => [selector, (node) => context.report({ node, message })]),
+    ),
 };
 
 const MAX_LINE_LENGTH = 120;
@@ -267,5 +294,11 @@ const commentLength = {
 
 export default {
   meta: { name: 'lol' },
-  rules: { layering, 'no-cycle': noCycle, 'no-byte-slice': noByteSlice, 'comment-length': commentLength },
+  rules: {
+    layering,
+    'no-cycle': noCycle,
+    'no-byte-slice': noByteSlice,
+    'no-restricted-syntax': noRestrictedSyntax,
+    'comment-length': commentLength,
+  },
 };
