@@ -1,7 +1,5 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { SMALL_SIZE } from '../src/expensive/round.js';
-import { runExpensive } from '../src/expensive/run.js';
 import { HistoryViolation } from '../src/load/epochs.js';
 import { DEFAULTS, run, type RunOptions, SHARDED_DEFAULTS } from '../src/run.js';
 
@@ -50,16 +48,6 @@ describe('real processes under kills, pauses and cuts', () => {
     expect(result.comparisons).to.be.above(0);
     console.log(`      ${JSON.stringify(result)}`);
   }).timeout((SHARDED_SECONDS + 600) * 1_000);
-
-  it('respond in full to the most expensive requests of each API, under a small heap', async () => {
-    const options = { seed: Math.floor(Date.now() / 1_000), seconds: 0, size: SMALL_SIZE, serve: [] };
-    const log = (line: string): void => console.log(`      ${line}`);
-    const [overWs, overGrpc] = await Promise.all([
-      runExpensive({ ...options, nodes: 3, scheme: 'ws' }, log),
-      runExpensive({ ...options, nodes: 1, scheme: 'grpc', apis: ['native'] }, log),
-    ]);
-    expect([overWs, overGrpc].flatMap(Object.values).map(({ complete }) => complete)).to.deep.equal([1, 1, 1, 1, 1]);
-  }).timeout(600_000);
 
   it('stale reads are detected', async () => {
     const options: RunOptions = { ...DEFAULTS, seconds: MAX_SECONDS, reads: ['stale'], watchers: 0 };

@@ -1,4 +1,4 @@
-// A node in a process of its own, over WebSockets and RocksDB; see flow-control.system.ts. Ends when its parent does.
+// A node in a process of its own, over WebSockets and RocksDB; see flow-control.release.ts. Ends with its parent.
 import {
   type AppliedCommand,
   type ConsensusOptions,
