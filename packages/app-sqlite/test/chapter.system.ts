@@ -14,9 +14,9 @@ describe('docs/sqlite.md', function () {
     try {
       symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
       for (const [, name, code] of readFileSync(`${ROOT}docs/sqlite.md`, 'utf8').matchAll(
-        /^\/\/ (\w+)\.mts\n([^]*?)^```/gm,
+        /^\/\/ ([\w-]+)\.mts\n([^]*?)^```/gm,
       ))
-        writeFileSync(path.join(cwd, `${name}.mjs`), transformSync(code!, { loader: 'ts' }).code);
+        writeFileSync(path.join(cwd, `${name}.mjs`), transformSync(code!, { loader: 'ts', target: 'node20' }).code);
       const outputOf = async (name: string): Promise<string> =>
         (
           await run(process.execPath, [`${name}.mjs`], { cwd, env: { ...process.env, FORCE_COLOR: '0' } })
@@ -25,6 +25,7 @@ describe('docs/sqlite.md', function () {
       expect(await outputOf('bank')).to.equal('bert has 60');
       expect(await outputOf('recover')).to.match(/^the backup ends at entry [1-9]/);
       expect(await outputOf('drizzle')).to.equal("{ id: 1, name: 'anna' }");
+      expect(await outputOf('drizzle-versions')).to.equal("{ id: 2, name: 'bert', email: null }");
       expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
     } finally {
       rmSync(cwd, { recursive: true });

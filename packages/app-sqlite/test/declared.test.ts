@@ -31,6 +31,33 @@ describe('a declared app in SQLite', () => {
     );
   });
 
+  it("fails a test's deploy if the previous version uses the new table of Drizzle", async () => {
+    const columns = () => ({ seat: integer().primaryKey() });
+    const schema = 'CREATE TABLE tickets (seat INTEGER PRIMARY KEY);';
+    const change = 'ALTER TABLE tickets ADD note TEXT';
+    const stateOf = (sql: string) => sqlite(sql, (db) => drizzle(db as never));
+    const first = (tickets = sqliteTable('tickets', columns())) =>
+      defineApp({
+        name: 'box',
+        state: stateOf(schema),
+        commands: { buy: (db, seat: number) => void db.insert(tickets).values({ seat }).run() },
+      });
+    const edited = first(sqliteTable('tickets', { ...columns(), note: text() }));
+    const second = (previous: typeof edited) =>
+      defineApp({
+        ...edited,
+        version: 2,
+        previous,
+        state: stateOf(schema + change),
+        migrate: (db) => void db.run(change),
+      });
+    await using cluster = await testCluster(first(), OPTIONS);
+    for (let seat = 1; seat <= 6; seat++) await cluster.commands.buy(seat);
+    expect(await failure(cluster.deploy(second(edited)))).to.match(/buy\(1\).*no column named note.*Drizzle/s);
+    const upgraded = await cluster.deploy(second(first()));
+    await upgraded.commands.buy(7);
+  });
+
   it('may keep a statement in a variable, while its database is replaced', async () => {
     let add: (() => RunResult) | undefined;
     const app = defineApp({

@@ -147,7 +147,7 @@ describe('statements in the worker thread', function () {
     machine.tryMigration(machine.latest);
     expect(await beforeTrial).to.deep.equal([[1]]);
     const beforeMigration = twice(test, 'SELECT 1');
-    machine.upgradeTo(machine.latest.manifest);
+    machine.upgradeTo(machine.latest.manifest, 1);
     expect(await beforeMigration).to.equal('UNAVAILABLE');
   });
 

@@ -63,6 +63,25 @@ export interface DatabaseState {
   readonly '~database': true;
 }
 
+/** A timer or an effect that waits or has failed, as `migrate` sees it. */
+export interface PendingTask {
+  /** The id of the timer, or the key of the effect. It does not change. */
+  readonly key: string;
+  readonly kind: 'timer' | 'effect';
+  /** The name of the command or effect. */
+  readonly name: string;
+  /** A copy. Only `rewrite` changes the task. */
+  readonly input: unknown;
+  rewrite(change: { readonly name?: string; readonly input?: unknown }): void;
+  drop(): void;
+}
+
+/** The last argument of `migrate`. */
+export interface MigrationContext {
+  /** On shards: those of the shard key. */
+  readonly tasks: Iterable<PendingTask>;
+}
+
 /** The argument of `defineApp`. */
 export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends string, QueryName extends string, Old> {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
@@ -87,7 +106,9 @@ export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends strin
    */
   readonly migrate?: (
     old: NoInfer<Old>,
-    ...database: NoInfer<S> extends DatabaseState ? [database: NoInfer<S>] : []
+    ...rest: NoInfer<S> extends DatabaseState
+      ? [database: NoInfer<S>, context: MigrationContext]
+      : [context: MigrationContext]
   ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
 

@@ -11,7 +11,7 @@ export interface Version {
   readonly app: DeclaredApp;
   readonly manifest: Manifest;
   readonly previous: Version | ClassVersion | undefined;
-  readonly migrate: ((old: never, database?: unknown) => unknown) | undefined;
+  readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
 }
 
 type Definition = AppDefinition<

@@ -7,6 +7,8 @@ export type {
   Context,
   DatabaseState,
   DeclaredApp,
+  MigrationContext,
+  PendingTask,
   QueryContext,
   StateOf,
 } from './declaration.js';

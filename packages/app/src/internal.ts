@@ -10,6 +10,7 @@ export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, encodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
+export { TaskDraft } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
 export { decode, encode } from './state/codec.js';

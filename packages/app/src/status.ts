@@ -5,6 +5,11 @@ export interface AppStatus {
   readonly name: string;
   /** The version in force; 0 while the class app before it runs. */
   readonly version: number;
+  /**
+   * Only if the code has `previous`: the oldest version that a member may still need. The code can drop older ones,
+   * unless a backup needs them. `raftctl compact` raises it.
+   */
+  readonly oldestVersionNeeded?: number;
   /** Why the last migration has failed. The old version stays in force, and the leader tries again. */
   readonly upgradeError: string | undefined;
   /** The number of timers that have not fired. */

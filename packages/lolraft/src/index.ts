@@ -22,6 +22,8 @@ export {
   type Failure,
   type Key,
   type Lead,
+  type MigrationContext,
+  type PendingTask,
   type QueryContext,
   type Range,
   type Run,

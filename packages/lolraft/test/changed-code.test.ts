@@ -24,7 +24,7 @@ describe('a node whose replay differs', () => {
     return node;
   }
 
-  it('keeps the new results for good if the operator does what its message says', async () => {
+  it('keeps the new results for good by a snapshot without repair', async () => {
     const first = await run(0);
     await first.commands.add(10);
     // Unlike close, this takes no snapshot.
@@ -32,12 +32,12 @@ describe('a node whose replay differs', () => {
     await first.close();
 
     const refusing = await run(1);
-    await nodes.logged('set consensus.repair to false, and then take a snapshot on this node');
+    await nodes.logged('raftctl keep');
     expect(nodes.hasLogged('During development, delete the data folder')).to.equal(true);
     await refusing.close();
 
     const accepting = await run(1, false);
-    await nodes.logged('To keep the new results, take a snapshot');
+    await nodes.logged('it goes on serving');
     await accepting.raft.takeSnapshot();
     expect(await accepting.commands.add(10)).to.equal(18);
     await accepting.close();

@@ -456,6 +456,20 @@ export class RaftClient implements AsyncDisposable {
     return { index: response.index, size: response.size };
   }
 
+  /** @internal For `raftctl compact`: see `TakeSnapshotRequest.compact`. */
+  async compactLog(endpoint: string, options: CallerOptions = {}): Promise<void> {
+    await this.#toNode({ type: 'takeSnapshot', group: this.#options.group, compact: true }, endpoint, options);
+  }
+
+  /** @internal For `raftctl keep`: see `TransferLeadershipRequest.keep`. */
+  async keepState(target: NodeId, options: CallerOptions = {}): Promise<void> {
+    await this.#toLeader(
+      { type: 'transferLeadership', group: this.#options.group, target, keep: true },
+      options,
+      false,
+    );
+  }
+
   /**
    * Streams the newest snapshot of the node at `endpoint`, as a file that a new cluster can start from. Throws if the
    * connection breaks. Restart from the beginning then, because the newest snapshot may have changed.

@@ -173,6 +173,7 @@ export type {
   PendingStatus,
   DiskStatus,
   NodeStatus,
+  AppVersions,
   DivergenceStatus,
   ChangedSetting,
 } from './model/service.js';

@@ -24,7 +24,7 @@ groups:
           severity: critical
         annotations:
           summary: The replica of group {{ $labels.group }} on {{ $labels.instance }} differs or has differed
-          description: Its log says from which index on, and whether it is repaired. Clients may have got wrong results. See docs/comparison.md.
+          description: Its log says from which index on, and whether it waits for raftctl keep. A waiting replica cannot compact its log, so its disk fills. See docs/comparison.md.
       - alert: LolRaftStorageFull
         expr: lol_raft_storage_full == 1
         for: 1m

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { freePort, until } from '@lolraft/tool-process-kit';
+import { sqlite } from '@lolraft/app-sqlite';
+import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -92,6 +93,57 @@ describe('raftctl and a declared app', function () {
     await raftctl('add', 'n4', members.n4, '--endpoints', address);
     expect(await added.commands.add()).to.equal(3);
     expect(added.raft.status().role).to.equal('follower');
+  });
+
+  it('keep ends the wait of SQLite nodes whose rows differ, which a rollback does not', async () => {
+    await prepareSqlite();
+    const members = { n1: address, n2: `ws://127.0.0.1:${await freePort()}` };
+    const open = (id: string, fee: number) => {
+      const bank = defineApp({
+        name: 'bank',
+        state: sqlite('CREATE TABLE payments (cents)'),
+        commands: { pay: (db) => void db.prepare('INSERT INTO payments VALUES (?)').run(100 + fee) },
+        queries: { payments: (db) => db.prepare('SELECT cents FROM payments').all() },
+      });
+      const options = { sqlite: SQLITE_BINDING, endOnSignals: false, timeout: 60_000, log: () => undefined };
+      return start({ id, members, app: bank, folder: path.join(folder, id), ...options });
+    };
+    const fees = { n1: 20, n2: 30 } as Record<string, number>;
+    const nodes = await Promise.all([open('n1', 20), open('n2', 30)]);
+    try {
+      await nodes[0].commands.pay();
+      const odd = await until(() => nodes.find(({ raft }) => raft.status().divergence?.repairing), 'a node stops');
+      const leader = nodes.find((node) => node !== odd)!;
+      expect(odd.raft.status().divergence?.message).to.include('other results than the leader');
+      await odd.close();
+      await using again = await open(odd.id, fees[leader.id]!);
+      await until(() => again.raft.status().divergence?.repairing, 'the difference is found again');
+      await until(() => again.raft.status().leader === leader.id, 'the leader');
+      expect((await raftctl('keep', leader.id, '--endpoints', address)).stdout).to.include(`the state of ${leader.id}`);
+      await raftctl('transfer', again.id, '--endpoints', address);
+      expect(await again.queries.payments()).to.deep.equal([{ cents: 100 + fees[leader.id]! }]);
+      await raftctl('status', '--endpoints', address);
+    } finally {
+      await Promise.all(nodes.map((node) => node.close()));
+    }
+  });
+
+  it('compact lets the code drop its previous version', async () => {
+    const open = (code: typeof app) =>
+      start({ id: 'n1', members: { n1: address }, app: code, folder, endOnSignals: false, log: () => undefined });
+    const ctl = async (command: string) => (await raftctl(command, '--endpoints', address)).stdout;
+    await using first = await open(app);
+    await first.commands.add();
+    await first.raft.shutdown();
+    await using second = await open(defineApp({ ...app, version: 2, previous: app }));
+    await until(async () => (await second.status()).version === 2, 'the upgrade');
+    expect((await second.status()).oldestVersionNeeded).to.equal(1);
+    expect(await ctl('status')).to.include('the code must keep the versions from 1 on');
+    expect(await ctl('compact')).to.include('no node needs a version of the app before 2');
+    expect((await second.status()).oldestVersionNeeded).to.equal(2);
+    await second.raft.shutdown();
+    await using third = await open(defineApp({ ...app, version: 2 }));
+    expect(await third.commands.add()).to.equal(2);
   });
 
   it('snapshot save warns if the replica differs', async () => {

@@ -108,6 +108,7 @@ export class KvsApp implements RaftApp {
   readonly comparison: AppComparison = {
     format: 'kvs 2',
     repair: true,
+    byMajority: true,
     lostResponse: LOST_RESPONSE,
     state: () => {
       const view = this.#store.clone();

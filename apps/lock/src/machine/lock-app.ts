@@ -39,7 +39,12 @@ export interface LockAppOptions {
 /** The lock service's state machine as the app of a Raft group. */
 export class LockApp implements RaftApp {
   /** Change `format` if a result, or the encoding of a state, changes by a single byte. */
-  readonly comparison: AppComparison = { format: 'lock 1', repair: true, state: () => this.snapshot() };
+  readonly comparison: AppComparison = {
+    format: 'lock 1',
+    repair: true,
+    byMajority: true,
+    state: () => this.snapshot(),
+  };
   readonly #onEvents: LockListener;
   readonly #slices: () => Pick<TimeSlicer, 'areDue' | 'pause'>;
   #store = Store.empty();

@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './members/change-commands.js';
 import { initCommand } from './members/init-command.js';
+import { compactCommand } from './compact-command.js';
+import { keepCommand } from './keep-command.js';
 import { statusCommands } from './status-commands.js';
 import { metricsCommand } from './metrics-command.js';
 import { planCommands } from './members/plan-commands.js';
@@ -24,5 +26,7 @@ export function onlineCommands(calls: Calls): Command[] {
     versionCommand(calls),
     shardsCommand(calls),
     snapshotCommand(calls),
+    compactCommand(calls),
+    keepCommand(calls),
   ];
 }

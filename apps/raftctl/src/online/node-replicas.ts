@@ -14,10 +14,11 @@ export type AtNode = (run: InReplica, count?: number) => Promise<readonly Settin
 export async function forNodes<T>(
   call: OnlineCall,
   id: string | undefined,
-  use: (id: string, atNode: AtNode) => Promise<T>,
+  use: (id: string, atNode: AtNode, groups: readonly string[]) => Promise<T>,
 ): Promise<T[]> {
   const { nodes, map } = await findNodes(call, id);
-  if (map === undefined) return Promise.all(nodes.map((node) => use(node.id, (run) => run(call.client, node.address))));
+  if (map === undefined)
+    return Promise.all(nodes.map((node) => use(node.id, (run) => run(call.client, node.address), node.groups)));
   const clients = new GroupClients(call.connection);
   const atHost = async ({ id: host, address, groups }: ServiceNode, run: InReplica, count = Infinity) => {
     const results: (readonly Setting[])[] = [];
@@ -40,7 +41,7 @@ export async function forNodes<T>(
     );
   };
   try {
-    return await Promise.all(nodes.map((node) => use(node.id, (run, count) => atHost(node, run, count))));
+    return await Promise.all(nodes.map((node) => use(node.id, (run, count) => atHost(node, run, count), node.groups)));
   } finally {
     await clients.close();
   }

@@ -1,4 +1,5 @@
 import type { Connection } from './binding.js';
+import { digestChange } from './row-digest.js';
 import { type TableInfo, tablesOf } from './schema.js';
 import { quoteName } from './tokens.js';
 
@@ -14,8 +15,8 @@ const SEQUENCE_ERROR = `a table with AUTOINCREMENT takes no more rows once an id
 const MAX_ROW_BYTES = 64 * 1024 * 1024;
 export const ROW_SIZE_ERROR = 'a row may have 64 MiB at most';
 
-/** Creates temporary triggers that refuse rows beyond the limits. `position` makes their names unique. */
-export function enforceLimits(connection: Connection, table: TableInfo, position: number, hasSequence: boolean): void {
+/** Creates temporary triggers that limit and digest the changed rows. `position` makes their names unique. */
+export function watchRows(connection: Connection, table: TableInfo, position: number, hasSequence: boolean): void {
   const { name, rowid } = table;
   const target = `main.${quoteName(name)}`;
   const refuse = (condition: string, message: string): string =>
@@ -25,8 +26,13 @@ export function enforceLimits(connection: Connection, table: TableInfo, position
       `CREATE TEMP TRIGGER _lol_${timing}_${event}_${position} ${timing} ${event} ON ${target} BEGIN ${body} END`,
     );
   const checkRowid = rowid === undefined ? '' : refuse(`new.${rowid} = ${MAX_ROWID}`, ROWID_ERROR);
-  for (const event of ['INSERT', 'UPDATE'])
-    create('AFTER', event, checkRowid + refuse(isTooLarge(table, 'new.'), ROW_SIZE_ERROR));
+  for (const event of ['INSERT', 'UPDATE'] as const)
+    create(
+      'AFTER',
+      event,
+      checkRowid + refuse(isTooLarge(table, 'new.'), ROW_SIZE_ERROR) + digestChange(table, position, event),
+    );
+  create('AFTER', 'DELETE', digestChange(table, position, 'DELETE'));
   if (!hasSequence || rowid === undefined) return;
   const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
   const ids = [`new.${rowid}`, sequence, `SELECT max(${rowid}) FROM ${target}`];

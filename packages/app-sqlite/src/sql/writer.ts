@@ -9,8 +9,9 @@ import { asAppError, refused } from './errors.js';
 import { checkFullTextOptions } from './full-text-options.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
+import { hashRow } from './row-digest.js';
 import {
-  enforceLimits,
+  watchRows,
   hasVirtualValues,
   indexLargeRows,
   MAX_ROWID,
@@ -63,7 +64,8 @@ export class Writer {
     this.connection = connection;
     this.#functions = new Functions(module, connection, refused);
     this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
-    connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
+    connection.define('_lol_hash', true, hashRow);
+    connection.exec('CREATE TEMP TABLE _lol_command (id INTEGER PRIMARY KEY, digest INTEGER)');
     this.#adoptSchema();
   }
 
@@ -91,6 +93,11 @@ export class Writer {
     // Virtual tables have cached the options that the migration set.
     this.connection.exec('PRAGMA writable_schema = RESET');
     this.#adoptSchema();
+  }
+
+  /** The digest of the rows that the last command has changed. */
+  get rowDigest(): number {
+    return Number(this.connection.all('SELECT digest FROM _lol_command')[0]?.[0]);
   }
 
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {
@@ -170,7 +177,7 @@ export class Writer {
 
   #enter(mode: Call['mode'], environment: Environment): Call {
     // This gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands.
-    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_reset VALUES (0)');
+    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_command VALUES (0, 0)');
     this.#functions.use(environment);
     return this.#database.enter({ mode, environment });
   }
@@ -197,7 +204,7 @@ export class Writer {
     this.#largeRowChecks = tables.filter(hasVirtualValues).map(selectLargeRow);
     for (const [position, table] of tables.entries()) {
       const hasSequence = objects.some(([, name, sql]) => name === table.name && hasWord(sql, 'autoincrement'));
-      if (!table.isShadow) enforceLimits(connection, table, position, hasSequence);
+      if (!table.isShadow) watchRows(connection, table, position, hasSequence);
     }
   }
 

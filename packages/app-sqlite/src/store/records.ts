@@ -9,6 +9,8 @@ import { hasTable } from '../sql/schema.js';
 const FORMAT = 1;
 /** Before each response: its index as a double, and its length. */
 const HEAD_BYTES = 12;
+/** The digest of a command's rows follows as a response with the negated index, which older builds ignore. */
+const DIGEST_BYTES = 4;
 const TABLES = [
   'CREATE TABLE _lol_state (id INTEGER PRIMARY KEY, json TEXT NOT NULL, checksum INTEGER NOT NULL)',
   'CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL)',
@@ -74,15 +76,19 @@ export function saveResponses(
   connection: Connection,
   commands: readonly AppliedCommand[],
   responses: readonly Uint8Array[],
+  changes: ReadonlyMap<number, number>,
 ): void {
-  const bytes = Buffer.allocUnsafe(responses.reduce((sum, { length }) => sum + HEAD_BYTES + length, 0));
+  const bytes = Buffer.allocUnsafe(
+    responses.reduce((sum, { length }) => sum + 2 * HEAD_BYTES + length + DIGEST_BYTES, 0),
+  );
   let offset = 0;
   let index = 0;
   for (const [position, response] of responses.entries()) {
     ({ index } = commands[position] as AppliedCommand);
     offset = bytes.writeUInt32LE(response.length, bytes.writeDoubleLE(index, offset));
     bytes.set(response, offset);
-    offset += response.length;
+    offset = bytes.writeUInt32LE(DIGEST_BYTES, bytes.writeDoubleLE(-index, offset + response.length));
+    offset = bytes.writeUInt32LE(changes.get(index) ?? 0, offset);
   }
   connection.run('INSERT INTO _lol_responses VALUES (?, ?, ?)', BigInt(index), bytes, crc32(bytes));
 }
@@ -91,13 +97,19 @@ export function deleteResponses(connection: Connection, upTo: number): void {
   connection.run('DELETE FROM _lol_responses WHERE last_index <= ?', BigInt(upTo));
 }
 
-/** @throws {CorruptionError} */
-export function readResponses(connection: Connection, commands: readonly AppliedCommand[]): Uint8Array[] {
+/** @param changes gets the stored digests of rows. @throws {CorruptionError} */
+export function readResponses(
+  connection: Connection,
+  commands: readonly AppliedCommand[],
+  changes: Map<number, number>,
+): Uint8Array[] {
   let row = new Map<number, Uint8Array>();
   return commands.map(({ index }) => {
     if (!row.has(index)) row = readRow(connection, index);
     const response = row.get(index);
     if (response === undefined) throw new CorruptionError(`the response to entry ${index} is missing or damaged`);
+    const digest = row.get(-index);
+    if (digest !== undefined) changes.set(index, Buffer.from(digest).readUInt32LE());
     return response;
   });
 }

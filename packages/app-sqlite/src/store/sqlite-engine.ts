@@ -64,6 +64,8 @@ export class SqliteEngine implements Engine {
   readonly #lockWait: LockWait;
   readonly #log: (line: string) => void;
   readonly #slowLoggedAt = new Map<string, number>();
+  /** By index: the digests of the rows that the commands of the last batch have changed. */
+  readonly #changes = new Map<number, number>();
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
   #needsDate = false;
   #bytesSinceCheckpoint = 0;
@@ -160,7 +162,8 @@ export class SqliteEngine implements Engine {
       applied: {
         position: () => store.position,
         responses: (commands) => {
-          const responses = store.recover(() => readResponses(store.writer.connection, commands));
+          this.#changes.clear();
+          const responses = store.recover(() => readResponses(store.writer.connection, commands, this.#changes));
           this.#count(commands, responses);
           return responses;
         },
@@ -180,7 +183,12 @@ export class SqliteEngine implements Engine {
   }
 
   apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]> {
+    this.#changes.clear();
     return this.#continue({ commands, responses: [], isOneByOne: false });
+  }
+
+  changesOf(index: number): number | undefined {
+    return this.#changes.get(index);
   }
 
   #continue(batch: Batch): MaybePromise<Uint8Array[]> {
@@ -243,6 +251,7 @@ export class SqliteEngine implements Engine {
         const command = batch.commands[next] as AppliedCommand;
         commands.push(command);
         store.file?.applying.fill(command.index);
+        this.#changes.set(command.index, 0);
         responses.push(machine.apply(command));
         // A migration may follow a pause, and must begin its own transaction.
         if (isAlone || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
@@ -285,7 +294,7 @@ export class SqliteEngine implements Engine {
     writer.open();
     if (this.#recordedIndex !== undefined) deleteResponses(connection, this.#recordedIndex);
     saveTasks(connection, tasks, changedTasks);
-    saveResponses(connection, commands, responses);
+    saveResponses(connection, commands, responses, this.#changes);
     saveState(connection, { position, meta, tasks });
     writer.commit();
     this.#recordedIndex = undefined;
@@ -309,6 +318,7 @@ export class SqliteEngine implements Engine {
       end: () => {
         try {
           transaction.end();
+          if (mode === 'write') this.#changes.set(environment.index ?? 0, this.#store.writer.rowDigest);
         } catch (error) {
           if (mode === 'read' && isDiskError(error))
             throw new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied');

@@ -2,6 +2,7 @@ import { type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@l
 import type { Machine } from '../machine/machine.js';
 import type { Operation } from '../machine/messages.js';
 import type { Requests } from './requests.js';
+import type { Workers } from './workers.js';
 
 /** The clock of timers, retries and cron jobs. */
 export interface AppClock extends Clock {
@@ -15,6 +16,7 @@ export interface AppClock extends Clock {
 export interface Leader {
   readonly machine: Machine;
   readonly requests: Requests;
+  readonly workers: Workers;
   readonly host: AppHost;
   readonly clock: AppClock;
   readonly log: (line: string) => void;

@@ -9,14 +9,18 @@ export interface Description extends Manifest {
   readonly start: string;
   /** See `Engine.build`. */
   readonly sqlite?: string | undefined;
+  /** See `AppVersions`. Older builds do not report it. */
+  readonly oldestNeeded?: number;
 }
 
 /** The description is undefined if the member does not respond, or runs another kind of app. */
 export type Member = readonly [id: string, code: Description | undefined];
 
 /** See `RaftApp.describeCode`. Call it once for each start. */
-export function newDescription(manifest: Manifest, sqlite?: string): Uint8Array {
-  return Buffer.from(JSON.stringify({ ...manifest, start: randomUUID(), sqlite } satisfies Description));
+export function newDescription(manifest: Manifest, sqlite?: string): (oldestNeeded: number) => Uint8Array {
+  const start = randomUUID();
+  return (oldestNeeded) =>
+    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded } satisfies Description));
 }
 
 export async function describeMembers(host: AppHost): Promise<Member[]> {

@@ -22,6 +22,7 @@ import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { newDescription } from './members.js';
+import { versionsInUse } from './needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
 import { Upgrader } from './upgrade.js';
@@ -90,6 +91,7 @@ export class Replica {
         return Array.isArray(responses) ? notify(responses) : responses.then(notify);
       },
       queryWithDeadline: (request, timeLeft) => this.requests.query(request, timeLeft),
+      comparison: { ...port.comparison, changesOf: (index) => engine.changesOf(index) },
       durableState: engine.durableState,
       wantsSnapshot: () => (machine.usesEngine ? engine.wantsCheckpoint : machine.wantsSnapshot),
     };
@@ -119,7 +121,8 @@ export class Replica {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
       prepareEntry: (payload) => requests.prepare(payload),
-      describeCode: () => description,
+      describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded),
+      versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [watches.service],
       comparison: {
@@ -128,6 +131,7 @@ export class Replica {
         keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
         format: COMPARISON_FORMAT,
         repair: true,
+        version: () => machine.meta.manifest?.version ?? 0,
       },
     };
   }
@@ -163,15 +167,15 @@ export class Replica {
    * counts.
    */
   #warnOfOtherSource(): void {
-    const { meta, rules, latest } = this.machine;
-    if (this.#hasCheckedSource || meta.now < this.#startedAt) return;
+    const { meta, rules } = this.machine;
+    if (this.#hasCheckedSource || rules === undefined || meta.now < this.#startedAt) return;
     this.#hasCheckedSource = true;
-    const changed = rules === latest ? changedCommands(meta.manifest as Manifest, latest.manifest) : [];
+    const changed = changedCommands(meta.manifest as Manifest, rules.manifest);
     if (changed.length > 0)
       this.#options.log(
-        `this node runs version ${latest.app.version} with another source text of ${changed.join(', ')} ` +
+        `this node runs version ${rules.app.version} with another source text of ${changed.join(', ')} ` +
           'than the cluster has recorded. If a command behaves differently, go back and declare a new version: ' +
-          'the nodes would differ, and their majority would win',
+          'the nodes would differ',
       );
   }
 
@@ -188,12 +192,13 @@ export class Replica {
 
   #attach(host: AppHost): void {
     const { machine, requests } = this;
-    requests.clusterName = host.clusterName;
+    const { log, workers } = this.#options;
+    requests.host = host;
     this.watches.host = host;
     machine.attach(host);
-    if (machine.engine !== undefined) void watchBuilds(host, (builds) => (requests.builds = builds), this.#options.log);
+    if (machine.engine !== undefined) void watchBuilds(host, (builds) => (requests.builds = builds), log);
     host.onLeadership((term, signal) =>
-      this.#lead({ machine, requests, host, clock: this.#clock, log: this.#options.log, signal }, term),
+      this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal }, term),
     );
   }
 
@@ -201,7 +206,7 @@ export class Replica {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
-    const scheduler = new Scheduler(leader, workers, serves);
+    const scheduler = new Scheduler(leader, serves);
     this.scheduler = scheduler;
     this.#upgrader
       .run(leader)

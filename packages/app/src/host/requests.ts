@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { AppError, type RaftApp } from '@lolraft/raft-core';
+import { AppError, type AppHost, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, migrating, versionPending } from '../errors.js';
+import { encodeInitialState } from '../machine/initial-state.js';
 import type { Machine } from '../machine/machine.js';
 import {
   decodeRequest,
@@ -18,6 +19,7 @@ import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { storeState } from '../state/transaction.js';
 import type { AppStatus, EncodedFailure } from '../status.js';
+import { oldestVersionNeeded } from './needed-versions.js';
 
 /** One response lists at most this many failures, and stops after this many bytes of their inputs. */
 export const MAX_FAILURES = 100;
@@ -26,7 +28,7 @@ const MAX_FAILURE_BYTES = 256 * 1024;
 /** Turns client writes into log entries, and runs client queries. */
 export class Requests {
   /** Known once the group has started. */
-  clusterName: string | undefined;
+  host: AppHost | undefined;
   /** Why this node could not migrate its class app. The log of a class app cannot record that. */
   classError: () => string | undefined = () => undefined;
   /** See `AppStatus.sqlite`. */
@@ -71,7 +73,7 @@ export class Requests {
     const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
     // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
-    if (!manifest.commands.includes(name)) {
+    if (!manifest.commands.includes(name) || !Object.hasOwn(app.commands, name)) {
       if (request.version < app.version) throw unknownFunction('command', request, app);
       // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
       // command.
@@ -87,8 +89,8 @@ export class Requests {
     const { type, name, key } = request;
     if (type !== 'query') {
       this.checkNames(request);
-      const result = type === 'status' ? this.status() : listFailures(this.#machine.tasks.inOrder(FAILED));
-      return Buffer.from(encode(result, () => `the ${type}`));
+      if (type === 'status') return this.statusResponse();
+      return Buffer.from(encode(listFailures(this.#machine.tasks.inOrder(FAILED)), () => 'the failures'));
     }
     const app = this.#rules(request);
     if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
@@ -98,6 +100,16 @@ export class Requests {
     const now = Math.max(this.#date(), meta.now);
     const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine });
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
+  }
+
+  /** The status for a client, which has what the other members need too. */
+  statusResponse(counts?: Partial<AppStatus>): MaybePromise<Uint8Array> {
+    const status = { ...this.status(), ...counts };
+    const encoded = (value: AppStatus): Uint8Array => Buffer.from(encode(value, () => 'the status'));
+    if (this.#machine.latest.previous === undefined || this.host === undefined) return encoded(status);
+    return oldestVersionNeeded(this.#machine, this.host).then((oldest) =>
+      encoded({ ...status, oldestVersionNeeded: oldest }),
+    );
   }
 
   status(): AppStatus {
@@ -118,8 +130,9 @@ export class Requests {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
     if (init !== undefined) this.#machine.engine?.checkFirstEntry(this.#date());
+    const state = init && encodeInitialState(latest.app);
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
-    return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init }), input);
+    return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init, state }), input);
   }
 
   #classApp(): RaftApp {
@@ -134,10 +147,11 @@ export class Requests {
     const { name } = this.#machine.latest.app;
     if (app !== name)
       throw new AppError('WRONG_APP', `the client is for the app ${app.slice(0, 63)}, and this cluster runs ${name}`);
-    if (this.clusterName !== undefined && cluster !== this.clusterName)
+    const own = this.host?.clusterName ?? cluster;
+    if (cluster !== own)
       throw new AppError(
         'WRONG_CLUSTER',
-        `the client is for the cluster ${cluster.slice(0, 63)}, and this is the cluster ${this.clusterName}: ` +
+        `the client is for the cluster ${cluster.slice(0, 63)}, and this is the cluster ${own}: ` +
           'check its addresses and its option cluster',
       );
   }

@@ -2,13 +2,14 @@ import { AppError, type Timer } from '@lolraft/raft-core';
 import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage, errorStack } from '../errors.js';
-import type { Settlement } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, type Settlement } from '../machine/messages.js';
+import { taskError } from '../machine/task-draft.js';
 import { cronId, runKey } from '../machine/task-entries.js';
 import { encodeTaskInput, FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
 import { type Leader, writeEntry } from './leader.js';
-import type { Handler, Workers } from './workers.js';
+import type { Handler } from './workers.js';
 
 /** The maximum number of timer entries in flight. */
 const TIMER_CONCURRENCY = 256;
@@ -29,6 +30,8 @@ const MAX_STARTS = 9;
 const SUSPECT_DELAY = 10_000;
 /** A suspect may run for hours. After this many milliseconds, other tasks overtake the suspects that wait for it. */
 const LONG_SUSPECT = 60_000;
+/** Stands for a queue while the cluster version is raised. */
+const RAISE = 'raise';
 const BACKOFF = { min: 1_000, max: 300_000 };
 
 /** Milliseconds to wait after this many failures. */
@@ -43,7 +46,6 @@ function isSuspect({ starts = 0 }: Task): boolean {
 /** Fires the timers and runs the effects and cron jobs that are due, during one term of the leader. */
 export class Scheduler {
   readonly #leader: Leader;
-  readonly #workers: Workers;
   readonly #serves: ((key: string) => boolean) | undefined;
   readonly #startedAt: number;
   /** The ids of running tasks, by queue. */
@@ -54,15 +56,16 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
+  /** The date of the next attempt to raise the cluster version. */
+  #raiseAt = -Infinity;
   /** The start date of the running suspect, if any. */
   #suspectSince: number | undefined;
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
   /** @param serves on shards: whether this group has a key. It may also hold copies of the tasks of other groups. */
-  constructor(leader: Leader, workers: Workers, serves?: (key: string) => boolean) {
+  constructor(leader: Leader, serves?: (key: string) => boolean) {
     this.#leader = leader;
-    this.#workers = workers;
     this.#serves = serves;
     this.#startedAt = leader.clock.date();
     onAbort(leader.signal, () => this.#stop());
@@ -109,7 +112,7 @@ export class Scheduler {
 
   #scheduleCronJobs(now: number): void {
     if (this.#serves?.('') === false) return;
-    for (const [queue, { name, cron }] of this.#workers.handlers) {
+    for (const [queue, { name, cron }] of this.#leader.workers.handlers) {
       const id = cronId(name);
       if (cron === undefined || this.#runningIn(queue).has(id)) continue;
       const { schedule } = cron;
@@ -122,8 +125,8 @@ export class Scheduler {
 
   /** Returns the date at which the queue needs attention again. */
   #startQueue(queue: string, now: number): number {
-    if (queue === FAILED) return Infinity;
-    const handler = this.#workers.handlers.get(queue);
+    if (queue === FAILED || (queue === TIMERS && this.#raisesVersion(now))) return Infinity;
+    const handler = this.#leader.workers.handlers.get(queue);
     const running = this.#runningIn(queue);
     const due: Task[] = [];
     let next = Infinity;
@@ -135,6 +138,7 @@ export class Scheduler {
         break;
       }
       if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, now);
+      if (this.#awaitsMigration(task)) break;
       if (isSuspect(task)) {
         const waitsUntil =
           this.#suspectSince === undefined ? this.#startedAt + SUSPECT_DELAY : this.#suspectSince + LONG_SUSPECT;
@@ -152,6 +156,29 @@ export class Scheduler {
       this.#track(queue, task.id, isSuspect(task) ? work.finally(() => (this.#suspectSince = undefined)) : work);
     }
     return next;
+  }
+
+  /** During a deploy, a handler of the new code cannot take an input that only the version in force accepts. */
+  #awaitsMigration(task: Task): boolean {
+    const { latest, rules = latest } = this.#leader.machine;
+    if (rules === latest || task.kind !== 'effect' || !Object.hasOwn(latest.app.effects, task.name)) return false;
+    return taskError(latest.app, task) !== undefined && taskError(rules.app, task) === undefined;
+  }
+
+  get #derivesIds(): boolean {
+    return (this.#leader.host.logStatus?.().clusterVersion ?? 0) >= DERIVED_IDS_SINCE;
+  }
+
+  /** Raises the cluster version of a new cluster. Returns whether the timers wait for that. */
+  #raisesVersion(now: number): boolean {
+    const { host, machine } = this.#leader;
+    if (machine.meta.mayRaise !== true || host.raiseClusterVersion === undefined || this.#derivesIds) return false;
+    if (now >= this.#raiseAt) {
+      this.#raiseAt = now + MAX_SLEEP;
+      // If a member is absent or has an older build, timers fire as in that build until a later attempt succeeds.
+      this.#track(RAISE, '', Promise.allSettled([host.raiseClusterVersion(DERIVED_IDS_SINCE)]));
+    }
+    return this.#runningIn(RAISE).size > 0;
   }
 
   #warnOfMissingHandler(queue: string, { id, kind, name }: Task, now: number): number {
@@ -191,7 +218,13 @@ export class Scheduler {
   /** The leader checks the input, as it does for a client, so that no schema runs on the other nodes. */
   #fire({ id, key, name, input }: Task): Promise<unknown> {
     const { version, input: schemas } = (this.#leader.machine.rules as Version).app;
-    const entry = { type: 'fire', id, version, key: this.#serves && key } as const;
+    const entry = {
+      type: 'fire',
+      id,
+      version,
+      derivesIds: this.#derivesIds || undefined,
+      key: this.#serves && key,
+    } as const;
     if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);
     let output: string;
     try {
@@ -254,10 +287,9 @@ export class Scheduler {
     try {
       await new Promise((resolve, reject) => {
         onAbort(signal, () => reject(signal.reason as Error));
-        Promise.resolve(run(task.input, { key: runKey(task), attempt: task.attempts + 1, signal })).then(
-          resolve,
-          reject,
-        );
+        Promise.resolve(
+          run(task.input, { key: runKey(task), attempt: task.attempts + 1, signal }, this.#leader.machine.latest),
+        ).then(resolve, reject);
       });
       return undefined;
     } catch (error) {

@@ -2,7 +2,7 @@ import { waitFor } from '@lolraft/raft-core';
 import { backoff } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
-import { TIMERS } from '../machine/tasks.js';
+import { TaskDraft } from '../machine/task-draft.js';
 import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
@@ -20,11 +20,17 @@ const MAX_TRIALS = 9;
 /** The maximum number of log lines per term about members that the upgrade waits for. */
 const MAX_LINES = 100;
 
+interface MigrationError {
+  readonly message: string;
+  /** False if `migrate` has no part in it, so that a retry need not wait until all members have restarted. */
+  readonly isOfMigrate: boolean;
+}
+
 /** The result of a migration on a copy of the state. */
 interface Trial {
   /** The index of the entry that began the pause. The state does not change during a pause. */
   readonly pause: number | undefined;
-  readonly error: string | undefined;
+  readonly error: MigrationError | undefined;
   readonly milliseconds: number;
 }
 
@@ -127,9 +133,9 @@ export class Upgrader {
     const startedAt = host.clock.now();
     const isOutOfTrials = (pause?.trials ?? 0) > MAX_TRIALS;
     const error = isOutOfTrials
-      ? `${MAX_TRIALS} attempts of migrate have ended their process`
+      ? { message: `${MAX_TRIALS} attempts of migrate have ended their process`, isOfMigrate: true }
       : findMigrationError(leader);
-    if (isOutOfTrials) leader.log(`the old version stays in force: ${error ?? ''}`);
+    if (isOutOfTrials) leader.log(`the old version stays in force: ${error?.message ?? ''}`);
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
     return this.#trial;
   }
@@ -159,13 +165,12 @@ function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Mem
 }
 
 function newFailure(
-  { clock, machine }: Leader,
-  error: string,
+  { clock }: Leader,
+  { message: error, isOfMigrate }: MigrationError,
   members: readonly Member[],
   previous: UpgradeFailure | undefined,
 ): UpgradeFailure {
-  const starts =
-    findAwaitedCommand(machine) === undefined ? members.flatMap(([, code]) => code?.start ?? []) : undefined;
+  const starts = isOfMigrate ? members.flatMap(([, code]) => code?.start ?? []) : undefined;
   return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts };
 }
 
@@ -175,7 +180,8 @@ function newFailure(
  */
 async function amend(leader: Leader, inForce: Manifest): Promise<void> {
   const target = leader.machine.latest.manifest;
-  if (!(await writeEntry(leader, { type: 'upgrade', target }))) return;
+  const removes = missingFrom(target.commands, inForce.commands).length > 0 || undefined;
+  if (!(await writeEntry(leader, { type: 'upgrade', target, removes }))) return;
   const added = missingFrom(inForce.commands, target.commands);
   if (added.length > 0) leader.log(`these commands are new: ${added.join(', ')}`);
   const changed = changedCommands(inForce, target);
@@ -186,24 +192,23 @@ async function amend(leader: Leader, inForce: Manifest): Promise<void> {
     );
 }
 
-/** A command that the new version removes, and for which a timer waits. */
-function findAwaitedCommand({ meta, latest, tasks }: Leader['machine']): string | undefined {
-  const removed = missingFrom(latest.manifest.commands, meta.manifest?.commands ?? []);
-  for (const { name } of removed.length === 0 ? [] : tasks.inOrder(TIMERS)) if (removed.includes(name)) return name;
-  return undefined;
-}
-
-/** Tries the migration. If it fails, logs the error and returns its message. */
-export function findMigrationError({ machine, log }: Pick<Leader, 'machine' | 'log'>): string | undefined {
-  const { latest } = machine;
+/** Tries the migration, and checks the waiting timers and effects. Logs a failure, and returns it. */
+export function findMigrationError({
+  machine,
+  log,
+  workers,
+}: Pick<Leader, 'machine' | 'log'> & Partial<Leader>): MigrationError | undefined {
+  const { latest, rules, tasks } = machine;
+  const draft = new TaskDraft(tasks);
+  let isOfMigrate = true;
   try {
-    const command = findAwaitedCommand(machine);
-    if (command !== undefined) throw new Error(`timers wait for the command ${command}: keep it until they have fired`);
-    machine.tryMigration(latest);
+    machine.tryMigration(latest, draft);
+    isOfMigrate = draft.wasRead;
+    draft.check(latest.app, rules?.app, workers?.handles);
     return undefined;
   } catch (error) {
     const { name, version } = latest.manifest;
     log(`${name} cannot migrate to version ${version}, so the old version stays in force: ${errorStack(error)}`);
-    return errorMessage(error);
+    return { message: errorMessage(error), isOfMigrate };
   }
 }

@@ -2,9 +2,9 @@ import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolra
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { Cron } from 'croner';
 import type { DeclaredApp } from '../declaration.js';
-import { NAME, versionOf } from '../define-app.js';
+import { NAME, type Version, versionOf } from '../define-app.js';
 import { errorMessage } from '../errors.js';
-import { queueOf } from '../machine/tasks.js';
+import { queueOf, type Task } from '../machine/tasks.js';
 import { historyOf } from '../machine/versions.js';
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
@@ -82,7 +82,7 @@ export interface Background<A extends DeclaredApp> {
 /** The handler of one queue of tasks. */
 export interface Handler {
   readonly name: string;
-  readonly run: (input: string, run: Run) => unknown;
+  readonly run: (input: string, run: Run, latest: Version) => unknown;
   readonly attempts: number;
   readonly timeout: number;
   readonly concurrency: number;
@@ -100,6 +100,11 @@ const CRON_OPTIONS: OptionNames<CronOptions> = { attempts: true, timeout: true, 
 /** The longest delay of a timer of Node, in milliseconds. */
 const MAX_OPTION = 2 ** 31 - 1;
 
+/** The effects of the newest version that has this one. */
+function effectsWith(latest: Version, name: string): DeclaredApp['effects'] | undefined {
+  return historyOf(latest).findLast(({ app }) => Object.hasOwn(app.effects, name))?.app.effects;
+}
+
 /** The background work that a program has registered. */
 export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<A> {
   /** By the name of their queue. */
@@ -113,6 +118,8 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
     this.#app = app;
   }
 
+  readonly handles = (task: Task): boolean => this.handlers.has(queueOf(task));
+
   handle<N extends keyof A['effects'] & string>(
     name: N,
     handler: (input: EffectInput<A, N>, run: Run) => unknown,
@@ -120,12 +127,11 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   ): void {
     checkOptionNames('handle', options, EFFECT_OPTIONS, { only: true });
     checkFunction(`the handler of ${name}`, handler);
-    const version = historyOf(versionOf(this.#app)).findLast(({ app }) => Object.hasOwn(app.effects, name));
-    if (version === undefined)
+    if (effectsWith(versionOf(this.#app), name) === undefined)
       throw new InvalidArgumentError(`${this.#app.name} has no effect ${name}: add it to the effects of the app`);
     const { attempts = 10, timeout = 30_000, concurrency = 16 } = options;
-    const run = (input: string, attempt: Run): unknown =>
-      handler(checkInput(version.app.effects, name, decode(input)) as EffectInput<A, N>, attempt);
+    const run = (input: string, attempt: Run, latest: Version): unknown =>
+      handler(checkInput(effectsWith(latest, name) ?? {}, name, decode(input)) as EffectInput<A, N>, attempt);
     this.#add('effect', { name, run, attempts, timeout, concurrency });
   }
 

@@ -14,6 +14,8 @@ export interface CommandInfo {
   readonly seed: string;
   /** On shards: the key of the command. */
   readonly key: string | undefined;
+  /** The id of the timer that has fired, if the ids of new tasks derive from it. */
+  readonly timer?: string | undefined;
 }
 
 /** The context of one command. It collects the command's timers and effects, which count only if it succeeds. */
@@ -29,6 +31,8 @@ export class CommandScope {
   #undo: (() => void)[] | undefined;
   #randomBytes: Buffer | undefined;
   #blocks = 0;
+  /** For a timer's command: how many tasks of each kind and name it has added. */
+  #counts: Map<string, number> | undefined;
   #hasEnded = false;
 
   /** @param commands the names of the commands in force. */
@@ -40,7 +44,7 @@ export class CommandScope {
     this.context = {
       now: new Date(info.now),
       random: () => this.#random(6).readUIntBE(0, 6) / 2 ** 48,
-      uuid: () => this.#uuid(),
+      uuid: () => toUuid(this.#random(16)),
       after: (delay, command, input?: unknown) =>
         this.#addTimer(typeof delay === 'number' ? info.now + Math.ceil(delay) : NaN, command, input),
       at: (date, command, input?: unknown) => this.#addTimer(Number(date), command, input),
@@ -103,12 +107,17 @@ export class CommandScope {
     return bytes;
   }
 
-  #uuid(): string {
-    const bytes = this.#random(16);
-    // The version and the variant of RFC 9562.
-    bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
-    bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
-    return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  /**
+   * A timer fires again after a restore, and its tasks must then have the same ids. Its random numbers stay those of
+   * the entry, because a client may know the timer's id.
+   */
+  #newId(what: string): string {
+    const { timer } = this.#info;
+    if (timer === undefined) return toUuid(this.#random(16));
+    this.#checkOpen();
+    const count = (this.#counts ??= new Map<string, number>()).get(what) ?? 0;
+    this.#counts.set(what, count + 1);
+    return toUuid(createHash('sha256').update(`${timer} ${count} ${what}`).digest().subarray(0, 16));
   }
 
   #addTimer(due: number, name: string, input: unknown): string {
@@ -126,7 +135,7 @@ export class CommandScope {
   }
 
   #add(kind: Task['kind'], name: string, input: string, due: number): string {
-    const id = this.#uuid();
+    const id = this.#newId(`${kind} ${name}`);
     this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0 });
     return id;
   }
@@ -139,4 +148,11 @@ export class CommandScope {
     this.#change(id, undefined);
     return true;
   }
+}
+
+function toUuid(bytes: Buffer): string {
+  // The version and the variant of RFC 9562.
+  bytes[6] = ((bytes[6] as number) & 0x0f) | 0x40;
+  bytes[8] = ((bytes[8] as number) & 0x3f) | 0x80;
+  return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

@@ -81,6 +81,8 @@ export interface Engine {
   checkFirstEntry(now: number): void;
   /** Passes the commands to the machine, and stores all that they change. */
   apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]>;
+  /** See `AppComparison.changesOf`. */
+  changesOf(index: number): number | undefined;
   begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction;
   /**
    * Runs all steps or none. If the machine does not use the engine yet, the first step gets a new database.

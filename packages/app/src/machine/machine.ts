@@ -14,7 +14,7 @@ import {
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
-import { isSameVersion, type Manifest } from '../manifest.js';
+import { isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import { digestOf, type StoredState, storeState } from '../state/transaction.js';
 import type { CommandInfo } from './context.js';
@@ -26,10 +26,12 @@ import type {
   EngineOptions,
   Environment,
 } from './engine.js';
+import { decodeInitialState } from './initial-state.js';
 import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
 import { encodeResponse } from './response.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
+import { TaskDraft } from './task-draft.js';
 import { begin, dismiss, retry, schedule, settle } from './task-entries.js';
 import { Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
@@ -58,6 +60,10 @@ export class Machine implements Contents, EngineMachine {
   wantsSnapshot = false;
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
+  /** For the versions that this run has left: the index of the last entry that needs each. */
+  readonly usedUntil = new Map<number, number>();
+  /** The version of the first entry, if this run has applied it. */
+  firstVersion: number | undefined;
   readonly #runner: Runner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
   /** `#classHost` while the class app is in force; otherwise undefined. */
@@ -84,7 +90,7 @@ export class Machine implements Contents, EngineMachine {
   }
 
   resume(meta: Meta, tasks: Tasks): void {
-    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
+    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest, meta.unused);
     this.meta = meta;
     this.tasks = tasks;
     this.state = NO_STATE;
@@ -119,7 +125,7 @@ export class Machine implements Contents, EngineMachine {
     this.#class = hosted;
     this.hasClassData = classData !== undefined;
     ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
-    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
+    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest, meta.unused);
     this.#migrated = undefined;
     if (this.engine !== undefined && !this.usesEngine) await this.engine.clear();
   }
@@ -130,8 +136,8 @@ export class Machine implements Contents, EngineMachine {
     try {
       const contents = await readSnapshot(
         snapshot.read(),
-        async ({ manifest }) =>
-          (loader = await this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load(snapshot)),
+        async ({ manifest, unused }) =>
+          (loader = await this.engineOf(manifest && rulesFor(this.latest, manifest, unused).app)?.load(snapshot)),
         (items) => loader?.add(items),
       );
       await loader?.finish(contents.meta, contents.tasks);
@@ -191,7 +197,7 @@ export class Machine implements Contents, EngineMachine {
     const { header: entry, input } = decodeMessage<Entry>(payload);
     if (this.meta.manifest === undefined) {
       if (entry.init !== undefined)
-        this.initialize(entry.init, { now: entry.now, seed: `${entry.seed} schema`, index });
+        this.initialize(entry.init, { now: entry.now, seed: `${entry.seed} schema`, index }, entry.state);
       else if (this.#class === undefined) throw wrongCode(CLASS_DATA);
     }
     const behind = this.meta.now - entry.now;
@@ -235,7 +241,7 @@ export class Machine implements Contents, EngineMachine {
         this.#endPause(entry.failure ?? meta.upgradeFailure);
         return undefined;
       case 'upgrade':
-        this.#upgrade(entry.target);
+        this.#upgrade(entry, info.index);
         return undefined;
       default:
         throw new UnknownEntryError(`a declared app has written an entry of an unknown type: run a newer build of lol`);
@@ -261,14 +267,24 @@ export class Machine implements Contents, EngineMachine {
   #run(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
     const { app } = this.rules as Version;
     const { commands } = this.meta.manifest as Manifest;
+    this.use(name);
     const result = this.#runner.command({ app, commands, name, input, info, engine: this.engineOf(app) }, this);
     if (result instanceof AppError) return result;
+    if (this.meta.unused !== undefined)
+      for (const task of result.scope.changes?.values() ?? []) if (task?.kind === 'timer') this.use(task.name);
     this.state = result.state;
     result.scope.commit(() => {
       this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
       return this.meta.sequence;
     });
     return encodeResponse(result.response, this.#digest);
+  }
+
+  /** From now on, all code must have this command. @throws {AppError} `WRONG_CODE` if this code lacks it. */
+  use(command: string): void {
+    if (this.meta.unused?.includes(command) !== true) return;
+    this.meta = { ...this.meta, unused: missingFrom([command], this.meta.unused) };
+    this.rules = rulesFor(this.latest, this.meta.manifest as Manifest, this.meta.unused);
   }
 
   /** An entry that another version has prepared has no effect, and the leader writes it again. */
@@ -283,6 +299,7 @@ export class Machine implements Contents, EngineMachine {
         ? this.#run(task.name, entry.hasInput === true ? input : task.input, {
             ...info,
             now: Math.max(info.now, task.due),
+            timer: entry.derivesIds && task.id,
           })
         : new AppError('INVALID_INPUT', entry.error);
     if (!(result instanceof AppError)) return result;
@@ -294,15 +311,19 @@ export class Machine implements Contents, EngineMachine {
   // ---- versions ----
 
   /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
-  initialize(manifest: Manifest, environment: Environment = this.meta): void {
-    const { app } = rulesFor(this.latest, manifest);
+  initialize(manifest: Manifest, environment: Environment = this.meta, state?: Entry['state']): void {
+    const { app } = rulesFor(this.latest, manifest, this.meta.unused);
     const engine = this.engineOf(app);
     engine?.migrate([{ app, run: () => undefined }], environment, false);
-    this.#putInForce(manifest, engine === undefined ? storeState(app.state()) : NO_STATE);
+    if (engine !== undefined) this.#putInForce(manifest, NO_STATE);
+    else this.#putInForce(manifest, state ? decodeInitialState(state) : storeState(app.state()));
+    if (state !== undefined) this.meta = { ...this.meta, mayRaise: true };
+    this.wantsSnapshot = state === null;
+    this.firstVersion = manifest.version;
   }
 
   #putInForce(manifest: Manifest, state: StoredState): void {
-    this.rules = rulesFor(this.latest, manifest);
+    this.rules = rulesFor(this.latest, manifest, this.meta.unused);
     this.meta = { ...this.meta, manifest };
     this.state = state;
     this.#class = undefined;
@@ -314,45 +335,50 @@ export class Machine implements Contents, EngineMachine {
   }
 
   /** A late or repeated entry has no effect. */
-  #upgrade(target: Manifest): void {
-    const { manifest, pausedFor } = this.meta;
+  #upgrade({ target, removes }: Extract<Entry, { type: 'upgrade' }>, index: number): void {
+    const { manifest, pausedFor, unused = [] } = this.meta;
     if (manifest?.version === target.version) {
-      if (pausedFor !== undefined || !manifest.commands.every((name) => target.commands.includes(name))) return;
+      if (pausedFor !== undefined || (!removes && missingFrom(target.commands, manifest.commands).length > 0)) return;
+      this.meta = { ...this.meta, unused: missingFrom(missingFrom(unused, manifest.commands), target.commands) };
       this.#putInForce(target, this.state);
       this.#endPause(undefined);
-    } else if (pausedFor !== undefined && isSameVersion(pausedFor, target)) this.upgradeTo(target);
+    } else if (pausedFor !== undefined && isSameVersion(pausedFor, target)) this.upgradeTo(target, index);
   }
 
-  /** Migrates the state, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
-  upgradeTo(target: Manifest): void {
+  /** Migrates the state at the entry `index`, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
+  upgradeTo(target: Manifest, index: number): void {
     const rules = rulesFor(this.latest, target);
+    const draft = new TaskDraft(this.tasks);
     let state: StoredState;
     try {
-      state = this.#migrate(rules, false);
+      state = this.#migrate(rules, draft, false);
     } catch (error) {
       if (error instanceof StorageFailedError || error instanceof CorruptionError) throw error;
       throw wrongCode(
         `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
       );
     }
+    draft.commit();
+    this.usedUntil.set(this.meta.manifest?.version ?? 0, index);
+    this.meta = { ...this.meta, unused: undefined };
     this.#putInForce(target, state);
     this.#endPause(undefined);
     this.wantsSnapshot = true;
   }
 
   /** The state after a migration to `target`. The present state does not change. @throws whatever `migrate` throws. */
-  tryMigration(target: Version): StoredState {
-    return this.#migrate(target, true);
+  tryMigration(target: Version, draft = new TaskDraft(this.tasks)): StoredState {
+    return this.#migrate(target, draft, true);
   }
 
-  #migrate(target: Version, isTrial: boolean): StoredState {
+  #migrate(target: Version, draft: TaskDraft, isTrial: boolean): StoredState {
     const { manifest, pausedFor, pause, now } = this.meta;
     const isPaused = pausedFor?.version === target.manifest.version;
     if (isPaused && this.#migrated?.from === this.state) return this.#migrated.state;
     const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
     const engine = this.engineOf(target.app);
     if (engine !== undefined) {
-      const steps = databaseSteps(target, manifest?.version ?? 0, old).map(({ app, run }) => ({
+      const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ app, run }) => ({
         app,
         run: (database: unknown) => this.#runner.withoutPromises(isTrial, () => run(database)),
       }));
@@ -361,9 +387,10 @@ export class Machine implements Contents, EngineMachine {
       return NO_STATE;
     }
     const state = this.#runner.withoutPromises(isTrial, () =>
-      this.#runner.migrate(target, manifest?.version ?? 0, old),
+      this.#runner.migrate(target, manifest?.version ?? 0, old, draft),
     );
-    if (isPaused) this.#migrated = { from: this.state, state };
+    // Effects may end during the pause.
+    if (isPaused && !draft.wasRead) this.#migrated = { from: this.state, state };
     return state;
   }
 }

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
+import type { InitialState } from './initial-state.js';
 
 /**
  * Requests and log entries of a declared app have one layout: the bytes 0xFF 0x4C, the format, a header as JSON, a line
@@ -11,6 +12,9 @@ const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
 export const UNCHECKED = 0;
+
+/** The cluster version from which the command of a timer takes the ids of its tasks from the timer's id. */
+export const DERIVED_IDS_SINCE = 7;
 
 export interface Message<H> {
   readonly header: H;
@@ -38,6 +42,8 @@ export interface Stamp {
   readonly seed: string;
   /** The leader's code, if the leader has not seen a version in force. The first such entry sets the version. */
   readonly init?: Manifest | undefined;
+  /** With `init`, but not from older builds: the leader's initial state; null if it is large or a database. */
+  readonly state?: InitialState | null | undefined;
 }
 
 /** The result of one run of a handler. */
@@ -78,7 +84,8 @@ export type Operation = { readonly key?: string | undefined } & (
   /** The leader begins to try the migration. */
   | { readonly type: 'trial' }
   | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
-  | { readonly type: 'upgrade'; readonly target: Manifest }
+  /** `removes`: the version in force loses unused commands, which all members lack. */
+  | { readonly type: 'upgrade'; readonly target: Manifest; readonly removes?: true | undefined }
   | {
       readonly type: 'fire';
       readonly id: string;
@@ -86,6 +93,8 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly version: number;
       /** Whether the entry has the output of a schema, which replaces the timer's input. */
       readonly hasInput?: boolean | undefined;
+      /** See `DERIVED_IDS_SINCE`. */
+      readonly derivesIds?: true | undefined;
       /** Why the schema has refused the input. */
       readonly error?: string | undefined;
     }

@@ -1,5 +1,6 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
+import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
@@ -9,6 +10,7 @@ import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
+import type { TaskDraft } from './task-draft.js';
 import { migrate } from './versions.js';
 
 /** Each command decodes and encodes all non-table fields, which is slow above this many bytes. */
@@ -128,8 +130,8 @@ export class Runner {
   }
 
   /** See the function `migrate`. */
-  migrate(...call: Parameters<typeof migrate>): StoredState {
-    return this.guard(() => migrate(...call));
+  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): StoredState {
+    return this.guard(() => migrate(target, from, old, draft.context()));
   }
 
   /**

@@ -21,6 +21,13 @@ export interface Meta {
       }
     | undefined;
   readonly upgradeFailure?: UpgradeFailure | undefined;
+  /**
+   * Commands that were added to the version in force, and that no call or timer has named. A rollback may remove them.
+   * Older builds drop this field and the next, so neither is compared or affects a result.
+   */
+  readonly unused?: readonly string[] | undefined;
+  /** The cluster began on a build with `DERIVED_IDS_SINCE`, so its first timer raises the cluster version. */
+  readonly mayRaise?: true | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
   /** The sequence number of the last task. */
@@ -61,13 +68,15 @@ export function writeSnapshot(
   classSnapshot?: SnapshotSource,
   database?: SnapshotSource,
 ): SnapshotSource {
-  const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = meta;
+  const { manifest, pausedFor, pause, upgradeFailure, unused, mayRaise, now, sequence } = meta;
   const { fields, tables } = cloneState(state);
   const header: Header = {
     manifest,
     pausedFor,
     pause,
     upgradeFailure,
+    unused,
+    mayRaise,
     now,
     sequence,
     fields,

@@ -85,6 +85,10 @@ export class Tasks {
     this.setQueued(task, isQueued);
   }
 
+  isQueued(task: Task): boolean {
+    return this.#queues.get(queueOf(task))?.has(task) === true;
+  }
+
   /** Adds a stored task to its queue, or removes it. The queues are not replicated. */
   setQueued(task: Task, isQueued: boolean): void {
     const name = queueOf(task);

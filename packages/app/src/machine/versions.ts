@@ -1,5 +1,5 @@
 import { AppError } from '@lolraft/raft-core';
-import type { ClassVersion } from '../declaration.js';
+import type { ClassVersion, MigrationContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { synchronous } from '../errors.js';
 import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
@@ -29,9 +29,10 @@ const RESET_HINT = 'During development, you may delete the data folder instead';
 
 /**
  * The rules for a version that the log has put in force.
+ * @param unused commands that the code may lack: see `Meta.unused`.
  * @throws {AppError} `WRONG_CODE` if the code does not have them.
  */
-export function rulesFor(latest: Version, inForce: Manifest): Version {
+export function rulesFor(latest: Version, inForce: Manifest, unused: readonly string[] = []): Version {
   const { name, version } = inForce;
   const code = latest.manifest;
   if (name !== code.name)
@@ -47,7 +48,7 @@ export function rulesFor(latest: Version, inForce: Manifest): Version {
       `the data needs the rules of version ${version} of ${name}, ` +
         `and this code has only version ${code.version}: pass the declaration of version ${version} as previous`,
     );
-  const lacking = missingFrom(rules.manifest.commands, inForce.commands);
+  const lacking = missingFrom([...rules.manifest.commands, ...unused], inForce.commands);
   if (lacking.length > 0)
     throw wrongCode(
       `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them: ` +
@@ -71,6 +72,7 @@ export function migrate(
   target: Version,
   from: number,
   old: StoredState | { readonly classState: unknown },
+  context: MigrationContext,
 ): StoredState {
   let stored = 'classState' in old ? undefined : cloneState(old);
   for (const step of historyOf(target)) {
@@ -79,7 +81,7 @@ export function migrate(
     try {
       const input = 'classState' in old && transaction === undefined ? old.classState : transaction?.state;
       const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
-      const state = synchronous(step.migrate(input as never), 'migrate of', step.manifest.name);
+      const state = synchronous(step.migrate(input as never, context as never), 'migrate of', step.manifest.name);
       checkMigrated(step, before, state);
       stored = transaction === undefined ? storeState(state) : transaction.commit(state);
     } finally {
@@ -90,15 +92,16 @@ export function migrate(
 }
 
 /** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */
-export function databaseSteps(...[target, from, old]: Parameters<typeof migrate>): MigrationStep[] {
+export function databaseSteps(...[target, from, old, context]: Parameters<typeof migrate>): MigrationStep[] {
   const run = ({ previous, migrate: change, app }: Version, database: unknown): void => {
     const call = (input: unknown): void => {
-      for (const result of [change?.(input as never, database)].flat()) synchronous(result, 'migrate of', app.name);
+      for (const result of [change?.(input as never, database as never, context as never)].flat())
+        synchronous(result, 'migrate of', app.name);
     };
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
     else if (hasDatabase(previous.app)) call(database);
     else {
-      const transaction = new Transaction(migrate(previous, from, old), 'write');
+      const transaction = new Transaction(migrate(previous, from, old, context), 'write');
       try {
         call(transaction.state);
       } finally {

@@ -1,6 +1,6 @@
 import { UnknownEntryError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
-import type { Contents } from '../machine/snapshot.js';
+import type { Contents, Meta } from '../machine/snapshot.js';
 import type { Task } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -32,7 +32,7 @@ const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
 const CHARACTER_BYTES = 6;
 
-export interface PieceHeader {
+export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise'> {
   /** The version in force at the source. Undefined if it had none yet; then the piece is empty. */
   readonly manifest?: Manifest | undefined;
   /** See `Meta`. Neither `now` nor `sequence` may decrease for a key that moves. */
@@ -80,11 +80,11 @@ export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input'>): nu
 
 /** Encodes the first shard keys of a range, until the piece has more than `maxBytes`. `next` is the first key left. */
 export function writePiece(
-  { meta: { manifest, now, sequence }, state: { fields, tables }, tasks }: Contents,
+  { meta: { manifest, unused, mayRaise, now, sequence }, state: { fields, tables }, tasks }: Contents,
   range: ShardKeyRange,
   maxBytes: number,
 ): { readonly bytes: Uint8Array; readonly next?: string | undefined } {
-  const header: PieceHeader = { manifest, now, sequence, fields, tables: [...tables.keys()], range };
+  const header: PieceHeader = { manifest, unused, mayRaise, now, sequence, fields, tables: [...tables.keys()], range };
   const trees = [...tables.values()];
   const texts: string[] = [];
   let bytes = 0;

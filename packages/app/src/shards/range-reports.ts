@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
 import type { Replica } from '../host/replica.js';
 import { listFailures } from '../host/requests.js';
 import type { Message, Request } from '../machine/messages.js';
@@ -32,15 +32,15 @@ export function report(
   { machine: { tasks }, requests }: Replica,
   request: Message<Request>,
   held: readonly ShardKeyRange[],
-): Uint8Array {
+): MaybePromise<Uint8Array> {
   const { type, name } = request.header;
   const range = rangeOfReport(request);
   requests.checkNames(request.header);
   let result: unknown;
   if (type === 'failures') result = listFailures(tasksIn(tasks, FAILED, range));
   else if (type === 'locate') result = [...tasksIn(tasks, FAILED, range)].find(({ id }) => id === name)?.key;
-  else if (held.every(({ from, to }) => from === range.from && to === range.to)) result = requests.status();
-  else result = { ...requests.status(), ...countTasks(tasks, range) };
+  else if (held.every(({ from, to }) => from === range.from && to === range.to)) return requests.statusResponse();
+  else return requests.statusResponse(countTasks(tasks, range));
   return Buffer.from(encode(result, () => `the ${type}`));
 }
 

@@ -5,7 +5,8 @@ import { Replica } from '../host/replica.js';
 import type { Workers } from '../host/workers.js';
 import type { Machine } from '../machine/machine.js';
 import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED } from '../machine/messages.js';
-import { queueOf, TIMERS } from '../machine/tasks.js';
+import { TaskDraft } from '../machine/task-draft.js';
+import { Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import type { StoredState } from '../state/transaction.js';
@@ -144,15 +145,7 @@ export class ShardReplica {
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
     const { manifest } = readPieceHeader(bytes);
-    if (manifest !== undefined) this.#gate.check(manifest, () => this.#tryMigration(readPiece(bytes)));
-  }
-
-  /** @throws if the rows or the timers of a piece do not fit the version in force. */
-  #tryMigration(piece: Piece): void {
-    const { commands } = this.#machine.meta.manifest as Manifest;
-    const timer = piece.tasks.find((task) => queueOf(task) === TIMERS && !commands.includes(task.name));
-    if (timer !== undefined) throw new Error(`timers wait for the command ${timer.name}`);
-    this.#rowsOf(piece, true);
+    if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 
   /** Replaces the rows and tasks of a range that the group does not serve, or deletes them. */
@@ -171,14 +164,20 @@ export class ShardReplica {
 
   #add(piece: Piece): void {
     const machine = this.#machine;
-    const { manifest, now, sequence } = piece.header;
+    const { manifest, unused, mayRaise, now, sequence } = piece.header;
     if (manifest === undefined) return;
+    const index = this.#host?.logStatus?.().commitIndex ?? Infinity;
+    if (machine.meta.manifest === undefined) machine.meta = { ...machine.meta, unused, mayRaise };
     if (machine.meta.manifest === undefined) machine.initialize(manifest);
     // The gate admits a newer piece only if another piece, which has since set the version, was in flight.
-    else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest);
-    for (const [name, tree] of this.#rowsOf(piece, false).tables)
-      machine.state.tables.get(name)?.setPairs(tree.toArray());
-    for (const task of piece.tasks) machine.tasks.put(task, false);
+    else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest, index);
+    machine.usedUntil.set(manifest.version, index);
+    const { state, tasks } = this.#migrated(piece, false);
+    for (const [name, tree] of state.tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
+    for (const task of tasks.byId.values()) {
+      machine.tasks.put(task, false);
+      if (task.kind === 'timer') machine.use(task.name);
+    }
     const { meta } = machine;
     machine.meta = {
       ...meta,
@@ -191,11 +190,21 @@ export class ShardReplica {
     if (meta.pausedFor !== undefined) this.replica.scheduler?.wake();
   }
 
-  /** The rows of a piece, by the rules in force. @throws whatever a migration throws. */
-  #rowsOf({ header, state }: Piece, isTrial: boolean): StoredState {
-    const { latest, rules } = this.#machine;
-    const { manifest } = rulesFor(latest, header.manifest as Manifest);
-    return this.#runner.withoutPromises(isTrial, () => this.#runner.migrate(rules as Version, manifest.version, state));
+  /** A piece by the rules in force. @throws whatever a migration throws, and in a trial if a task does not fit. */
+  #migrated(piece: Piece, isTrial: boolean): { readonly state: StoredState; readonly tasks: Tasks } {
+    const { latest, meta } = this.#machine;
+    const rules = this.#machine.rules as Version;
+    const old = rulesFor(latest, piece.header.manifest as Manifest, piece.header.unused).app;
+    const draft = new TaskDraft(new Tasks());
+    for (const task of piece.tasks) draft.tasks.put(task);
+    const state = this.#runner.withoutPromises(isTrial, () =>
+      this.#runner.migrate(rules, old.version, piece.state, draft),
+    );
+    if (isTrial) draft.check(rules.app, old, this.#options.workers.handles);
+    draft.commit();
+    for (const { name } of isTrial ? draft.tasks.inOrder(TIMERS) : [])
+      if (meta.manifest?.commands.includes(name) !== true) throw new Error(`timers wait for the command ${name}`);
+    return { state, tasks: draft.tasks };
   }
 }
 

@@ -4,7 +4,8 @@ import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
 import { type CommandCall, type CommandResult, Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
-import { classVersionOf, historyOf } from '../machine/versions.js';
+import type { TaskDraft } from '../machine/task-draft.js';
+import { classVersionOf, historyOf, migrate } from '../machine/versions.js';
 import { decode } from '../state/codec.js';
 import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
@@ -94,14 +95,28 @@ export class ShardRunner extends Runner {
   }
 
   /** Migrates the rows of each shard key on their own, so the result does not depend on which keys a group has. */
-  override migrate(target: Version, from: number, old: StoredState | { readonly classState: unknown }): StoredState {
+  override migrate(
+    target: Version,
+    from: number,
+    old: StoredState | { readonly classState: unknown },
+    draft: TaskDraft,
+  ): StoredState {
     const state = old as StoredState;
-    if (!historyOf(target).some((step) => step.app.version > from && step.migrate !== undefined))
-      return cloneState(state);
+    const steps = historyOf(target).flatMap((step) => (step.app.version > from && step.migrate) || []);
+    if (steps.length === 0) return cloneState(state);
+    // A `migrate` without a context is not called for a key that has only tasks.
+    const trees = [...state.tables.values(), ...(steps.some(({ length }) => length > 1) ? [draft.tasks.byId] : [])];
     const migrated = storeState(target.app.state());
     const what = `migrate to version ${target.app.version}`;
-    for (const key of shardKeysIn([...state.tables.values()], { from: '' })) {
-      const part = super.migrate(target, from, partOf(state, key));
+    for (const key of shardKeysIn(trees, { from: '' })) {
+      // Cron jobs have the empty key.
+      if (key === '') continue;
+      const tasks = entriesOf(draft.tasks.byId, key).map(([, task]) => task);
+      const part = migrate(target, from, partOf(state, key), draft.context(tasks));
+      const taskSize = tasks
+        .flatMap((task) => draft.resultOf(task) ?? [])
+        .reduce((sum, task) => sum + taskBytes(task), 0);
+      if (draft.wasRead && taskSize > MAX_TASK_BYTES) throw tooManyTasks(key, taskSize);
       const field = otherFields(part)[0] ?? [...part.tables.keys()].find((name) => !migrated.tables.has(name));
       if (field !== undefined)
         throw invalidValue(`${what} returned state.${field}, which is no Table of the state of that version`);
@@ -144,7 +159,10 @@ function findTaskExcess({ tasks }: Contents, key: string, { scope: { changes } }
   if (added.length === 0) return undefined;
   let size = added.reduce((sum, task) => sum + taskBytes(task), 0);
   for (const [, task] of entriesOf(tasks.byId, key)) if (changes?.has(task.id) !== true) size += taskBytes(task);
-  if (size <= MAX_TASK_BYTES) return undefined;
+  return size > MAX_TASK_BYTES ? tooManyTasks(key, size) : undefined;
+}
+
+function tooManyTasks(key: string, size: number): AppError {
   return new AppError(
     'KEY_TOO_LARGE',
     `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +

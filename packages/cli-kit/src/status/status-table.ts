@@ -33,7 +33,21 @@ export function statusTable({ answers, best }: Survey): string {
   const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
   const original = findOriginal(answers);
   if (original !== undefined) warning.push(`${secondHistoryText(original)}: ${SECOND_HISTORY_ADVICE}`);
-  return [rows, ...warning, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
+  return [rows, ...warning, ...lines, ...appVersionLines(answers), ...(best === undefined ? [] : peerLines(best))].join(
+    '\n',
+  );
+}
+
+/** Which versions of a declared app the code must have. A node that does not respond may need more. */
+function appVersionLines(responses: readonly NodeResponse[]): string[] {
+  const versions = responses.flatMap((each) => ('status' in each && each.status.appVersions) || []);
+  if (versions.length === 0) return [];
+  const inForce = Math.max(...versions.map((each) => each.inForce));
+  const oldest = Math.min(...versions.map((each) => each.oldestNeeded));
+  let needed = 'the nodes of this group need no older one';
+  if (versions.length < responses.length) needed = 'not every node says which versions it needs';
+  else if (oldest < inForce) needed = `the code must keep the versions from ${oldest} on, until "raftctl compact"`;
+  return [`version ${inForce} of the app is in force: ${needed}`];
 }
 
 function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {

@@ -120,6 +120,7 @@ export class Cluster {
       }
       await this.#settle();
       await this.#verify();
+      if (failure === undefined) await this.nodes.history.restartAt(this.nodes.leader as Instance);
     });
     if (failure !== undefined) throw failure;
   }
@@ -184,6 +185,7 @@ export class Cluster {
   async #upgrade(app: DeclaredApp): Promise<AppTestError | undefined> {
     const since = this.nodes.comparison.lastIndex;
     try {
+      await this.nodes.history.check(this.nodes.leader as Instance, this.nodes.create());
       await this.nodes.restartAll(`with version ${app.version}`);
       await this.nodes.until(() => {
         const { leader } = this.nodes;

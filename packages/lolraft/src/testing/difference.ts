@@ -124,7 +124,8 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
   // The digest catches what the comparisons above miss: a row that holds undefined, or the name of a timer.
   const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
   if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
-  return valueDifference('the snapshot', a.meta, b.meta);
+  const [meta, otherMeta] = [a, b].map((each) => ({ ...each.meta, unused: undefined, mayRaise: undefined }));
+  return valueDifference('the snapshot', meta, otherMeta);
 }
 
 /** Snapshots that a class makes itself are not compared: they need not be equal. */

@@ -8,13 +8,14 @@ import {
   isMessage,
   Replica,
   type ReplicaOptions,
+  TaskDraft,
   textOf,
 } from '@lolraft/app/internal';
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { hosted } from '../class-app/hosted.js';
 import type { App } from '../class-app/types.js';
 import { show } from './difference.js';
-import type { AppTestError } from './errors.js';
+import { type AppTestError, migrationFailed } from './errors.js';
 import { guard } from './guard.js';
 
 /** A declared app, or a function that creates a class app. */
@@ -83,6 +84,20 @@ export class Instance {
       this.#trialError ??
       (this.#loggedFailure !== undefined && this.#loggedFailure.index > since ? this.#loggedFailure : undefined)
     );
+  }
+
+  /**
+   * A schema can change without a new version, and no migration then checks the waiting timers and effects.
+   * @throws {AppTestError} `MIGRATION_FAILED`
+   */
+  checkTasks(old?: DeclaredApp): void {
+    if (this.replica === undefined) return;
+    const { latest, rules, tasks } = this.replica.machine;
+    try {
+      if (rules === latest) new TaskDraft(tasks).check(latest.app, old, () => true);
+    } catch (error) {
+      throw migrationFailed(latest.app, error);
+    }
   }
 
   /** @throws {AppFailedError} if this code cannot apply the entry. */

@@ -5,6 +5,7 @@ import { MemoryStorage } from '@lolraft/storage-memory';
 import { type EventLoop, ManualClock } from './clocks.js';
 import { Comparison } from './comparison.js';
 import { AppTestError } from './errors.js';
+import { History } from './history.js';
 import type { Instance } from './instance.js';
 
 const MEMBERS = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `mem:${id}` }));
@@ -43,6 +44,7 @@ export class Nodes {
   readonly network: MemoryNetwork;
   readonly addresses = MEMBERS.map(({ address }) => address);
   readonly comparison = new Comparison();
+  readonly history = new History();
   /** Creates the app of each node that starts from now on. */
   create: () => Instance;
   readonly #loop: EventLoop;
@@ -208,6 +210,8 @@ export class Nodes {
     delete app.comparison;
     return {
       ...app,
+      // The entry that raises the cluster version would shift the indexes, and so the random numbers of a seed.
+      attachToHost: (host) => app.attachToHost?.({ ...host, raiseClusterVersion: undefined }),
       install: async (snapshot) => {
         await app.install(snapshot);
         this.#installed.add(instance);
@@ -216,6 +220,7 @@ export class Nodes {
         commands.map((command) => {
           const { step, response } = instance.apply(command);
           this.comparison.record(label, instance, step, response);
+          this.history.record(command, response);
           this.#onApplied();
           return response;
         }),

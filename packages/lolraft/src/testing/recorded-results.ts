@@ -1,5 +1,13 @@
 import { type EntryBatch, type SessionTable, systemClock } from '@lolraft/raft-core';
-import { areComparable, checkAt, type Digest, digestState, hashBytes, ResultDigest } from '@lolraft/raft-core/internal';
+import {
+  areComparable,
+  checkAt,
+  type Digest,
+  digestOf,
+  digestState,
+  ResultDigest,
+  TimeSlicer,
+} from '@lolraft/raft-core/internal';
 import { decode } from '@lolraft/app/internal';
 import { bytesOf, isSameResult, resultOf, show, stateDifference } from './difference.js';
 import { AppTestError, type ReplayDifference } from './errors.js';
@@ -48,8 +56,7 @@ export class RecordedResults {
   compared = 0;
   readonly #instance: Instance;
   readonly #code: string;
-  readonly #format: number;
-  #results: ResultDigest;
+  readonly #results: ResultDigest;
   #span = newSpan();
   /** The last mark, whose report follows later in the log. */
   #marked: { readonly index: number; readonly digests: readonly Digest[]; readonly span: Span } | undefined;
@@ -60,13 +67,12 @@ export class RecordedResults {
   constructor(instance: Instance, code: string, base: SnapshotData | undefined) {
     this.#instance = instance;
     this.#code = code;
-    this.#format = hashBytes(Buffer.from(instance.app.comparison?.format ?? ''));
-    this.#results = ResultDigest.resume(base?.index ?? 0, this.#format, base?.results);
+    this.#results = new ResultDigest(base?.index ?? 0, instance.app.comparison, base?.digests);
   }
 
   /** @param cached The response cached in the snapshot's session table, if any. */
   applied(step: Step, response: Uint8Array, cached: ReturnType<SessionTable['answered']>): void {
-    this.#results.add(step.index, response, this.#instance.app.comparison);
+    this.#results.add(step.index, response);
     if (!isCommand(step)) return;
     const isCached = cached !== undefined && 'value' in cached && cached.index === step.index;
     if (isCached && !isSameResult(cached.value, response))
@@ -82,8 +88,9 @@ export class RecordedResults {
   /** Handles an entry that is not a command. */
   async passed(batch: EntryBatch, index: number): Promise<void> {
     const check = checkAt(batch, index);
+    if (check !== undefined) this.#results.pass(check, index);
     if (check?.type === 'mark') await this.#mark(index, check.withState);
-    else if (check !== undefined && check.mark === this.#marked?.index) this.#report(check.digests);
+    else if (check?.type === 'report' && check.mark === this.#marked?.index) this.#report(check.digests);
   }
 
   /** The replay has reached the index of the snapshot. */
@@ -100,34 +107,29 @@ export class RecordedResults {
   }
 
   async #mark(index: number, withState: boolean): Promise<void> {
-    const format = this.#format;
-    const digests = [this.#results.digest(format)];
+    const digests = [...(this.#results.round?.digests ?? [])];
     const { comparison } = this.#instance.app;
-    const view = withState ? comparison?.state?.bind(comparison) : undefined;
-    const hash =
-      view && (await digestState(view, { clock: systemClock(), isUrgent: () => true, isCancelled: () => false }));
-    if (hash !== undefined)
-      digests.push({ kind: 'state', format, after: 0, value: hash.value, support: 'unconfirmed' });
+    const view = withState ? comparison?.state?.() : undefined;
+    const hash = view && (await digestState(view, new TimeSlicer(systemClock(), { isUrgent: () => true })));
+    if (hash !== undefined) digests.push(digestOf('state', comparison, hash.value));
     this.#marked = { index, digests, span: this.#span };
-    this.#results = new ResultDigest(index);
     this.#span = newSpan();
   }
 
   #report(recorded: readonly Digest[]): void {
     const { index, digests = [], span = newSpan() } = this.#marked ?? {};
-    this.#marked = undefined;
     for (const own of digests) {
       const digest = recorded.find((each) => areComparable(each, own) && each.support !== 'disputed');
       if (digest === undefined) continue;
       if (digest.value !== own.value)
-        throw own.kind === 'results'
+        throw own.kind !== 'state'
           ? this.#differs(`${this.#code} gives another result or another state than the log has recorded`, span)
           : this.#differs(
               `${this.#code} gives another state at index ${index} than the log has recorded`,
               this.#sinceState,
             );
       if (own.kind === 'results') this.compared += span.uncompared;
-      else this.#sinceState = { ...this.#span, first: [...this.#span.first] };
+      if (own.kind === 'state') this.#sinceState = { ...this.#span, first: [...this.#span.first] };
     }
   }
 

@@ -182,9 +182,10 @@ class Run {
   /** Tries the migration as a leader does. Returns false if the data needs none. */
   migrate(): boolean {
     const { replica } = this.#new;
+    this.#new.checkTasks();
     if (replica === undefined || replica.requests.status().version === replica.machine.latest.app.version) return false;
     const { machine } = replica;
-    const message = findMigrationError({ machine, log: () => undefined });
+    const message = findMigrationError({ machine, log: () => undefined })?.message;
     this.#throwViolation();
     if (message === undefined) return true;
     throw migrationFailed(machine.latest.app, this.#new.migrationFailure(this.index)?.error ?? message);

@@ -22,7 +22,7 @@ import { FsSnapshots } from '@lolraft/snapshot-fs';
 export interface SnapshotData extends StoredSnapshot {
   /** The encoded session table. */
   readonly sessions: readonly Uint8Array[];
-  readonly results: ResourceHeader['results'];
+  readonly digests: Pick<ResourceHeader, 'results' | 'checks'>;
 }
 
 /** The snapshot and the log of a data directory or a backup. */
@@ -66,11 +66,11 @@ async function openSnapshot(
   const { header, sessions, state } = await openResource(open());
   // Reading verifies the checksums, so that damage is not taken for a fault of the app.
   for await (const _ of state);
-  const { index, term, time, configuration, results } = header;
+  const { index, term, time, configuration } = header;
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(open())).state;
   }
-  return { snapshot: { index, term, time, sessions, results, read }, configuration };
+  return { snapshot: { index, term, time, sessions, digests: header, read }, configuration };
 }
 
 /** Opening a store writes to it, so a copy is opened. */

@@ -201,6 +201,11 @@ export class Consensus {
     if (isBlocked && s.leadership !== undefined) s.leadership.priorityAt = s.now;
   }
 
+  /** @internal See `ConsensusState.hasUnreported`. The next step acts on it. */
+  setUnreported(hasUnreported: boolean): void {
+    this.#s.hasUnreported = hasUnreported;
+  }
+
   /** @internal The next response to a heartbeat reports it. */
   setLacksSpace(lacksSpace: boolean): void {
     this.#s.lacksSpace = lacksSpace;
@@ -243,7 +248,11 @@ export class Consensus {
         this.#message(input.from, input.store, input.message);
         return;
       case 'propose':
-        propose(s, input.proposals instanceof EntryDraft ? input.proposals : EntryDraft.of(input.proposals));
+        propose(
+          s,
+          input.proposals instanceof EntryDraft ? input.proposals : EntryDraft.of(input.proposals),
+          input.duringTransfer,
+        );
         return;
       case 'read':
         onRead(s, input.id, input.lease ?? false);
@@ -308,7 +317,7 @@ export class Consensus {
         onSnapshotUnreadable(s);
         return;
       case 'diverged':
-        onDiverged(s, input.index, input.mark, input.expected);
+        onDiverged(s, input);
         return;
       case 'repair':
         onRepair(s);

@@ -43,7 +43,13 @@ export type Input =
       readonly message: ConsensusMessage | NotUnderstood;
     }
   /** Accepted proposals are copied before the step returns. */
-  | { readonly type: 'propose'; readonly now: number; readonly proposals: EntryDraft | readonly Proposal[] }
+  | {
+      readonly type: 'propose';
+      readonly now: number;
+      readonly proposals: EntryDraft | readonly Proposal[];
+      /** @internal For check entries, which a transfer waits for. */
+      readonly duringTransfer?: boolean;
+    }
   /**
    * A batch of linearizable reads. The driver assigns increasing ids. With `lease` they may use the leader lease, and
    * `now` must not precede their arrival.
@@ -144,17 +150,19 @@ export type Input =
     }
   /** The recorded snapshot could not be read, at the start or when it was to be installed. */
   | { readonly type: 'snapshotUnreadable'; readonly now: number }
-  /** The app's state differs from the majority's, from `index` at the earliest. See `Notes.diverged`. */
+  /** The app's state differs from a report, from `index` at the earliest. See `Notes.diverged`. */
   | {
       readonly type: 'diverged';
       readonly now: number;
       readonly index: number;
       readonly mark: number;
       readonly expected: number;
+      /** @internal See `Notes.stoppedAt`. With it, the notes get nothing else. */
+      readonly foundAt?: number | undefined;
     }
   /** The diverged state may be replaced now. */
   | { readonly type: 'repair'; readonly now: number }
-  /** The state is served again without a repair: an operator accepts it, or its replay agrees with the majority. */
+  /** The state is served again without a repair: an operator accepts it, or no two voters agree. */
   | { readonly type: 'divergenceEnded'; readonly now: number }
   /** The state that came from a peer's snapshot is that of the majority. */
   | { readonly type: 'copyConfirmed'; readonly now: number }

@@ -66,13 +66,13 @@ export function becomeLeader(s: ConsensusState): void {
 }
 
 /** Appends as many entries of the draft as fit, and emits either `proposed` or `proposalRefused`. */
-export function propose(s: ConsensusState, draft: EntryDraft): void {
+export function propose(s: ConsensusState, draft: EntryDraft, duringTransfer = false): void {
   const l = s.leadership;
   if (l === undefined) {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'notLeader', leader: s.leaderElsewhere } });
     return;
   }
-  if (isTransferring(l)) {
+  if (duringTransfer ? l.transfer?.sent === true : isTransferring(l)) {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'transferring' } });
     return;
   }

@@ -87,16 +87,17 @@ export interface Installing {
   begun: boolean;
 }
 
-/** @internal The app's state differs from the majority's: see `divergence.ts`. */
+/** @internal The app's state differs from a report: see `divergence.ts`. */
 export interface Divergence {
   /** The first index at which it may differ. */
   readonly index: number;
   /** The minimum index of a repair snapshot, so that its source has applied the report of the divergence. */
   needed: number;
-  /** The mark at which the replica was outvoted. */
   readonly mark: number;
-  /** The fingerprint of the majority's digest at that mark. */
+  /** See `Notes.diverged`. */
   readonly expected: number;
+  /** Whether the notes have it, because a replay would not find it again. */
+  readonly isNoted: boolean;
   isAsking: boolean;
   /** Whether a leader's snapshot has replaced the recorded one. */
   isReplaced: boolean;
@@ -304,6 +305,10 @@ export class ConsensusState {
   divergence: Divergence | undefined;
   /** @internal See `Notes.copiedAt`. */
   copiedAt: number | undefined;
+  /** @internal See `Notes.stoppedAt`. */
+  stoppedAt: number | undefined;
+  /** @internal Whether the app has results that no report covers yet. A transfer waits for that report (rule 23). */
+  hasUnreported = false;
   fetching: Fetching | undefined;
   /** The number of consecutive failed fetches, and the earliest time for the next request. */
   failedFetches = 0;
@@ -363,8 +368,9 @@ export class ConsensusState {
     this.verifiedIndex = this.commitIndex;
     const { notes = NO_NOTES } = recovered;
     const { seated, late, outdated = false, diverged, copiedAt } = notes;
-    this.divergence = diverged && { ...diverged, isAsking: false, isReplaced: false };
+    this.divergence = diverged && { ...diverged, isNoted: true, isAsking: false, isReplaced: false };
     this.copiedAt = copiedAt;
+    this.stoppedAt = notes.stoppedAt;
     this.isOldCopy = outdated;
     this.refusal = notes.refusal;
     this.seated = seated;
@@ -542,7 +548,8 @@ export class ConsensusState {
 
   #takeNotes(): Uint8Array {
     this.#hasDirtyNotes = false;
-    const { seated, late, refusal, copiedAt, divergence: diverged } = this;
+    const { seated, late, refusal, copiedAt, stoppedAt, divergence } = this;
+    const diverged = divergence?.isNoted === true ? divergence : undefined;
     const { starts, withHistory } = this.#starts;
     return encodeNotes({
       seated,
@@ -552,6 +559,7 @@ export class ConsensusState {
       outdated: this.isOldCopy,
       refusal,
       diverged,
+      stoppedAt,
       copiedAt,
     });
   }

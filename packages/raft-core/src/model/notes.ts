@@ -18,12 +18,14 @@ export interface Notes {
   /** The group is being removed from this store. It never runs here again, and its remaining data is deleted. */
   readonly removing?: boolean;
   /**
-   * The replica was outvoted, and may differ from `index` on. That ends with a peer's snapshot of at least `needed`,
-   * or with a replay that has the majority's digest at `mark`. `expected` is the fingerprint of that digest.
+   * A scan at `mark` has found that the replica differs, from `index` at the earliest. That ends with `keep`, or with
+   * a peer's snapshot of at least `needed`. If `expected` is 0 or 1, no majority has confirmed the report.
    */
   readonly diverged?:
     | { readonly index: number; readonly needed: number; readonly mark: number; readonly expected: number }
     | undefined;
+  /** @internal The last entry at which the replica has stopped. A replay serves nothing before it has passed it. */
+  readonly stoppedAt?: number | undefined;
   /** The index of a peer's snapshot that the state comes from, until a majority has confirmed that state. */
   readonly copiedAt?: number | undefined;
 }
@@ -44,7 +46,7 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** A format byte, then JSON in UTF-8: at most `MAX_NOTES_BYTES`. */
 export function encodeNotes(notes: Notes): Uint8Array {
-  const { seated, late, starts, withHistory, outdated, refusal, removing, diverged, copiedAt } = notes;
+  const { seated, late, starts, withHistory, outdated, refusal, removing, diverged, stoppedAt, copiedAt } = notes;
   const newest = [...starts]
     .slice(-MAX_STARTS)
     .map((start) => (withHistory?.has(start[0]) ? [...start, WITH_HISTORY] : start));
@@ -56,6 +58,7 @@ export function encodeNotes(notes: Notes): Uint8Array {
       ...(outdated === true && { outdated, refusal }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed, diverged.mark, diverged.expected] }),
+      ...(stoppedAt !== undefined && { stoppedAt }),
       ...(copiedAt !== undefined && { copiedAt }),
     }),
   );
@@ -86,7 +89,7 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
   if (bytes[0] !== FORMAT)
     throw new UnknownEntryError(`the notes of a store have format ${String(bytes[0])}: run a newer build`);
   try {
-    const { seated, late, starts, outdated, refusal, removing, diverged, copiedAt } = JSON.parse(
+    const { seated, late, starts, outdated, refusal, removing, diverged, stoppedAt, copiedAt } = JSON.parse(
       UTF8.decode(bytes.subarray(1)),
     ) as {
       seated: unknown;
@@ -96,13 +99,15 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
       refusal?: unknown;
       removing?: unknown;
       diverged?: [number, number, number, number];
+      stoppedAt?: number;
       copiedAt?: number;
     };
     if (typeof seated !== 'boolean' || typeof late !== 'boolean' || !starts.every(([, at]) => Number.isSafeInteger(at)))
       throw new TypeError('a part is of the wrong type');
     if (diverged !== undefined && ![0, 1, 2, 3].every((i) => Number.isSafeInteger(diverged[i])))
       throw new TypeError('an index is not an integer');
-    if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is not an integer');
+    if (![stoppedAt, copiedAt].every((at = 0) => Number.isSafeInteger(at)))
+      throw new TypeError('an index is not an integer');
     const withHistory = new Set(starts.filter(([, , flag]) => flag === WITH_HISTORY).map(([store]) => storeId(store)));
     return {
       seated,
@@ -115,6 +120,7 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
       ...(diverged !== undefined && {
         diverged: { index: diverged[0], needed: diverged[1], mark: diverged[2], expected: diverged[3] },
       }),
+      ...(stoppedAt !== undefined && { stoppedAt }),
       ...(copiedAt !== undefined && { copiedAt }),
     };
   } catch (error) {

@@ -176,6 +176,8 @@ export interface StatusResponse {
 export interface TakeSnapshotRequest {
   readonly type: 'takeSnapshot';
   readonly group: GroupId;
+  /** @internal Drops the log up to it. An app with a durable state takes only a checkpoint. */
+  readonly compact?: boolean;
 }
 
 /** The node's newest snapshot: the one just taken, or an existing one that is as recent. */
@@ -210,6 +212,8 @@ export interface TransferLeadershipRequest {
   readonly type: 'transferLeadership';
   readonly group: GroupId;
   readonly target: NodeId | undefined;
+  /** @internal All other replicas get the state of `target`. The response comes at once, and names the old leader. */
+  readonly keep?: boolean;
 }
 
 export interface TransferLeadershipResponse {
@@ -478,13 +482,21 @@ export interface NodeStatus {
   readonly settings: readonly ChangedSetting[];
   /** Absent unless the replica on this node differs from others, or from its own log. */
   readonly divergence?: DivergenceStatus;
+  /** Only for a declared app whose code has previous versions. */
+  readonly appVersions?: AppVersions;
+}
+
+export interface AppVersions {
+  readonly inForce: number;
+  /** The oldest version that this node's snapshot and log may need. */
+  readonly oldestNeeded: number;
 }
 
 /** See `docs/comparison.md`. */
 export interface DivergenceStatus {
   /** The first index at which the replicas may differ. */
   readonly index: number;
-  /** Whether the node has stopped serving and waits for the snapshot of a peer. */
+  /** Whether the node has stopped serving, and waits for the snapshot of a peer or for `raftctl keep`. */
   readonly repairing: boolean;
   /** A human-readable description of the difference and the remedy. */
   readonly message: string;

@@ -36,6 +36,15 @@ export interface AppHost {
    */
   describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>>;
 
+  /**
+   * @internal The commit index, its cluster version, and the index after which this node, or a member that it sends its
+   * data to, may replay entries.
+   */
+  logStatus?(): { readonly commitIndex: number; readonly clusterVersion: number; readonly replaysAfter: number };
+
+  /** @internal See `RaftGroup.raiseClusterVersion`. */
+  readonly raiseClusterVersion?: ((version: number) => Promise<unknown>) | undefined;
+
   /** @internal Stops the group on this node as a throw of `apply` does, such as after a failure of the app's files. */
   fail?(error: unknown): void;
 

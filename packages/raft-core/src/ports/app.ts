@@ -1,4 +1,5 @@
 import type { AccessRole } from '../model/access.js';
+import type { AppVersions } from '../model/service.js';
 import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 import type { AppHost } from './app-host.js';
 import type { DurableState } from './durable-state.js';
@@ -48,10 +49,19 @@ export interface AppComparison {
    */
   readonly format?: string;
   /**
-   * Whether a replica that differs from the majority stops serving and takes a peer's snapshot. By default it only
-   * reports the difference.
+   * Whether a replica that differs from the leader stops serving, and takes a peer's snapshot once a majority confirms
+   * the leader. By default it only reports the difference.
    */
   readonly repair?: boolean;
+  /** @internal For an app whose replicas differ only by damage: a majority decides, and repairs the leader too. */
+  readonly byMajority?: boolean;
+  /**
+   * @internal A hash of what the command at `index` has changed, if its response does not show that. Called after
+   * `apply` or `AppliedState.responses` for their commands. Undefined if it is not known.
+   */
+  readonly changesOf?: (index: number) => number | undefined;
+  /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
+  readonly version?: () => number;
 }
 
 /**
@@ -163,6 +173,9 @@ export interface RaftApp {
 
   /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
   describeCode?(): Uint8Array;
+
+  /** @internal See `NodeStatus.appVersions`. Must not throw. */
+  versionsInUse?(): AppVersions | undefined;
 
   /** Services that a `RaftNode` mounts beside those of its options. */
   readonly servicesToMount?: readonly MountedService[];

@@ -7,6 +7,7 @@ export interface SumAppOptions {
   /** Added by each command: another fee is another behaviour. */
   readonly fee?: number;
   readonly repair?: boolean;
+  readonly byMajority?: boolean;
   readonly withState?: boolean;
   readonly format?: string;
   /** Whether a response is the sum. Otherwise only the state can show a difference. */
@@ -18,6 +19,7 @@ export interface SumAppOptions {
 /** Adds up the numbers that are written. */
 export class SumApp extends ListApp implements RaftApp {
   sum = 0;
+  version = 1;
   digests = 0;
   /** Awaited before the compared state is read. */
   beforeDigest: () => Promise<void> | undefined = () => undefined;
@@ -27,8 +29,14 @@ export class SumApp extends ListApp implements RaftApp {
   constructor(options: SumAppOptions = {}) {
     super();
     this.#options = options;
-    const { repair = true, withState = true, format = '' } = options;
-    this.comparison = { repair, format, ...(withState && { state: () => this.#comparedState() }) };
+    const { repair = true, byMajority = true, withState = true, format = '' } = options;
+    this.comparison = {
+      repair,
+      byMajority,
+      format,
+      version: () => this.version,
+      ...(withState && { state: () => this.#comparedState() }),
+    };
   }
 
   #comparedState(): SnapshotSource {

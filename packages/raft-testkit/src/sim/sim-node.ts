@@ -448,8 +448,7 @@ export class SimNode {
       onApply: ({ index }, command, response, digest) => {
         if (command.group !== group)
           ledger.violate('groups apart', `${this.id} applies a command of group ${command.group}`);
-        if (applyMax === 0 && this.#isPastOutvotedMark(group, index))
-          ledger.violate('diverged replica', `${this.id} applies ${index}`);
+        if (applyMax === 0 && this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} applies ${index}`);
         this.lookAtCommit(group);
         ledger.applies(this.id, index, command, response, digest);
         calls.refusedIsApplied(ledger, command.id);
@@ -530,11 +529,6 @@ export class SimNode {
   /** Whether a replica knows that it differs from the majority, and waits for a snapshot. */
   isInRepair(group: number): boolean {
     return this.group(group)?.consensusState.divergence !== undefined;
-  }
-
-  /** An outvoted replica applies no new entry. After a restart it replays those before the mark of the finding. */
-  #isPastOutvotedMark(group: number, index: number): boolean {
-    return index > (this.group(group)?.consensusState.divergence?.mark ?? Infinity);
   }
 
   /** Declares that injected faults may stop groups of this incarnation. */

@@ -3,8 +3,8 @@
  * and with the simulator's random draws. After an intended change, `lol-sim --seed N --trace` prints the new hash.
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
-  [1, 'da87f00c900e6c29'],
-  [5, 'abd79e9422ee02c0'],
-  [3, '9e26752a8d7e3c09'],
+  [1, 'c32d8cd314178a04'],
+  [5, '49785ac7e20d9f8a'],
+  [3, '6df1b6f3a27c168e'],
   [11, '37891ebd6c8141f0'],
 ]);

@@ -5301,6 +5301,9 @@ export namespace lol {
             /** TakeSnapshotRequest group. */
             group: string;
 
+            /** Drops the log up to it. An app with files of its own takes only a checkpoint. */
+            compact: boolean;
+
             /**
              * Encodes the specified TakeSnapshotRequest message. Does not implicitly {@link lol.v1.TakeSnapshotRequest.verify|verify} messages.
              * @param message TakeSnapshotRequest message or plain object to encode
@@ -5327,6 +5330,9 @@ export namespace lol {
 
                 /** TakeSnapshotRequest group */
                 group?: (string|null);
+
+                /** Drops the log up to it. An app with files of its own takes only a checkpoint. */
+                compact?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -6306,6 +6312,9 @@ export namespace lol {
             /** Absent: the leader chooses the best voter. */
             target?: (string|null);
 
+            /** All other replicas get the state of the target. The response comes at once, and names the old leader. */
+            keep: boolean;
+
             /**
              * Encodes the specified TransferLeadershipRequest message. Does not implicitly {@link lol.v1.TransferLeadershipRequest.verify|verify} messages.
              * @param message TransferLeadershipRequest message or plain object to encode
@@ -6335,6 +6344,9 @@ export namespace lol {
 
                 /** Absent: the leader chooses the best voter. */
                 target?: (string|null);
+
+                /** All other replicas get the state of the target. The response comes at once, and names the old leader. */
+                keep?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -7062,6 +7074,9 @@ export namespace lol {
             /** Absent unless the replica on this node differs from others, or from its own log. */
             divergence?: (lol.v1.DivergenceStatus.$Properties|null);
 
+            /** Only for a declared app whose code has previous versions. */
+            appVersions?: (lol.v1.AppVersions.$Properties|null);
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7167,6 +7182,9 @@ export namespace lol {
                 /** Absent unless the replica on this node differs from others, or from its own log. */
                 divergence?: (lol.v1.DivergenceStatus.$Properties|null);
 
+                /** Only for a declared app whose code has previous versions. */
+                appVersions?: (lol.v1.AppVersions.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7200,8 +7218,72 @@ export namespace lol {
               disk?: lol.v1.DiskStatus.$Shape|null;
               settings?: lol.v1.Setting.$Shape[]|null;
               divergence?: lol.v1.DivergenceStatus.$Shape|null;
+              appVersions?: lol.v1.AppVersions.$Shape|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of an AppVersions.
+         * @deprecated Use lol.v1.AppVersions.$Properties instead.
+         */
+        interface IAppVersions extends lol.v1.AppVersions.$Properties {
+        }
+
+        /** Represents an AppVersions. */
+        class AppVersions {
+
+            /**
+             * Constructs a new AppVersions.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.AppVersions.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** AppVersions inForce. */
+            inForce: number;
+
+            /** The oldest version that the snapshot and log of this node may need. */
+            oldestNeeded: number;
+
+            /**
+             * Encodes the specified AppVersions message. Does not implicitly {@link lol.v1.AppVersions.verify|verify} messages.
+             * @param message AppVersions message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.AppVersions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an AppVersions message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.AppVersions & lol.v1.AppVersions.$Shape} AppVersions
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.AppVersions & lol.v1.AppVersions.$Shape;
+        }
+
+        namespace AppVersions {
+
+            /** Properties of an AppVersions. */
+            interface $Properties {
+
+                /** AppVersions inForce */
+                inForce?: (number|null);
+
+                /** The oldest version that the snapshot and log of this node may need. */
+                oldestNeeded?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an AppVersions. */
+            type $Shape = lol.v1.AppVersions.$Properties;
         }
 
         /**

@@ -2332,12 +2332,14 @@ class lol_v1_StatusResponse {
 class lol_v1_TakeSnapshotRequest {
   constructor(properties) {
     this.group = "";
+    this.compact = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
     if ((v = m.group) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.compact) != null && v !== false) w.uint32(16).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2347,6 +2349,7 @@ class lol_v1_TakeSnapshotRequest {
       const tag = r.tag();
       switch (tag) {
         case 10: m.group = r.stringVerify(); break;
+        case 16: m.compact = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2785,6 +2788,7 @@ class lol_v1_TransferLeadershipRequest {
   constructor(properties) {
     this.group = "";
     this.target = null;
+    this.keep = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -2792,6 +2796,7 @@ class lol_v1_TransferLeadershipRequest {
     let v;
     if ((v = m.group) != null && v !== "") w.uint32(10).string(v);
     if ((v = m.target) != null) w.uint32(18).string(v);
+    if ((v = m.keep) != null && v !== false) w.uint32(24).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2802,6 +2807,7 @@ class lol_v1_TransferLeadershipRequest {
       switch (tag) {
         case 10: m.group = r.stringVerify(); break;
         case 18: m.target = r.stringVerify(); break;
+        case 24: m.keep = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3095,6 +3101,7 @@ class lol_v1_NodeStatus {
     this.disk = null;
     this.settings = [];
     this.divergence = null;
+    this.appVersions = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3127,6 +3134,7 @@ class lol_v1_NodeStatus {
     if ((v = m.disk) != null) lol_v1_DiskStatus.encode(v, w.uint32(202).fork(), depth + 1).ldelim();
     if ((v = m.settings) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_Setting.encode(v[i], w.uint32(210).fork(), depth + 1).ldelim();
     if ((v = m.divergence) != null) lol_v1_DivergenceStatus.encode(v, w.uint32(218).fork(), depth + 1).ldelim();
+    if ((v = m.appVersions) != null) lol_v1_AppVersions.encode(v, w.uint32(226).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3162,6 +3170,36 @@ class lol_v1_NodeStatus {
         case 202: m.disk = lol_v1_DiskStatus.decode(r, r.size(), depth + 1, m.disk); break;
         case 210: m.settings.push(lol_v1_Setting.decode(r, r.size(), depth + 1)); break;
         case 218: m.divergence = lol_v1_DivergenceStatus.decode(r, r.size(), depth + 1, m.divergence); break;
+        case 226: m.appVersions = lol_v1_AppVersions.decode(r, r.size(), depth + 1, m.appVersions); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_AppVersions {
+  constructor(properties) {
+    this.inForce = 0;
+    this.oldestNeeded = 0;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.inForce) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.oldestNeeded) != null && v !== 0) w.uint32(16).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_AppVersions();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 8: m.inForce = r.uint64(); break;
+        case 16: m.oldestNeeded = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3671,6 +3709,7 @@ const lol_v1 = {
   SnapshotStatus: lol_v1_SnapshotStatus,
   NodeRole: lol_v1_NodeRole,
   NodeStatus: lol_v1_NodeStatus,
+  AppVersions: lol_v1_AppVersions,
   DivergenceStatus: lol_v1_DivergenceStatus,
   VersionRange: lol_v1_VersionRange,
   BuildStatus: lol_v1_BuildStatus,

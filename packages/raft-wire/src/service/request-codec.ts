@@ -72,7 +72,7 @@ export function requestToProto(request: Request): RequestFields {
     case 'watchStatus':
       return { watchStatus: { group, interval: checkInteger('interval', request.interval, 1, MAX_INT32) } };
     case 'takeSnapshot':
-      return { takeSnapshot: { group } };
+      return { takeSnapshot: { group, compact: request.compact ?? null } };
     case 'readSnapshot':
       return { readSnapshot: { group } };
     case 'changeMembership': {
@@ -80,8 +80,8 @@ export function requestToProto(request: Request): RequestFields {
       return { changeMembership: { group, changes: changesToProto(changes), expected, force } };
     }
     case 'transferLeadership': {
-      const { target } = request;
-      return { transferLeadership: { group, target: target === undefined ? null : memberIdToWire(target) } };
+      const { target, keep = null } = request;
+      return { transferLeadership: { group, keep, target: target === undefined ? null : memberIdToWire(target) } };
     }
     case 'tune': {
       const { settings, expected } = request;
@@ -120,7 +120,10 @@ export function requestFromProto(m: RequestFields): Request {
     const { group, interval } = scalars(m.watchStatus);
     return { type: 'watchStatus', group: groupId(group), interval: inRange('an interval', interval, 1, MAX_INT32) };
   }
-  if (m.takeSnapshot) return { type: 'takeSnapshot', group: groupId(scalars(m.takeSnapshot).group) };
+  if (m.takeSnapshot) {
+    const { group, compact } = scalars(m.takeSnapshot);
+    return { type: 'takeSnapshot', group: groupId(group), ...(compact && { compact }) };
+  }
   if (m.readSnapshot) return { type: 'readSnapshot', group: groupId(scalars(m.readSnapshot).group) };
   if (m.changeMembership) {
     const { group, force } = scalars(m.changeMembership);
@@ -134,12 +137,13 @@ export function requestFromProto(m: RequestFields): Request {
     };
   }
   if (m.transferLeadership) {
-    const { target } = m.transferLeadership;
+    const { target, keep } = m.transferLeadership;
     const group = groupId(scalars(m.transferLeadership).group);
     return {
       type: 'transferLeadership',
       group,
       target: typeof target === 'string' ? memberIdFromWire(target) : undefined,
+      ...(keep === true && { keep }),
     };
   }
   if (m.tune) {

@@ -1,6 +1,7 @@
 import { scalars } from '@lolraft/proto-kit';
 import {
   clusterId,
+  type AppVersions,
   type DivergenceStatus,
   groupId,
   type NodeStatus,
@@ -72,6 +73,7 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
     snapshot: snapshotToProto(status.snapshot),
     membership: membershipToProto(status.membership),
     ...reportToProto(status),
+    appVersions: status.appVersions ?? null,
     divergence: divergence ? { ...divergence, message: cutText(divergence.message, MAX_FAILURE_BYTES) } : null,
   };
 }
@@ -148,8 +150,14 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     snapshot: snapshotFromProto(m.snapshot),
     membership: membershipFromProto(m.membership),
     ...reportFromProto(m),
+    ...(m.appVersions ? { appVersions: appVersionsFromProto(m.appVersions) } : undefined),
     ...(m.divergence ? { divergence: divergenceFromProto(m.divergence) } : undefined),
   };
+}
+
+function appVersionsFromProto(m: proto.AppVersions.$Properties): AppVersions {
+  const { inForce, oldestNeeded } = scalars(m);
+  return { inForce, oldestNeeded };
 }
 
 function divergenceFromProto(m: proto.DivergenceStatus.$Properties): DivergenceStatus {

@@ -59,9 +59,11 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   async status(options?: ShardReadOptions): Promise<AppStatus> {
     const parts: AppStatus[] = [];
     for await (const part of this.#queryEachShard<AppStatus>('status', '', options)) parts.push(part);
+    const needed = parts.flatMap((part) => part.oldestVersionNeeded ?? []);
     return parts.reduce((all, part) => ({
       name: all.name,
       version: Math.min(all.version, part.version),
+      ...(needed.length > 0 && { oldestVersionNeeded: Math.min(...needed) }),
       upgradeError: all.upgradeError ?? part.upgradeError,
       timers: all.timers + part.timers,
       effects: all.effects + part.effects,

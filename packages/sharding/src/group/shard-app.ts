@@ -55,6 +55,8 @@ export class ShardApp implements RaftApp {
   readonly commandAfterRestore?: () => RestoreCommand;
   readonly prepareHandover?: () => Promise<void>;
   readonly describeCode?: () => Uint8Array;
+  /** @internal */
+  readonly versionsInUse?: NonNullable<RaftApp['versionsInUse']>;
   readonly comparison?: AppComparison;
   readonly durableState?: DurableState;
 
@@ -84,6 +86,7 @@ export class ShardApp implements RaftApp {
     if (app.attachToHost !== undefined) this.attachToHost = app.attachToHost.bind(app);
     if (app.commandAfterRestore !== undefined) this.commandAfterRestore = app.commandAfterRestore.bind(app);
     if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
+    if (app.versionsInUse !== undefined) this.versionsInUse = app.versionsInUse.bind(app);
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#ownership.freeze());
     // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.
     if (app.durableState !== undefined && app.durableState.applied === undefined)

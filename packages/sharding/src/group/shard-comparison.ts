@@ -13,6 +13,8 @@ export function shardComparison(app: AppComparison, ownership: () => StoredOwner
     ...(app.lostResponse !== undefined && { lostResponse: app.lostResponse }),
     ...(app.keyOrder !== undefined && { keyOrder: app.keyOrder }),
     ...(app.repair !== undefined && { repair: app.repair }),
+    ...(app.byMajority !== undefined && { byMajority: app.byMajority }),
+    ...(app.version !== undefined && { version: app.version }),
     ...(state !== undefined && { state: () => withOwnership(ownership(), state()) }),
   };
 }

@@ -102,9 +102,9 @@ export function advanceTransfer(s: ConsensusState, l: Leadership): boolean {
     return true;
   }
   if (transfer.sent || p.matchIndex !== s.log.lastIndex) return true;
-  // Wait briefly for pending proposals to be applied, because their outcome is unknown after the transfer.
-  const isDrained = s.appliedIndex === s.log.lastIndex;
-  if (!isDrained && s.now < drainDeadline(s, transfer)) return true;
+  // Wait briefly for pending proposals to be applied and reported, because their outcome is unknown after the transfer.
+  const isDrained = s.appliedIndex === s.log.lastIndex && !s.hasUnreported;
+  if (!isDrained && !s.needsSnapshot && s.now < drainDeadline(s, transfer)) return true;
   transfer.sent = true;
   l.abdicated = true;
   // Announce the commit of the removal first, because this node sends nothing afterwards.
@@ -132,7 +132,7 @@ function drainDeadline(s: ConsensusState, transfer: Transfer): number {
   return transfer.since + s.options.electionTimeoutMin / 2;
 }
 
-/** Whether a transfer is in progress or imminent. Nothing is appended meanwhile. */
+/** Whether a transfer is in progress or imminent. Only check entries are appended meanwhile. */
 export function isTransferring({ transfer, retiredAt }: Leadership): boolean {
   return transfer !== undefined || retiredAt !== Infinity;
 }
@@ -167,7 +167,7 @@ export function transferByPriority(s: ConsensusState, l: Leadership): void {
   if (s.now < l.priorityAt || l.transfer !== undefined || l.change !== undefined) return;
   const best = preferred(s, l);
   if (best === undefined) return;
-  l.priorityAt = s.now + PRIORITY_TIMEOUTS * s.options.electionTimeoutMax;
+  l.priorityAt = s.now + (s.needsSnapshot ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
   begin(s, l, best.id, undefined);
 }
 

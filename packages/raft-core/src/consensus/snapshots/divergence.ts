@@ -1,14 +1,18 @@
+import type { Input } from '../effects.js';
 import { armElection } from '../election/election-timer.js';
 import { requestSnapshotIfNeeded } from './snapshots.js';
 import type { ConsensusState } from '../state.js';
 
 /**
- * Handles a replica whose state differs from the majority's (rule 23). Its log is correct, so it keeps voting and
+ * Handles a replica whose state differs from a report (rule 23). Its log is correct, so it keeps voting and
  * logging. But its app counts as having no state, and it offers no snapshot, until a leader's snapshot has replaced
- * that state. The notes record the divergence, because a replay might not detect it again.
+ * that state.
  */
-export function onDiverged(s: ConsensusState, index: number, mark: number, expected: number): void {
-  s.divergence = { index, needed: s.commitIndex, mark, expected, isAsking: false, isReplaced: false };
+export function onDiverged(s: ConsensusState, input: Extract<Input, { type: 'diverged' }>): void {
+  const { index, mark, expected, foundAt } = input;
+  const isNoted = foundAt === undefined;
+  s.divergence ??= { index, needed: s.commitIndex, mark, expected, isNoted, isAsking: false, isReplaced: false };
+  s.stoppedAt = Math.max(s.stoppedAt ?? 0, foundAt ?? 0);
   s.writeNotes();
   if (s.leadership !== undefined) s.leadership.priorityAt = s.now;
 }

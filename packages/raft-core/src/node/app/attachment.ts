@@ -5,6 +5,7 @@ import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { AppHost } from '../../ports/app-host.js';
+import type { Administration } from '../group/administration.js';
 import type { Applier } from '../group/applier.js';
 import type { GroupReads } from '../group/group-reads.js';
 import type { GroupWrites } from '../group/group-writes.js';
@@ -17,6 +18,7 @@ export interface AttachmentDeps {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
+  readonly administration: Administration;
   readonly writes: GroupWrites;
   readonly reads: GroupReads;
   readonly failure: RaftError | undefined;
@@ -55,6 +57,16 @@ export class Attachment {
       write: (payload) => this.#write(payload),
       read: (payload, options) => this.#read(payload, options),
       describeMembers: () => this.#describeMembers(),
+      logStatus: () => {
+        const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
+        const replaysAfter = log.baseIndex === 0 ? 0 : Math.min(snapshot.index, exported?.index ?? Infinity);
+        return {
+          commitIndex,
+          clusterVersion: configurations.at(commitIndex).configuration.clusterVersion,
+          replaysAfter,
+        };
+      },
+      raiseClusterVersion: (version) => this.#deps.administration.change([{ type: 'clusterVersion', version }], {}),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
       setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
     };

@@ -16,6 +16,7 @@ import { settleEnd } from '../../ports/call-handler.js';
 import type { Clock } from '../../ports/clock.js';
 import type { CallContext, ResponseEnd } from '../../ports/transport.js';
 import type { Events, HostEvents } from '../events.js';
+import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
 import type { Mounts } from './mounts.js';
@@ -90,6 +91,8 @@ export class Service {
           .then(({ index }) => ({ type: 'changeMembership', index }));
       }
       case 'transferLeadership':
+        if (request.keep === true)
+          return Promise.resolve({ type: request.type, ...keepState(this.#driver(request.group), request.target) });
         return group
           .transferLeadership(request.target, { timeout: context.remaining }, context)
           .then(({ leader, term }) => ({ type: 'transferLeadership', leader, term }));
@@ -102,7 +105,11 @@ export class Service {
           .raiseClusterVersion(request.version, { expected: request.expected, timeout: context.remaining })
           .then(({ index }) => ({ type: 'raiseClusterVersion', index }));
       case 'takeSnapshot':
-        return group.takeSnapshot().then(({ index, size }) => ({ type: 'takeSnapshot', index, size }));
+        return (request.compact === true ? group.compact() : group.takeSnapshot()).then(({ index, size }) => ({
+          type: 'takeSnapshot',
+          index,
+          size,
+        }));
     }
   }
 

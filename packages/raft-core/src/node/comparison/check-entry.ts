@@ -1,19 +1,10 @@
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { EntryKind } from '../../model/entry.js';
+import type { AppComparison } from '../../ports/app.js';
 import { hashBytes } from './hashes.js';
 
-/**
- * Check entries are no-op entries with a payload, which older builds ignore. Little endian.
- *
- * | bytes | field |
- * |---|---|
- * | 1 | type: 1 a mark, 2 a mark with the state, 3 a report |
- * | 8 | the index of the mark; 0 in the log entry of the mark itself |
- * | 18 each | in a report, its digests: kind (1), support (1), format (4), value (4), after (8) |
- *
- * A request for digests is encoded as a mark, and its response as a report.
- */
-export type Check = Mark | Report;
+/** A no-op entry with a payload (`docs/protocol.md`). A request for digests is a mark, and its response a report. */
+export type Check = Mark | Report | Keep;
 
 /** Every replica ends its digest of results here, and with `withState` also digests its state. */
 export interface Mark {
@@ -22,10 +13,26 @@ export interface Mark {
   readonly withState: boolean;
 }
 
-/** The digests that the voters had at a mark. */
+/** The digests that every replica must have at a mark. */
 export interface Report {
   readonly type: 'report';
   readonly mark: number;
+  readonly digests: readonly Digest[];
+}
+
+/** An operator's decision: all other replicas get the state of the node whose id has this `hashText`. */
+export interface Keep {
+  readonly type: 'keep';
+  readonly node: number;
+}
+
+/** A replica's digests of its results, or of its state, at one mark. */
+export interface Round {
+  readonly mark: number;
+  /** Index of the first command since the previous mark; Infinity if there is none. */
+  readonly firstCommand: number;
+  /** Whether a peer or an earlier run, perhaps with other code, has applied some of these commands. */
+  readonly isResumed: boolean;
   readonly digests: readonly Digest[];
 }
 
@@ -33,22 +40,25 @@ export interface Digest {
   readonly kind: (typeof KINDS)[number];
   /** Hash of `AppComparison.format`. */
   readonly format: number;
-  /** A digest of results covers the commands after this index, up to the mark. 0 for the other kinds. */
+  /** `results` and `changes` cover the commands after this index, up to the mark. 0 for the other kinds. */
   readonly after: number;
   readonly value: number;
   /**
-   * - `majority`: a majority of the voters has this value.
-   * - `unconfirmed`: too few voters that count gave a value, and none gave another one.
-   * - `disputed`: voters gave different values, and none has a majority.
+   * - `majority`: a majority of the voters has this value. A replica that differs is repaired.
+   * - `leader`: no majority has confirmed the leader's value. A replica that differs waits until one does.
+   * - `inherited`: it covers commands of an earlier term. A replica that differs waits for `keep`. In a vote, such an
+   *   extra digest stands for `Round.isResumed`.
+   * - `unconfirmed`: a replica that differs only warns.
+   * - `disputed`: voters gave different values, and none is the reference.
    * - `copied`: only in a vote. The voter's state comes from a peer's snapshot, and no majority has confirmed it yet.
    */
   readonly support: (typeof SUPPORTS)[number];
 }
 
-/** `order` is that of `AppComparison.keyOrder`. */
-const KINDS = ['results', 'state', 'order'] as const;
-const SUPPORTS = ['unconfirmed', 'majority', 'disputed', 'copied'] as const;
-const [MARK, MARK_WITH_STATE, REPORT] = [1, 2, 3];
+/** See `keyOrder` and `changesOf` in `AppComparison`. */
+const KINDS = ['results', 'state', 'order', 'changes'] as const;
+const SUPPORTS = ['unconfirmed', 'majority', 'disputed', 'copied', 'leader', 'inherited'] as const;
+const [MARK, MARK_WITH_STATE, REPORT, KEEP] = [1, 2, 3, 4];
 const HEADER_BYTES = 9;
 const DIGEST_BYTES = 18;
 /** Digests in one report, at most. */
@@ -58,8 +68,9 @@ export function encodeCheck(check: Check): Uint8Array {
   const digests = check.type === 'report' ? check.digests : [];
   const bytes = new Uint8Array(HEADER_BYTES + digests.length * DIGEST_BYTES);
   const view = new DataView(bytes.buffer);
-  view.setUint8(0, check.type === 'report' ? REPORT : check.withState ? MARK_WITH_STATE : MARK);
-  view.setBigUint64(1, BigInt(check.mark), true);
+  if (check.type === 'mark') view.setUint8(0, check.withState ? MARK_WITH_STATE : MARK);
+  else view.setUint8(0, check.type === 'keep' ? KEEP : REPORT);
+  view.setBigUint64(1, BigInt(check.type === 'keep' ? check.node : check.mark), true);
   for (const [i, { kind, support, format, value, after }] of digests.entries()) {
     const at = HEADER_BYTES + i * DIGEST_BYTES;
     view.setUint8(at, KINDS.indexOf(kind));
@@ -79,7 +90,7 @@ export function decodeCheck(bytes: Uint8Array): Check | undefined {
   const type = view.getUint8(0);
   const mark = Number(view.getBigUint64(1, true));
   if (type === MARK || type === MARK_WITH_STATE) return { type: 'mark', mark, withState: type === MARK_WITH_STATE };
-  if (type !== REPORT) return undefined;
+  if (type !== REPORT) return type === KEEP ? { type: 'keep', node: mark } : undefined;
   const digests: Digest[] = [];
   for (let at = HEADER_BYTES; at < bytes.length; at += DIGEST_BYTES) {
     const kind = KINDS[view.getUint8(at)];
@@ -101,14 +112,21 @@ export function areComparable(a: Digest, b: Digest): boolean {
   return a.kind === b.kind && a.format === b.format && a.after === b.after;
 }
 
-/** One number for the notes, which is equal for digests that are comparable and have the same value. */
-export function fingerprint(digest: Digest): number {
-  return hashBytes(encodeCheck({ type: 'report', mark: 0, digests: [{ ...digest, support: 'majority' }] }));
+/** Whether a report has a digest with this support. Without `kind`, any but `order` counts. */
+export function hasSupport({ digests }: Pick<Report, 'digests'>, support: Digest['support'], kind?: 'state'): boolean {
+  return digests.some((each) => each.support === support && (kind ? each.kind === kind : each.kind !== 'order'));
+}
+
+export const hashText = (text: string): number => hashBytes(new TextEncoder().encode(text));
+export const formatOf = (comparison: AppComparison | undefined): number => hashText(comparison?.format ?? '');
+
+export function digestOf(kind: Digest['kind'], of: AppComparison | undefined, value: number, after = 0): Digest {
+  return { kind, format: formatOf(of), after, value, support: 'unconfirmed' };
 }
 
 /** The reports in the stored log, against which a starting node checks its replay. */
 export class StoredChecks {
-  /** Index of the last report. */
+  /** Index of the last report or `keep`. */
   lastReport = 0;
   /** Index of the last mark whose report has a digest of the state. */
   lastStateMark = 0;
@@ -117,9 +135,10 @@ export class StoredChecks {
   add(batch: EntryBatch): void {
     for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
       const check = checkAt(batch, index);
-      if (check?.type !== 'report') continue;
+      if (check === undefined || check.type === 'mark') continue;
       this.lastReport = index;
-      if (check.digests.some(({ kind }) => kind === 'state')) this.lastStateMark = check.mark;
+      if (check.type === 'report' && check.digests.some(({ kind }) => kind === 'state'))
+        this.lastStateMark = check.mark;
     }
   }
 }

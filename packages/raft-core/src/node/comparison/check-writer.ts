@@ -1,274 +1,173 @@
-import { isVoter } from '../../consensus/quorum.js';
 import { isTransferring } from '../../consensus/election/transfer.js';
-import { backoff } from '../../internal/backoff.js';
+import { isVoter } from '../../consensus/quorum.js';
 import { EntryKind } from '../../model/entry.js';
-import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
-import { areComparable, type Check, decodeCheck, type Digest, encodeCheck, type Report } from './check-entry.js';
-import type { ComparisonDeps } from './deps.js';
-import type { ReplicaDigests } from './replica-digests.js';
-import type { Round } from './round.js';
-import { asVote, tally } from './tally.js';
+import { type Check, decodeCheck, type Digest, encodeCheck, hasSupport, type Round } from './check-entry.js';
+import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
+import type { ResultDigest } from './result-digest.js';
+import type { StateScanner } from './state-scanner.js';
+import { asVote, Tally } from './tally.js';
 
-/**
- * Each mark adds this to the budget for the next state digest. A state of up to this size is digested at every mark.
- */
-const STATE_BYTES_PER_MARK = 64 * 1024;
-/** This many applied log bytes add one byte to that budget. */
-const LOG_BYTES_PER_STATE_BYTE = 8;
-/** The longest wait before the state is checked after a report without a majority, in milliseconds. */
-const MAX_RECHECK_DELAY = 3_600_000;
+/** A report waits this part of `electionTimeoutMin` for a scan, and for votes if the leader is about to hand over. */
+const GRACE_FRACTION = 1 / 4;
 
-/** A shutdown that waits until the commands up to `index` are in a report. */
-interface Flush {
-  readonly index: number;
-  /** Whether half of the timeout has passed. The flush then no longer waits for a state digest. */
-  isLate: boolean;
-  readonly end: () => void;
+/** The leader's own replica. */
+interface Replica {
+  readonly results: ResultDigest;
+  readonly scanner: StateScanner;
+  readonly isDisputed: boolean;
+  /** Voters differ from it, and no majority confirms it. */
+  contested(round: Round): void;
+}
+
+/** The votes that the leader collects for one report. */
+interface Collection {
+  readonly rounds: readonly [Round, ...Round[]];
+  readonly tally: Tally;
+  readonly startedAt: number;
+  pending: number;
 }
 
 /**
  * The leader's part of the comparison. It appends a mark soon after a command, collects the voters' digests at that
- * mark, and appends them as a report. Followers do the same bookkeeping, so a new leader can continue seamlessly.
+ * mark, and appends a report. A scan that takes long gets a second report.
  */
 export class CheckWriter {
+  /** When `update` must run again, if nothing wakes the group before. */
+  deadline = Infinity;
+  /** Whether the next mark gets a scan, whatever that costs. */
+  isScanWanted = false;
+  /** Whether a shutdown waits for the report of the last commands. */
+  isFlushing = false;
   readonly #deps: ComparisonDeps;
-  readonly #digests: ReplicaDigests;
-  /** When the next check entry is due; Infinity if none is needed. */
-  #dueAt = Infinity;
-  /** Bytes of state that the next digest may cost. */
-  #stateBudget = 0;
-  #isStateWanted = false;
-  #lastMarkHasState = false;
-  /** When the state is checked, because a report had no majority; Infinity if no such check is needed. */
-  #recheckAt = Infinity;
-  /** Whether the last report with commands had no majority for their results. */
-  #resultsLackMajority = false;
-  /** Checks in a row that followed a report without a majority. */
-  #rechecks = 0;
-  /** The last check entry that this node has appended. */
-  #appended: { readonly term: number; readonly index: number } | undefined;
-  #isCollecting = false;
-  #flush: Flush | undefined;
+  readonly #replica: Replica;
+  /** Since when a mark is needed. */
+  #neededAt = Infinity;
+  /** The last check entry that this node has appended, and the end of the pause after a refused one. */
+  #last = { term: 0, index: 0, at: -Infinity, retryAt: -Infinity };
+  #collections: readonly Collection[] = [];
 
-  constructor(deps: ComparisonDeps, digests: ReplicaDigests) {
+  constructor(deps: ComparisonDeps, replica: Replica) {
     this.#deps = deps;
-    this.#digests = digests;
+    this.#replica = replica;
   }
 
-  get isFlushing(): boolean {
-    return this.#flush !== undefined;
-  }
-
-  /** Infinity if the writer waits for something that wakes the group. */
-  get deadline(): number {
-    const at = Math.min(this.#dueAt, this.#recheckAt);
-    return at !== Infinity && this.#mayAppend ? at : Infinity;
-  }
-
-  /** A batch of this size is applied. */
-  applied(bytes: number): void {
-    this.#stateBudget += bytes / LOG_BYTES_PER_STATE_BYTE;
-    if (this.#digests.firstUnmarked !== Infinity) this.#schedule();
-  }
-
-  marked(withState: boolean): void {
-    this.#stateBudget = withState ? 0 : this.#stateBudget + STATE_BYTES_PER_MARK;
-    this.#lastMarkHasState = withState;
-    if (withState) {
-      this.#isStateWanted = false;
-      this.#recheckAt = Infinity;
-    }
-    // If the leader fails, the next one writes the report.
-    this.#dueAt = this.#deps.host.now();
-  }
-
-  /** Schedules a comparison of the state, whatever its size. */
-  wantState(): void {
-    this.#isStateWanted = true;
-    this.#schedule();
-  }
-
-  /** Makes a mark due after the interval, if none is due earlier. */
-  #schedule(): void {
-    if (this.#dueAt === Infinity) this.#dueAt = this.#deps.host.now() + this.#interval;
-  }
-
-  get #interval(): number {
-    return this.#deps.consensus.state.options.checkInterval ?? Infinity;
-  }
-
-  /** The report of the last mark is applied. */
-  reported({ digests }: Report, { firstCommand }: Round): void {
-    this.#dueAt = Infinity;
-    const hasMajority = (of: Digest['kind']): boolean =>
-      digests.some(({ kind, support }) => kind === of && support === 'majority');
-    if (firstCommand !== Infinity) this.#resultsLackMajority = !hasMajority('results');
-    // An app that returns the time has equal states and disputed results forever, so its backoff must continue.
-    if (hasMajority('state')) {
-      if (!this.#resultsLackMajority) this.#rechecks = 0;
-    } else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
-    if (this.#isStateWanted || this.#digests.firstUnmarked !== Infinity) this.#schedule();
-  }
-
-  /**
-   * Whether a report may leave replicas that differ without a decision. Only a check of the state decides that later,
-   * because the results of a mark are compared once.
-   */
-  #needsStateCheck(digests: readonly Digest[]): boolean {
-    if (this.#deps.app.comparison?.state === undefined) return false;
-    const has = (support: Digest['support']): boolean =>
-      digests.some((digest) => digest.kind !== 'order' && digest.support === support);
-    return has('disputed') || !has('majority');
-  }
-
-  /** A voter has connected, so a majority may be possible now. */
-  voterConnected(): void {
-    this.#rechecks = 0;
-    if (this.#recheckAt !== Infinity) this.#scheduleRecheck();
-  }
-
-  #scheduleRecheck(): void {
-    const delay = backoff({ min: 2 * this.#interval, max: MAX_RECHECK_DELAY }, this.#rechecks + 1);
-    this.#recheckAt = Math.min(this.#recheckAt, this.#deps.host.now() + delay);
-  }
-
-  #beginRecheck(): void {
-    this.#dueAt = Math.min(this.#dueAt, this.#recheckAt);
-    this.#recheckAt = Infinity;
-    this.#rechecks++;
-    this.#isStateWanted = true;
-  }
-
-  /** Appends any entries that are due. The group calls this between its steps. */
+  /** Appends the entry that is due, if any. The group calls this between its steps. */
   update(): void {
-    const flush = this.#flush;
-    if (flush !== undefined && !this.#keepsFlushing(flush.index)) flush.end();
-    if (this.#recheckAt !== Infinity && this.#deps.host.now() >= this.#recheckAt && this.#mayAppend)
-      this.#beginRecheck();
-    if (this.#dueAt === Infinity || !this.#mayAppend) return;
-    if (this.#flush === undefined && this.#deps.host.now() < this.#dueAt) return;
-    const { round, firstUnmarked } = this.#digests;
-    if (round?.isReported === false) void this.#report(round);
-    else if (firstUnmarked !== Infinity) this.#append(this.#nextMark());
-    else if (!this.#isStateWanted) this.#dueAt = Infinity;
-    else if (this.#isFollowerFetching) this.#dueAt = this.#deps.host.now() + this.#interval;
-    else this.#append(this.#nextMark());
+    const { consensus, applier, failure, host } = this.#deps;
+    const { leadership, term, lacksState, options } = consensus.state;
+    const { results, scanner } = this.#replica;
+    const isNeeded = results.firstCommand !== Infinity || this.isScanWanted;
+    this.#neededAt = isNeeded ? Math.min(this.#neededAt, host.now()) : Infinity;
+    this.deadline = Infinity;
+    if (this.#collections.length > 0)
+      this.#collections = this.#collections.filter(
+        ({ rounds: [round] }) => leadership !== undefined && (round === results.round || round === scanner.round),
+      );
+    if (leadership === undefined || failure !== undefined || lacksState || intervalOf(this.#deps) === Infinity) return;
+    if (applier.applied < (this.#last.term === term ? this.#last.index : leadership.termStart)) return;
+    const isLeaving = isTransferring(leadership);
+    if (isLeaving && (!followsLeader(this.#deps) || leadership.transfer?.sent === true)) return;
+    if (!this.#hasReached(this.#last.retryAt)) return;
+
+    const grace = GRACE_FRACTION * options.electionTimeoutMin;
+    const scan = scanner.running === undefined ? scanner.round : undefined;
+    const { round } = results;
+    if (round !== undefined) {
+      const isScanned = scanner.round?.mark === round.mark;
+      if (isScanned && scan === undefined && !isLeaving && !this.#hasReached(this.#last.at + grace)) return;
+      this.#report(isScanned && scan ? [round, scan] : [round], isLeaving || this.isFlushing ? grace : Infinity);
+    } else if (scan === undefined || !this.#report([scan], Infinity)) this.#markIfDue(isLeaving);
+  }
+
+  /** Whether `time` has come. If not, `update` runs again then. */
+  #hasReached(time: number): boolean {
+    if (this.#deps.host.now() >= time) return true;
+    this.deadline = Math.min(this.deadline, time);
+    return false;
+  }
+
+  #markIfDue(isLeaving: boolean): void {
+    const { app, applier, consensus, host } = this.#deps;
+    const { results, scanner } = this.#replica;
+    const mayScan = (scanner.running ?? scanner.round) === undefined && !isLeaving;
+    const isIdle = results.firstCommand === Infinity;
+    if (isIdle && !(mayScan && this.isScanWanted)) return;
+    if (isLeaving && applier.applied < consensus.state.log.lastIndex) return;
+    if (isIdle && this.#isFollowerFetching) this.#neededAt = host.now();
+    const isUrgent = !isIdle && (isLeaving || this.isFlushing);
+    if (!isUrgent && !this.#hasReached(this.#neededAt + intervalOf(this.#deps))) return;
+    const withState = mayScan && app.comparison?.state !== undefined && (this.isScanWanted || scanner.isDue);
+    if (!this.append({ type: 'mark', mark: 0, withState })) return;
+    this.#neededAt = Infinity;
+    if (mayScan) this.isScanWanted = false;
   }
 
   /**
-   * A follower requests a check after each snapshot that it installs. That check's entries could make the leader
+   * A follower requests a scan after each snapshot that it installs. That check's entries could make the leader
    * compact entries that another follower needs after its own snapshot, and so on forever. So an idle group waits.
    */
   get #isFollowerFetching(): boolean {
     const { leadership, options, isExporting } = this.#deps.consensus.state;
-    if (isExporting) return true;
     const contactCutoff = this.#deps.host.now() - options.electionTimeoutMax;
     const followers = [...(leadership?.peers.values() ?? [])];
-    return followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > contactCutoff);
+    return (
+      isExporting || followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > contactCutoff)
+    );
   }
 
-  #nextMark(): Check {
-    const isAffordable = this.#stateBudget + STATE_BYTES_PER_MARK >= this.#digests.stateSize;
-    const hasState = this.#deps.app.comparison?.state !== undefined && this.#flush?.isLate !== true;
-    return { type: 'mark', mark: 0, withState: hasState && (this.#isStateWanted || isAffordable) };
-  }
-
-  get #mayAppend(): boolean {
-    const { consensus, applier, failure } = this.#deps;
-    const { leadership, term, lacksState } = consensus.state;
-    if (leadership === undefined || failure !== undefined || lacksState || this.#isCollecting) return false;
-    const previous = this.#appended?.term === term ? this.#appended.index : leadership.termStart;
-    return applier.applied >= previous && !isTransferring(leadership) && this.#interval !== Infinity;
-  }
-
-  #append(check: Check): void {
+  /** Returns false if the disk is full, or consensus has refused the entry. */
+  append(check: Check): boolean {
     const { consensus, host } = this.#deps;
     const { log, term } = consensus.state;
-    const index = log.lastIndex + 1;
+    const [index, now] = [log.lastIndex + 1, host.now()];
     const proposals = [{ kind: EntryKind.Noop, session: 0, sequence: 0, payload: encodeCheck(check) }];
-    if (!host.diskFull()) this.#deps.step({ type: 'propose', now: host.now(), proposals });
-    if (log.lastIndex >= index) {
-      this.#appended = { term, index };
-      return;
-    }
-    // The disk is full, or consensus refused the proposal.
-    this.#dueAt = host.now() + this.#interval;
-    this.#flush?.end();
+    if (!host.diskFull()) this.#deps.step({ type: 'propose', now, proposals, duringTransfer: true });
+    if (log.lastIndex >= index) this.#last = { term, index, at: now, retryAt: -Infinity };
+    else this.deadline = this.#last.retryAt = now + intervalOf(this.#deps);
+    return log.lastIndex >= index;
   }
 
-  async #report(round: Round): Promise<void> {
-    const { state } = this.#deps.consensus;
-    const { term } = state;
-    this.#isCollecting = true;
-    await round.stateDigest;
-    const digests = await this.#collect(round);
-    this.#isCollecting = false;
-    if (state.term === term && this.#mayAppend && this.#digests.round === round)
-      this.#append({ type: 'report', mark: round.mark, digests });
-    this.#deps.wake();
+  /** Appends the report once a majority agrees, all voters have responded, or `timeout` milliseconds have passed. */
+  #report(due: Collection['rounds'], timeout: number): boolean {
+    const collection = this.#collections.find(({ rounds }) => rounds[0] === due[0]) ?? this.#collect(due);
+    const { rounds, tally, startedAt, pending } = collection;
+    const own = rounds.flatMap(({ digests }) => digests);
+    const open = own.filter((digest) => digest.kind !== 'order' && !tally.hasMajority(digest));
+    if (open.length > 0 && pending > 0 && !this.#hasReached(startedAt + timeout)) return false;
+    const [{ mark, firstCommand }] = rounds;
+    if (!followsLeader(this.#deps)) return this.append({ type: 'report', mark, digests: tally.byMajority() });
+    // The leader of an earlier term may have acknowledged other results, so no majority may overwrite it.
+    const isInherited = firstCommand < (this.#deps.consensus.state.leadership?.termStart ?? 0);
+    const limit = this.#replica.isDisputed ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
+    const digests = own.flatMap((digest) => tally.byLeader(digest, limit));
+    const isDisputed = limit === 'unconfirmed' || hasSupport({ digests }, 'disputed');
+    if (!isDisputed && open.some((digest) => tally.isContested(digest))) this.#replica.contested(rounds[0]);
+    return this.append({ type: 'report', mark, digests });
   }
 
-  /** Resolves when a majority agrees with this node, or when every voter has responded or timed out. */
-  #collect({ mark, digests: own, duration }: Round): Promise<Digest[]> {
+  #collect(rounds: Collection['rounds']): Collection {
     const { group, host, consensus } = this.#deps;
     const { configuration, identity, options, copiedAt } = consensus.state;
-    const state = own.find(({ kind }) => kind === 'state');
-    const request = { topic: PeerTopic.Digests, payload: encodeCheck({ type: 'mark', mark, withState: !!state }) };
+    const [{ mark }] = rounds;
+    const own = rounds.flatMap(({ digests }) => digests);
+    const isCollected = ({ kind }: Digest): boolean => own.some((digest) => digest.kind === kind);
+    const withState = own.some(({ kind }) => kind === 'state');
+    const request = { topic: PeerTopic.Digests, payload: encodeCheck({ type: 'mark', mark, withState }) };
+    const timeout = options.electionTimeoutMax + (withState ? 2 * (this.#replica.scanner.last?.duration ?? 0) : 0);
     const voters = consensus.state.others().filter(({ id }) => isVoter(configuration, id));
-    const votes = new Map<NodeId, readonly Digest[]>([[identity.node, asVote(own, copiedAt)]]);
-    return new Promise((resolve) => {
-      const count = (): void => {
-        const tallied = tally(configuration, votes);
-        const isDecided = (digest: Digest | undefined): boolean =>
-          digest === undefined || tallied.some((each) => each.support === 'majority' && areComparable(each, digest));
-        if (votes.size > voters.length || (isDecided(own[0]) && isDecided(state))) resolve(tallied);
-      };
-      count();
-      for (const { id } of voters)
-        void host.requests.request(id, group, request, options.electionTimeoutMax + 2 * duration).then((payload) => {
-          const response = payload && decodeCheck(payload);
-          votes.set(id, response?.type === 'report' && response.mark === mark ? response.digests : []);
-          count();
-        });
-    });
-  }
-
-  /**
-   * Before a leader stops: resolves when its commands so far are in a report, so that a later replay can check them.
-   * It gives up after `electionTimeoutMin`. Undefined if there is nothing to wait for.
-   */
-  flush(): Promise<void> | undefined {
-    const { consensus, host } = this.#deps;
-    const { log, options } = consensus.state;
-    if (this.#flush !== undefined || !this.#keepsFlushing(log.lastIndex)) return undefined;
-    return new Promise((resolve) => {
-      const end = (): void => {
-        for (const timer of timers) timer.cancel();
-        this.#flush = undefined;
-        resolve();
-      };
-      const flush: Flush = { index: log.lastIndex, isLate: false, end };
-      const timers = [
-        host.clock.setTimer(options.electionTimeoutMin, end),
-        host.clock.setTimer(options.electionTimeoutMin / 2, () => {
-          flush.isLate = true;
-          this.#digests.cancelState();
-        }),
-      ];
-      this.#flush = flush;
-      this.#deps.wake();
-    });
-  }
-
-  #keepsFlushing(index: number): boolean {
-    const { consensus, applier, failure, hasProspect } = this.#deps;
-    const { role, lacksState } = consensus.state;
-    if (role !== 'leader' || lacksState || failure !== undefined || !hasProspect || this.#interval === Infinity)
-      return false;
-    const { round, firstUnmarked } = this.#digests;
-    return (
-      applier.applied < index || firstUnmarked <= index || (round?.isReported === false && round.firstCommand <= index)
-    );
+    const tally = new Tally(configuration);
+    const collection = { rounds, tally, startedAt: host.now(), pending: voters.length };
+    tally.votes.set(identity.node, asVote(rounds, copiedAt));
+    for (const { id } of voters)
+      void host.requests.request(id, group, request, timeout).then((payload) => {
+        const vote = payload && decodeCheck(payload);
+        if (vote?.type === 'report' && vote.mark === mark) tally.votes.set(id, vote.digests.filter(isCollected));
+        else if (vote?.type === 'report') tally.waiting.push(vote);
+        collection.pending--;
+        this.#deps.wake();
+      });
+    this.#collections = [...this.#collections, collection];
+    return collection;
   }
 }

@@ -1,125 +1,134 @@
-import { isVoter } from '../../consensus/quorum.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { UnavailableError } from '../../model/errors.js';
-import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
 import type { DivergenceStatus } from '../../model/service.js';
-import type { AppliedCommand, MaybePromise } from '../../ports/app.js';
+import type { AppliedCommand } from '../../ports/app.js';
 import {
   areComparable,
+  checkAt,
   decodeCheck,
   type Digest,
   encodeCheck,
-  fingerprint,
+  hasSupport,
+  type Keep,
+  hashText,
   type Report,
+  type Round,
   type StoredChecks,
 } from './check-entry.js';
 import { CheckWriter } from './check-writer.js';
-import type { ComparisonDeps } from './deps.js';
-import { Divergence } from './divergence.js';
-import { type DigestListener, ReplicaDigests } from './replica-digests.js';
-import type { StoredResults } from './result-digest.js';
-import type { Round } from './round.js';
+import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
+import { BINDING, Divergence } from './divergence.js';
+import { hashResponseInSteps, STEP_BYTES } from './hashes.js';
+import { CONTESTED, DISPUTED, difference, SERVES } from './messages.js';
+import { comparedPart, ResultDigest, type StoredDigests } from './result-digest.js';
+import { StateScanner } from './state-scanner.js';
 import { asVote } from './tally.js';
 
-const NO_PAYLOAD = new Uint8Array(0);
-
-/** A leader's request for the digests at a mark that this replica has not applied yet. */
-interface WaitingRequest {
-  readonly mark: number;
-  readonly resolve: () => void;
-}
+/** A replica that is further behind its log than this skips scans, in milliseconds of log time. */
+const MAX_SCAN_LAG = 10_000;
 
 /**
- * Compares this node's replica of a group with the other replicas, and with its own history (`docs/comparison.md`).
- *
- * All decisions come from the log: the leader appends a mark, collects the digests that the voters have at that mark,
- * and appends a report of them. Each replica, the leader included, compares its own digests with the report when it
- * applies it. A replay does the same.
+ * Compares this node's replica with the reports in its log (`docs/comparison.md`, rule 23). All decisions come from
+ * the log, so a replay repeats them.
  */
-export class Comparison implements DigestListener {
+export class Comparison {
+  results: ResultDigest;
+  readonly scanner: StateScanner;
+  readonly writer: CheckWriter;
+  readonly divergence: Divergence;
   readonly #deps: ComparisonDeps;
   readonly #stored: StoredChecks;
-  readonly #digests: ReplicaDigests;
-  readonly #writer: CheckWriter;
-  /** Made at the first difference. */
-  #divergence: Divergence | undefined;
-  #waiting: WaitingRequest | undefined;
+  /** Precomputed hashes of the long responses in the current batch. */
+  #hashes: WeakMap<Uint8Array, number> | undefined;
+  /** A leader's request for the digests at a mark that this replica has not applied yet. */
+  #request: { readonly mark: number; readonly resolve: () => void } | undefined;
+  /** The report that waits for the running scan. */
+  #scanReport: { readonly report: Report; readonly index: number } | undefined;
   /** The last mark at which the state was that of the majority. */
   #stateAgreedAt = 0;
-  /** The state was loaded or replayed, and is to be compared once. */
-  #wantsStateCheck: boolean;
-  /** The last term in which this replica requested a state check. */
-  #requestedInTerm = 0;
+  /** Defined while this replica wants a scan: the last term in which it has requested one. */
+  #scanRequestedIn: number | undefined;
 
   constructor(deps: ComparisonDeps, stored: StoredChecks) {
+    const { appliedIndex, log } = deps.consensus.state;
     this.#deps = deps;
     this.#stored = stored;
-    this.#digests = new ReplicaDigests(deps, stored, this);
-    this.#writer = new CheckWriter(deps, this.#digests);
-    this.#wantsStateCheck = deps.consensus.state.log.lastIndex > 0;
+    this.results = new ResultDigest(appliedIndex, deps.app.comparison);
+    this.scanner = new StateScanner(deps);
+    this.writer = new CheckWriter(deps, this);
+    this.divergence = new Divergence(deps);
+    if (log.lastIndex > 0) this.#wantScan();
   }
 
   // ---- what the group may do ----
 
   get status(): DivergenceStatus | undefined {
-    return this.#divergence?.status;
+    return this.divergence.status;
   }
 
-  /** The error with which a diverged replica refuses to serve its state. Undefined if it serves. */
+  /** The error with which a replica that has stopped refuses to serve its state. */
   get refusal(): UnavailableError | undefined {
     if (this.#deps.consensus.state.divergence === undefined) return undefined;
-    return new UnavailableError(this.status?.message ?? 'this replica differs from the majority', 'not_applied');
+    return new UnavailableError(this.status?.message ?? 'this replica differs from the others', 'not_applied');
   }
 
-  /** Why reads and writes fail. During a replay that may end the divergence they wait instead: see `isVerifying`. */
-  get callRefusal(): UnavailableError | undefined {
-    return this.#replayEnd === undefined ? this.refusal : undefined;
-  }
-
-  /** The mark up to which an outvoted replica replays its log after a start; undefined if it does not. */
-  get #replayEnd(): number | undefined {
-    return this.#divergence?.isReplaying === true ? this.#deps.consensus.state.divergence?.mark : undefined;
+  /** Whether this replica may have acknowledged results that a peer's snapshot lacks. */
+  get mayLoseResults(): boolean {
+    return this.isDisputed || (this.divergence.finding?.support ?? 'majority') !== 'majority';
   }
 
   get blocksApply(): boolean {
-    const { applier, consensus } = this.#deps;
-    if (consensus.state.divergence !== undefined && applier.applied >= (this.#replayEnd ?? 0)) return true;
-    // A replay waits for its digest, so that it serves nothing before it has compared the state.
-    return this.#digests.digesting?.mark === this.#stored.lastStateMark && this.#mayRepair;
+    // A replay waits for its scan, so that it serves nothing before it has compared the state.
+    const isScanning = this.scanner.running !== undefined && this.scanner.round?.mark === this.#stored.lastStateMark;
+    return this.#deps.consensus.state.divergence !== undefined || (isScanning && this.#mayStop);
   }
 
-  /**
-   * Whether the replay has yet to reach a committed report, or the mark at which the replica was outvoted. Until then
-   * its results may be wrong, and are not served.
-   */
+  /** Whether a replay has yet to pass a committed report. Until then its results may be wrong, and are not served. */
   get isVerifying(): boolean {
+    const { commitIndex, stoppedAt = 0 } = this.#deps.consensus.state;
+    const end = Math.min(this.#stored.lastReport, Math.max(commitIndex, stoppedAt));
+    return this.#deps.applier.applied < end && this.#mayStop;
+  }
+
+  /** A new leader first passes the reports of earlier terms. */
+  get mayServeCached(): boolean {
     const { applier, consensus } = this.#deps;
-    if (this.#replayEnd !== undefined) return true;
-    return applier.applied < Math.min(this.#stored.lastReport, consensus.state.commitIndex) && this.#mayRepair;
+    return !this.#mayStop || applier.applied >= (consensus.state.leadership?.termStart ?? Infinity);
   }
 
   /**
-   * Whether no snapshot may be taken now. To a peer, a snapshot after a report implies that this replica agreed with
-   * it. And a snapshot of a wrong replay would prevent a rollback to the previous code.
-   * @param isRequested whether a caller requested the snapshot. It must not wait for reports that may never be
-   * committed.
+   * A snapshot after a report implies that this replica agreed with it. And a snapshot of a wrong replay would prevent
+   * a rollback to the previous code.
+   * @param isRequested whether a caller waits. It must not wait for reports that may never be committed.
    */
   blocksSnapshot(isRequested: boolean): boolean {
     const { applier, consensus } = this.#deps;
     if (consensus.state.divergence !== undefined || this.isVerifying) return true;
-    if (!this.#mayRepair) return false;
-    if (this.#digests.digesting?.isReported === true) return true;
-    return !isRequested && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
+    const isReplay = !isRequested && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
+    return (isReplay || this.#scanReport !== undefined) && this.#mayStop;
+  }
+
+  /** Whether the app has proved not to be deterministic in its present version. No report stops a replica then. */
+  get isDisputed(): boolean {
+    return this.results.disputedIn === (this.#deps.app.comparison?.version?.() ?? 0) && followsLeader(this.#deps);
+  }
+
+  /** Index of the first applied command that no report covers; Infinity if there is none. */
+  get firstUnreported(): number {
+    return Math.min(this.results.firstCommand, this.results.round?.firstCommand ?? Infinity);
   }
 
   get #isOn(): boolean {
-    return (this.#deps.consensus.state.options.checkInterval ?? Infinity) !== Infinity;
+    return intervalOf(this.#deps) !== Infinity;
   }
 
-  get #mayRepair(): boolean {
-    const { app, consensus } = this.#deps;
-    return app.comparison?.repair === true && consensus.state.options.repair !== false && this.#isOn;
+  get #mayReplace(): boolean {
+    return this.#isOn && this.#deps.consensus.state.options.repair !== false;
+  }
+
+  get #mayStop(): boolean {
+    return this.#deps.app.comparison?.repair === true && this.#mayReplace;
   }
 
   // ---- notifications from the group ----
@@ -127,177 +136,214 @@ export class Comparison implements DigestListener {
   start(): void {
     const { divergence } = this.#deps.consensus.state;
     if (divergence === undefined) return;
-    if (this.#mayRepair) this.#diverged.resume(divergence.index);
+    const { index, mark, expected } = divergence;
+    const text = `its replica differed before the restart, from index ${index} at the earliest.`;
+    if (this.#mayStop) this.divergence.stop({ index, mark, support: BINDING[expected] ?? 'majority', text });
     else this.#deps.step({ type: 'divergenceEnded', now: this.#deps.host.now() });
   }
 
+  /** A batch ends at each entry at which the replica scans its state, or may stop. */
   limit(batch: EntryBatch): EntryBatch {
-    const end = this.#replayEnd ?? Infinity;
-    const part = batch.lastIndex > end ? batch.slice(batch.firstIndex, end) : batch;
-    return this.#isOn ? this.#digests.limit(part) : part;
+    for (let index = batch.firstIndex; this.#isOn && index < batch.lastIndex; index++) {
+      const check = checkAt(batch, index);
+      if (check === undefined) continue;
+      if (check.type === 'mark' ? check.withState && this.#scans(batch, index) : this.#mayStop || check.type === 'keep')
+        return batch.slice(batch.firstIndex, index);
+    }
+    return batch;
   }
 
-  prepare(responses: readonly Uint8Array[]): Iterable<undefined> {
-    return this.#isOn ? this.#digests.prepare(responses) : [];
+  #scans(batch: EntryBatch, mark: number): boolean {
+    const { app, consensus } = this.#deps;
+    const { lastStateMark } = this.#stored;
+    if ((this.scanner.running ?? this.#scanReport) !== undefined) return false;
+    if (mark > lastStateMark) return consensus.state.log.lastTime - batch.time(mark) <= MAX_SCAN_LAG;
+    // A replay scans once. It would wait long for an app's files, which the scan after each start compares anyway.
+    return mark === lastStateMark && app.durableState?.applied === undefined;
+  }
+
+  /** Hashes long responses before `applied`, which would do so in one step. */
+  *prepare(responses: readonly Uint8Array[]): Generator<undefined, void, undefined> {
+    for (const response of responses) {
+      if (response.length <= STEP_BYTES || !this.#isOn) continue;
+      const hash = yield* hashResponseInSteps(...comparedPart(response, this.#deps.app.comparison));
+      (this.#hashes ??= new WeakMap()).set(response, hash);
+    }
   }
 
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
-    if (this.#isOn) {
-      this.#digests.applied(batch, commands, responses);
-      this.#writer.applied(batch.byteLength);
-    } else this.#digests.restartAt(batch.lastIndex);
-    if (batch.lastIndex >= (this.#waiting?.mark ?? Infinity)) this.#wakeRequest();
+    const isOn = this.#isOn;
+    if (!isOn) this.#restartAt(batch.lastIndex);
+    for (let index = batch.firstIndex, next = 0; isOn && index <= batch.lastIndex; index++) {
+      const response = commands[next]?.index === index ? responses[next++] : undefined;
+      if (response !== undefined) this.results.add(index, response, this.#hashes?.get(response));
+      else this.#pass(batch, index);
+    }
+    this.#hashes = undefined;
+    this.#deps.consensus.setUnreported(followsLeader(this.#deps) && this.firstUnreported !== Infinity);
+    if (batch.lastIndex >= (this.#request?.mark ?? Infinity) || this.blocksApply) this.#request?.resolve();
   }
 
-  storeResults(): StoredResults | undefined {
-    return this.#isOn ? this.#digests.storeResults() : undefined;
+  storeDigests(): StoredDigests {
+    return this.#isOn ? this.results.store() : {};
   }
 
-  installed(index: number, results: StoredResults | undefined): void {
-    this.#digests.restartAt(index, results);
-    this.#wantsStateCheck = true;
-    this.#requestedInTerm = 0;
-    this.#wakeRequest();
-    this.#divergence?.installed(index);
+  installed(index: number, stored: StoredDigests): void {
+    this.#restartAt(index, stored);
+    this.#wantScan();
+    this.divergence.installed(index);
   }
 
-  peerUp(peer: NodeId): void {
-    if (isVoter(this.#deps.consensus.state.configuration, peer)) this.#writer.voterConnected();
+  #restartAt(index: number, stored?: StoredDigests): void {
+    this.results = new ResultDigest(index, this.#deps.app.comparison, stored);
+    this.cancel();
+  }
+
+  /** Ends the scan, and the wait of a leader's request. */
+  cancel(): void {
+    this.scanner.round = this.#scanReport = undefined;
+    this.#request?.resolve();
+  }
+
+  /** A majority may be possible now. */
+  peerUp(): void {
+    if (this.status !== undefined) this.#wantScan();
+  }
+
+  contested({ firstCommand, mark }: Round): void {
+    this.divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
   }
 
   get deadline(): number {
-    return Math.min(this.#writer.deadline, this.#divergence?.deadline ?? Infinity);
+    return Math.min(this.writer.deadline, this.divergence.deadline);
   }
 
   /** The group calls it between its steps. */
   update(): void {
-    this.#divergence?.update(this.#mayRepair);
-    if (this.#wantsStateCheck) this.#requestStateCheck();
-    this.#writer.update();
+    const { divergence } = this;
+    this.#compareScan();
+    if (divergence.finding !== undefined && !this.#mayReplace) divergence.resume(0, 'repair is switched off');
+    if (this.isDisputed && !this.isVerifying) divergence.warn(this.#stateAgreedAt + 1, DISPUTED, 'unique');
+    divergence.update();
+    if (this.#scanRequestedIn !== undefined && this.#isOn) this.#requestScan();
+    this.writer.update();
   }
 
-  /** See `CheckWriter.flush`. */
-  flush(): Promise<void> | undefined {
-    return this.#writer.flush();
+  // ---- requests between peers ----
+
+  #wantScan(): void {
+    if (this.#deps.app.comparison?.state !== undefined || this.mayLoseResults) this.#scanRequestedIn = 0;
   }
 
-  get isFlushing(): boolean {
-    return this.#writer.isFlushing;
-  }
-
-  stop(): void {
-    this.#digests.cancelState();
-    this.#wakeRequest();
-    this.#writer.update();
-  }
-
-  // ---- requests of peers ----
-
-  /** Sends the request only once the replica has caught up, because a replica that is far behind skips the digest. */
-  #requestStateCheck(): void {
-    const { group, host, app, applier, consensus } = this.#deps;
+  /** A replica that is far behind would skip the scan. One that waits needs the check, so that its leader knows. */
+  #requestScan(): void {
+    const { group, host, applier, consensus } = this.#deps;
     const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;
-    if (app.comparison?.state === undefined || !this.#isOn) this.#wantsStateCheck = false;
-    if (!this.#wantsStateCheck || leader === undefined || this.#requestedInTerm === term || lacksState) return;
-    if (applier.applied < commitIndex || log.termAt(commitIndex) !== term) return;
-    this.#requestedInTerm = term;
-    const request = { topic: PeerTopic.StateCheck, payload: NO_PAYLOAD };
-    if (leader === identity.node) this.#writer.wantState();
+    if (leader === undefined || this.#scanRequestedIn === term || log.termAt(commitIndex) !== term) return;
+    if (this.divergence.finding ? !this.mayLoseResults : lacksState || applier.applied < commitIndex) return;
+    this.#scanRequestedIn = term;
+    const request = { topic: PeerTopic.StateCheck, payload: new Uint8Array(0) };
+    if (leader === identity.node) this.writer.isScanWanted = true;
     else void host.requests.request(leader, group, request, options.electionTimeoutMin);
   }
 
-  /** A member has loaded its state, and wants it compared. */
-  stateCheckRequested(): void {
-    if (this.#deps.app.comparison?.state === undefined) return;
-    this.#writer.wantState();
-    this.#deps.wake();
-  }
-
-  /** The digests of this replica at the mark that the leader names, as soon as it has them. */
-  digestsRequested(payload: Uint8Array): MaybePromise<Uint8Array | undefined> {
+  /** This replica's digests at the mark that the leader names, or at the mark at which it waits for a decision. */
+  async vote(payload: Uint8Array): Promise<Uint8Array | undefined> {
+    const { applier, consensus, failure } = this.#deps;
     const request = decodeCheck(payload);
-    return request?.type === 'mark' ? this.#digestsAt(request.mark, request.withState) : undefined;
-  }
-
-  async #digestsAt(mark: number, withState: boolean): Promise<Uint8Array | undefined> {
-    const { applier, consensus } = this.#deps;
-    const { state } = consensus;
-    if (applier.applied < mark && !state.lacksState && this.#deps.failure === undefined) {
-      this.#wakeRequest();
-      await new Promise<void>((resolve) => {
-        this.#waiting = { mark, resolve };
-      });
+    if (request?.type !== 'mark') return undefined;
+    const { mark, withState } = request;
+    if (applier.applied < mark && !consensus.state.lacksState && failure === undefined) {
+      this.#request?.resolve();
+      await new Promise<void>((resolve) => (this.#request = { mark, resolve }));
     }
-    const { round } = this.#digests;
-    if (round?.mark !== mark) return undefined;
-    if (withState) await round.stateDigest;
-    if (state.divergence !== undefined) return undefined;
-    return encodeCheck({ type: 'report', mark, digests: asVote(round.digests, state.copiedAt) });
+    if (withState && this.scanner.round?.mark === mark) await this.scanner.running;
+    const { finding } = this.divergence;
+    if (finding !== undefined && !this.mayLoseResults) return undefined;
+    if (finding) return encodeCheck({ type: 'report', mark: finding.mark, digests: finding.vote ?? [] });
+    const own = [this.results.round, this.scanner.round].flatMap((round) => (round?.mark === mark ? round : []));
+    return encodeCheck({ type: 'report', mark, digests: asVote(own, consensus.state.copiedAt) });
   }
 
-  #wakeRequest(): void {
-    this.#waiting?.resolve();
-    this.#waiting = undefined;
+  // ---- check entries ----
+
+  #pass(batch: EntryBatch, index: number): void {
+    const check = checkAt(batch, index);
+    if (check === undefined || this.divergence.finding !== undefined) return;
+    const reported = this.results.pass(check, index);
+    if (check.type === 'keep') this.#kept(check, index);
+    else if (check.type === 'report') {
+      if (reported !== undefined) this.#compare(reported, check, index);
+      if (this.scanner.round?.mark === check.mark && check.digests.some(({ kind }) => kind === 'state'))
+        this.#scanReport = { report: check, index };
+      this.#compareScan();
+    } else if (check.withState) this.#scan(batch, this.results.round as Round);
   }
 
-  // ---- DigestListener ----
-
-  get isUrgent(): boolean {
-    return this.#writer.isFlushing || this.blocksApply;
+  #scan(batch: EntryBatch, round: Round): void {
+    const { comparison } = this.#deps.app;
+    if (comparison?.state === undefined) return;
+    if (round.mark === batch.lastIndex && this.#scans(batch, round.mark)) {
+      this.scanner.begin(round, comparison.state.bind(comparison), () => this.writer.isFlushing || this.blocksApply);
+      // An earlier mark may have got its report without this replica.
+      if (this.#scanRequestedIn !== 0) this.#scanRequestedIn = undefined;
+    } else if (this.scanner.running === undefined) this.#scanRequestedIn ??= 0;
   }
 
-  marked(mark: number, withState: boolean): void {
-    // An earlier mark may have got its report without this replica.
-    if (this.#digests.digesting?.mark === mark && this.#requestedInTerm > 0) this.#wantsStateCheck = false;
-    this.#writer.marked(withState);
+  #compareScan(): void {
+    const { round, running } = this.scanner;
+    if (this.#scanReport === undefined || running !== undefined) return;
+    const { report, index } = this.#scanReport;
+    this.scanner.round = this.#scanReport = undefined;
+    if (round !== undefined) this.#compare(round, report, index);
   }
 
-  reported(round: Round, report: Report, index: number): void {
-    if (round === this.#digests.round) this.#writer.reported(report, round);
-    const compare = (own: Digest): boolean | undefined => {
-      const reported = report.digests.find((digest) => areComparable(digest, own));
-      if (reported === undefined) return undefined;
-      if (own.kind !== 'order') this.#compare(round, own, reported, index <= this.#stored.lastReport);
-      return reported.value === own.value && reported.support !== 'disputed';
-    };
-    const equal = new Map(round.digests.map((own) => [own.kind, compare(own)]));
-    // Different values also change the key-order digest, but are already reported as a state difference.
-    if (equal.get('order') === false && equal.get('state') === true)
-      this.#deps.app.comparison?.keyOrder?.differs(round.mark);
-  }
-
-  #compare({ mark, firstCommand }: Round, own: Digest, reported: Digest, isReplay: boolean): void {
-    const { kind, value, support } = reported;
-    if (support === 'majority' && value === own.value) {
-      if (kind === 'state') {
-        this.#stateAgreedAt = mark;
-        if (!isReplay) this.#wantsStateCheck = false;
-        this.#agrees(mark);
-      } else if (this.#deps.app.comparison?.state === undefined && firstCommand !== Infinity) this.#agrees(mark);
+  #compare({ mark, firstCommand, digests, isResumed }: Round, report: Report, at: number): void {
+    const { divergence } = this;
+    if (at <= divergence.acceptedTo || this.isDisputed || divergence.finding !== undefined) return;
+    const reportOf = (own: Digest): Digest | undefined => report.digests.findLast((each) => areComparable(each, own));
+    const isReplay = at <= this.#stored.lastReport;
+    const first = digests[0] as Digest;
+    const isState = first.kind === 'state';
+    const index = isState ? this.#stateAgreedAt + 1 : Math.min(Math.max(firstCommand, first.after + 1), mark);
+    const own = digests.find((each) => (reportOf(each) ?? each).value !== each.value);
+    const support = reportOf(own === undefined || own.kind === 'order' ? first : own)?.support;
+    if (support === 'disputed') {
+      // An old dispute may be over. If it is not, the scan after the start finds it again.
+      if (!isReplay) divergence.warn(index, DISPUTED, 'unconfirmed');
+    } else if (own === undefined || own.kind === 'order') {
+      if (own !== undefined) this.#deps.app.comparison?.keyOrder?.differs(mark);
+      const isProof = isState || (this.#deps.app.comparison?.state === undefined && firstCommand !== Infinity);
+      if (support === 'majority' && isProof) this.#agrees(report);
+    } else if (support !== undefined) {
+      const isMajority = support === 'majority' && !followsLeader(this.#deps);
+      const text = difference(isState, index, mark, isReplay ? undefined : isMajority ? 'majority' : 'leader');
+      if (!this.#mayStop || !BINDING.includes(support))
+        return divergence.warn(index, `${text} ${SERVES}`, support === 'majority' ? 'outvoted' : 'unconfirmed');
+      const vote = isReplay || isResumed ? [] : [own];
+      divergence.stop({ index, mark, support, vote, text }, isState && !isReplay ? undefined : at);
+      this.#wantScan();
     }
-    // An old dispute may be over. If it is not, the check after the start finds it again.
-    if (support === 'disputed' ? isReplay : value === own.value) return;
-    const index = kind === 'state' ? this.#stateAgreedAt + 1 : Math.min(Math.max(firstCommand, own.after + 1), mark);
-    const finding = {
-      kind,
-      index,
-      mark,
-      expected: fingerprint(reported),
-      isOutvoted: support === 'majority',
-      isReplay,
-    };
-    this.#diverged.found(finding, this.#mayRepair);
   }
 
-  /** The replica agrees with a majority at `mark`: in its state, or in its results if the app compares no state. */
-  #agrees(mark: number): void {
+  /** The replica agrees with a majority: in its state, or in its results if the app compares no state. */
+  #agrees(report: Report): void {
     const { consensus, host } = this.#deps;
+    const { mark } = report;
+    this.#stateAgreedAt = mark;
     if (mark > (consensus.state.copiedAt ?? Infinity)) this.#deps.step({ type: 'copyConfirmed', now: host.now() });
-    this.#divergence?.agrees(mark);
+    if (!hasSupport(report, 'disputed')) this.divergence.agrees(mark);
   }
 
-  get #diverged(): Divergence {
-    this.#divergence ??= new Divergence(this.#deps, this.#digests);
-    return this.#divergence;
+  #kept({ node }: Keep, index: number): void {
+    this.cancel();
+    if (node === hashText(this.#deps.consensus.state.identity.node)) {
+      this.divergence.end(index, 'is kept');
+      this.#deps.snapshots?.request();
+    } else if (index > this.divergence.acceptedTo && this.#mayReplace)
+      this.divergence.stop(
+        { index, mark: index, support: 'majority', text: 'the state of another node is kept.' },
+        index,
+      );
   }
 }

@@ -1,207 +1,171 @@
 import { backoff } from '../../internal/backoff.js';
 import type { DivergenceStatus } from '../../model/service.js';
 import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
-import { type Digest, fingerprint } from './check-entry.js';
+import { asRaftError } from '../calls/call-errors.js';
+import { type Check, checkAt, type Digest, hasSupport, hashText } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
-import type { ReplicaDigests } from './replica-digests.js';
+import { DECIDE, REPAIRS, SERVES, WAITS } from './messages.js';
 
-/** A difference found by a comparison. */
+/** The supports that stop a replica. The notes store the position; older builds stored a larger number. */
+export const BINDING: readonly Digest['support'][] = ['inherited', 'leader', 'majority'];
+
+/**
+ * - `unconfirmed`: the alarm ends when the replica agrees with a majority.
+ * - `unique`: likewise. Clients have its results, which a replay may not reproduce, so it takes snapshots.
+ * - `outvoted`: only a peer's snapshot or `keep` ends the alarm.
+ */
+type Warning = 'unconfirmed' | 'unique' | 'outvoted';
+
+/** Why a replica stops. */
 export interface Finding {
-  readonly kind: Digest['kind'];
-  /** The first index at which the replicas may differ. */
+  /** The first index at which it may differ. */
   readonly index: number;
-  /** The digests were taken at this mark. */
   readonly mark: number;
-  /** The fingerprint of the digest in the report. */
-  readonly expected: number;
-  /** Whether a majority of the voters has another digest than this node. Otherwise no majority agrees. */
-  readonly isOutvoted: boolean;
-  /** Whether the report was in the log when this node started. */
-  readonly isReplay: boolean;
+  /** That of the digest in the report. Only `majority` allows a repair. */
+  readonly support: Digest['support'];
+  /** This replica's digest at the mark, if that can show that the app is not deterministic. */
+  readonly vote?: readonly Digest[];
+  readonly text: string;
 }
 
-const ADVICE =
-  'Check that all nodes run the same code, and that apply uses no clock, random numbers or outside state. ' +
-  'See docs/comparison.md.';
-const REPLAY_ADVICE =
-  'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
-  'During development, delete the data folder instead. See docs/comparison.md.';
-/** A shutdown takes no snapshot of a diverged replica, because that would prevent a rollback to the previous code. */
-const KEEP =
-  'take a snapshot on this node with "raftctl snapshot save --node ADDRESS FILE". ' +
-  'Without it, the next start finds the difference again.';
-const ACCEPT = `To keep the state of this node as it is, set consensus.repair to false, and then ${KEEP}`;
-
-/** Reports that this replica differs, and has it repaired if its app wants that (rule 23). */
+/**
+ * The alarm of a replica, and its repair (rule 23). A replica that has stopped applies nothing, but reads its log on
+ * for a decision.
+ */
 export class Divergence {
+  status: DivergenceStatus | undefined;
+  /** Defined while the replica has stopped. */
+  finding: Finding | undefined;
+  /** Defined while it serves with an alarm. */
+  warning: Warning | undefined;
+  /** A decision has accepted this replica's state, whatever the reports up to this index say. */
+  acceptedTo = 0;
+  /** When the node requests a snapshot. */
+  deadline = Infinity;
   readonly #deps: ComparisonDeps;
-  readonly #digests: ReplicaDigests;
-  #status: DivergenceStatus | undefined;
-  #finding: Finding | undefined;
-  #isReplaying = false;
-  /** When the node will request a snapshot. Infinity if no request is scheduled. */
-  #repairAt = Infinity;
+  /** The last entry that the stopped replica has read; Infinity during a read. */
+  #readTo = 0;
   /** Repairs in a row, each soon after the previous one, and when the last one ended. */
-  #repairs = 0;
-  #repairedAt = -Infinity;
+  #repairs = { count: 0, at: -Infinity };
 
-  constructor(deps: ComparisonDeps, digests: ReplicaDigests) {
+  constructor(deps: ComparisonDeps) {
     this.#deps = deps;
-    this.#digests = digests;
   }
 
-  get status(): DivergenceStatus | undefined {
-    return this.#status;
+  /** Raises the alarm of a replica that keeps serving. */
+  warn(index: number, text: string, warning: Warning): void {
+    if (this.status !== undefined && (this.warning !== 'unconfirmed' || warning === 'unconfirmed')) return;
+    this.warning = warning;
+    this.#announce(index, text);
+    if (warning === 'unique') this.#deps.snapshots?.request();
   }
 
-  get deadline(): number {
-    return this.#repairAt;
+  agrees(mark: number): void {
+    if (this.warning !== 'outvoted' && mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
   }
 
-  /** Whether the replica was outvoted before the start, and its replay may still prove that it agrees now. */
-  get isReplaying(): boolean {
-    return this.#isReplaying;
+  /** @param foundAt the entry at which a replay finds this again. Without it, the finding is noted. */
+  stop(finding: Finding, foundAt?: number): void {
+    const { consensus, applier, host } = this.#deps;
+    const { index, mark, support } = finding;
+    this.#readTo = consensus.state.divergence?.needed ?? applier.applied;
+    this.#deps.step({ type: 'diverged', now: host.now(), index, mark, expected: BINDING.indexOf(support), foundAt });
+    this.warning = undefined;
+    void this.#stopped(finding);
   }
 
-  /**
-   * The replica was outvoted before the start. It replays its log up to the mark of that finding, because a start with
-   * the previous code must cure it without a peer.
-   */
-  resume(index: number): void {
-    const message = `${this.#subject}: ${describeNoted(index)}. It replays its log to see whether it still does.`;
-    this.#status = { index, repairing: true, message };
-    this.#isReplaying = true;
-  }
-
-  /** Only the majority's digest ends the divergence: a replay that has no comparable digest proves nothing. */
-  #checkReplay(index: number, mark: number, expected: number): void {
-    const { applier, host } = this.#deps;
-    const { round, digesting } = this.#digests;
-    if (applier.applied < mark || digesting !== undefined) return;
-    if (round?.mark === mark && round.digests.some((digest) => fingerprint(digest) === expected)) {
-      this.#deps.step({ type: 'divergenceEnded', now: host.now() });
-      this.#end(mark, 'agrees with the majority');
-    } else this.#resumeRepair(index);
-    this.#deps.wake();
-  }
-
-  #resumeRepair(index: number): void {
-    this.#isReplaying = false;
-    const what = `${describeNoted(index)}, and its replay does not show that it agrees now`;
-    this.#refuseCalls(index, `${what}. It serves no calls until it has the snapshot of a peer. ${REPLAY_ADVICE}`);
-    void this.#deps.snapshots?.stopTaking();
-    this.#repairAt = this.#deps.host.now();
-  }
-
-  #refuseCalls(index: number, text: string): void {
-    this.#announce(index, true, `${text} ${ACCEPT}`);
-    this.#deps.failCalls(this.#status?.message ?? '');
-  }
-
-  /** @param mayRepair whether the app and the settings want a repair. */
-  found(finding: Finding, mayRepair: boolean): void {
-    const { consensus, host, snapshots } = this.#deps;
-    const repairing = mayRepair && finding.isOutvoted;
-    const isKnown =
-      this.#status !== undefined && !repairing && (this.#finding?.isOutvoted !== false || !finding.isOutvoted);
-    const index = Math.min(finding.index, this.#status?.index ?? Infinity);
-    // A replay that is outvoted at an earlier mark is wrong, whatever digest it would have at the noted one.
-    if (repairing && this.#isReplaying) this.#resumeRepair(index);
-    if (isKnown || consensus.state.divergence !== undefined) return;
-    this.#finding = finding;
-    const advice = finding.isReplay ? REPLAY_ADVICE : ADVICE;
-    if (!repairing) {
-      const keep = finding.isReplay ? ` To keep the new results, ${KEEP}` : '';
-      const text = `${describe(finding)}. Nothing is overwritten, and it goes on serving. ${advice}${keep}`;
-      this.#announce(index, false, text);
-      return;
-    }
-    this.#deps.step({ type: 'diverged', now: host.now(), index, mark: finding.mark, expected: finding.expected });
-    const repair =
+  async #stopped(finding: Finding): Promise<void> {
+    const { host, snapshots } = this.#deps;
+    const isConfirmed = finding.support === 'majority';
+    const saved =
       snapshots === undefined
-        ? 'It serves no calls, and cannot be repaired without a snapshot store: restart it.'
-        : 'It serves no calls until it has the snapshot of a peer, and keeps its own state in the snapshot store ' +
-          `under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
-    this.#refuseCalls(index, `${describe(finding)}. ${repair} ${advice}`);
-    void this.#prepareRepair();
-  }
-
-  async #prepareRepair(): Promise<void> {
-    const { consensus, host, snapshots } = this.#deps;
-    const { divergence } = consensus.state;
-    if (snapshots === undefined || divergence === undefined) return;
-    await snapshots.stopTaking();
-    if (consensus.state.divergence !== divergence) return;
-    await snapshots.keepDivergedState();
-    if (consensus.state.divergence !== divergence) return;
+        ? 'It cannot be repaired without a snapshot store: restart it.'
+        : `It saves its state in the snapshot store under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
+    this.finding = finding;
+    this.#deps.failCalls(this.#announce(finding.index, `${finding.text} ${isConfirmed ? REPAIRS : WAITS} ${saved}`));
+    await snapshots?.stopTaking();
+    await snapshots?.saveDivergedState();
+    if (snapshots === undefined || this.finding !== finding || !isConfirmed) return;
     // A replica whose code is permanently different diverges again after each repair.
-    const { retryMin, retryMax } = snapshots.options;
-    if (host.now() - this.#repairedAt > 2 * retryMax) this.#repairs = 0;
-    this.#repairAt = host.now() + (this.#repairs === 0 ? 0 : backoff({ min: retryMin, max: retryMax }, this.#repairs));
+    const { retryMin: min, retryMax: max } = snapshots.options;
+    if (host.now() - this.#repairs.at > 2 * max) this.#repairs.count = 0;
+    this.deadline = host.now() + (this.#repairs.count === 0 ? 0 : backoff({ min, max }, this.#repairs.count));
     this.#deps.wake();
   }
 
   /** The group calls it between its steps. */
-  update(mayRepair: boolean): void {
-    const { consensus, host } = this.#deps;
-    const status = this.#status;
-    const { divergence } = consensus.state;
-    if (status?.repairing !== true || divergence === undefined) return;
-    if (!mayRepair) {
-      this.#isReplaying = false;
-      this.#repairAt = Infinity;
-      this.#deps.step({ type: 'divergenceEnded', now: host.now() });
-      const what = `its replica may differ from index ${status.index} on, and repair is switched off`;
-      this.#announce(status.index, false, `${what}. It serves its own state. To keep that, ${KEEP}`);
-    } else if (this.#isReplaying) {
-      this.#checkReplay(divergence.index, divergence.mark, divergence.expected);
-    } else if (host.now() >= this.#repairAt) {
-      this.#repairAt = Infinity;
+  update(): void {
+    const { applier, failure, host } = this.#deps;
+    if (this.finding === undefined || failure !== undefined) return;
+    if (host.now() >= this.deadline) {
+      this.deadline = Infinity;
       this.#deps.step({ type: 'repair', now: host.now() });
+    }
+    if (applier.held || this.#readTo >= applier.committedIndex) return;
+    this.#read(this.finding).catch((error: unknown) => this.#deps.stop(asRaftError(error, 'the log cannot be read')));
+  }
+
+  async #read(finding: Finding): Promise<void> {
+    const { applier, maxApplyBytes } = this.#deps;
+    let index = this.#readTo;
+    this.#readTo = Infinity;
+    const batch = await this.#deps.entries(index + 1, applier.committedIndex, maxApplyBytes);
+    // While the applier is held, a snapshot may replace the state.
+    while (index < batch.lastIndex && this.finding === finding && !applier.held) {
+      const check = checkAt(batch, ++index);
+      if (check !== undefined) this.#decide(finding, check, index);
+    }
+    this.#readTo = Math.min(this.#readTo, index);
+    this.#deps.wake();
+  }
+
+  #decide(finding: Finding, check: Check, index: number): void {
+    const repair = (): void => void this.#stopped({ ...finding, support: 'majority' });
+    if (check.type === 'keep') {
+      if (check.node === hashText(this.#deps.consensus.state.identity.node)) this.resume(index, 'its state is kept');
+      else repair();
+    } else if (check.type === 'report' && finding.support !== 'majority') {
+      if (hasSupport(check, 'disputed')) this.resume(index, 'no two voters agree');
+      else if (finding.support === 'leader' && check.mark >= finding.mark && hasSupport(check, 'majority', 'state'))
+        repair();
     }
   }
 
-  /** This replica agrees with the majority at `mark`. That ends a dispute, but not a known difference. */
-  agrees(mark: number): void {
-    if (this.#finding?.isOutvoted === false && mark >= this.#finding.mark) this.#end(mark, 'agrees with the majority');
+  /** Lets the stopped replica continue from its own state. */
+  resume(acceptedTo: number, why: string): void {
+    const index = this.finding?.index ?? acceptedTo;
+    [this.finding, this.deadline, this.acceptedTo, this.warning] = [undefined, Infinity, acceptedTo, 'unconfirmed'];
+    this.#deps.step({ type: 'divergenceEnded', now: this.#deps.host.now() });
+    this.#announce(index, `its replica may differ from index ${index} on, and ${why}. ${SERVES}`);
   }
 
   /** The app has the state of a snapshot. */
   installed(index: number): void {
-    // After a restart in the middle of a repair, the first snapshot is the node's own.
-    if (this.#status === undefined || this.#deps.consensus.state.divergence !== undefined) return;
-    this.#repairs++;
-    this.#repairedAt = this.#deps.host.now();
-    this.#repairAt = Infinity;
-    this.#end(index, 'is repaired from the snapshot of a peer');
+    // After a restart with a noted finding, the first snapshot is the node's own.
+    if (this.#deps.consensus.state.divergence !== undefined) return;
+    if (this.finding !== undefined) this.#repairs = { count: this.#repairs.count + 1, at: this.#deps.host.now() };
+    this.end(index, 'is repaired from the snapshot of a peer');
   }
 
-  #end(index: number, what: string): void {
-    this.#status = undefined;
-    this.#finding = undefined;
-    this.#isReplaying = false;
+  end(index: number, what: string): void {
+    if (this.status === undefined) return;
+    [this.status, this.finding, this.warning, this.deadline] = [undefined, undefined, undefined, Infinity];
     const { group, host } = this.#deps;
     host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
   }
 
-  #announce(index: number, repairing: boolean, text: string): void {
-    this.#status = { index, repairing, message: `${this.#subject}: ${text}` };
-    this.#deps.host.events.emit('diverged', { group: this.#deps.group, ...this.#status });
+  #announce(index: number, text: string): string {
+    const message = `${this.#subject}: ${text} ${DECIDE}`;
+    this.status = {
+      index: Math.min(index, this.status?.index ?? index),
+      repairing: this.finding !== undefined,
+      message,
+    };
+    this.#deps.host.events.emit('diverged', { group: this.#deps.group, ...this.status });
+    return message;
   }
 
   get #subject(): string {
     return `node ${this.#deps.consensus.state.identity.node}, group ${this.#deps.group}`;
   }
-}
-
-function describeNoted(index: number): string {
-  return `its replica differed from the majority before the restart, from index ${index} at the earliest`;
-}
-
-function describe({ kind, index, mark, isOutvoted, isReplay }: Finding): string {
-  const what = kind === 'state' ? 'another state' : 'other results';
-  const range = `between index ${index} and ${mark}`;
-  if (isReplay) return `the replay of its log gives ${what} than the log records, ${range}`;
-  if (isOutvoted) return `its replica has ${what} than the majority, ${range}`;
-  return `the replicas differ in their ${kind} ${range}, and no majority agrees`;
 }

@@ -1,68 +1,96 @@
 import type { AppComparison } from '../../ports/app.js';
 import { comparedLength, isError } from '../app/app-responses.js';
-import type { Digest } from './check-entry.js';
-import { avalanche, hashBytes, hashResponse, hashResponseInSteps } from './hashes.js';
+import { type Check, decodeCheck, digestOf, encodeCheck, formatOf, hasSupport, type Round } from './check-entry.js';
+import { avalanche, hashResponse } from './hashes.js';
 
-/**
- * A digest of results as a snapshot stores it. A replica that starts from the snapshot continues this digest, so it is
- * comparable with the other replicas' digests at the next mark. `firstCommand` is 0 if the digest has no command.
- */
+/** The digest of results since the last mark. `firstCommand` is 0 if it has no command. */
 export type StoredResults = readonly [format: number, after: number, firstCommand: number, sum: number];
 
-/** The number by which digests name `AppComparison.format`. */
-export function formatOf(comparison: AppComparison | undefined): number {
-  return hashBytes(new TextEncoder().encode(comparison?.format ?? ''));
+/** A `ResultDigest` in the header of a snapshot. Older builds write less of it, and ignore the rest. */
+export interface StoredDigests {
+  readonly results?: StoredResults | undefined;
+  /** @internal The sum of changes, `disputedIn`, and the round's first command, each -1 if absent; then its report. */
+  readonly checks?: readonly number[] | undefined;
 }
 
-function partOf(response: Uint8Array, comparison: AppComparison | undefined): Uint8Array {
-  return isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);
+/** The bytes of a response that are compared, and their length. */
+export function comparedPart(response: Uint8Array, comparison: AppComparison | undefined): [Uint8Array, number] {
+  const part = isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);
+  return [part, comparedLength(part)];
 }
 
-/** The hash of a long response, for `ResultDigest.addHash`. */
-export function hashInSteps(response: Uint8Array, comparison?: AppComparison): Generator<undefined, number, undefined> {
-  const part = partOf(response, comparison);
-  return hashResponseInSteps(part, comparedLength(part));
-}
+const addAt = (sum: number, index: number, hash: number): number =>
+  (sum + avalanche(hash ^ Math.imul(index, 0x9e3779b1))) >>> 0;
 
-/** The digest of the responses since the last mark. It is a sum of one hash for each command. */
+/** Digests the commands between marks. It depends only on the log and the results, and snapshots store all of it. */
 export class ResultDigest {
-  /** The digest covers the commands after this index. */
-  readonly after: number;
-  /** Index of its first command; Infinity if it has none. */
+  /** Index of the first command since the last mark; Infinity if there is none. */
   firstCommand = Infinity;
-  #sum = 0;
+  /** The digests at the last mark, until its report. */
+  round: Round | undefined;
+  /** The version of the app in which the voters had no majority. */
+  disputedIn: number | undefined;
+  readonly #comparison: AppComparison | undefined;
+  readonly #beganAt: number;
+  #after: number;
+  #results = 0;
+  /** Undefined if the hash of a command is missing. */
+  #changes: number | undefined = 0;
 
-  constructor(after: number) {
-    this.after = after;
+  /** Begins after `index`, or continues the digests of the snapshot there. */
+  constructor(index: number, comparison?: AppComparison, { results, checks = [] }: StoredDigests = {}) {
+    this.#comparison = comparison;
+    this.#after = this.#beganAt = index;
+    if (results?.[0] !== formatOf(comparison)) return;
+    const [changes, disputedIn, firstCommand = Infinity] = checks.map((value) => (value < 0 ? undefined : value));
+    [, this.#after, , this.#results] = results;
+    if (results[2] > 0) [this.firstCommand, this.#changes] = [results[2], changes];
+    this.disputedIn = disputedIn;
+    const report = decodeCheck(Uint8Array.from(checks.slice(3)));
+    if (report?.type === 'report') this.round = { ...report, firstCommand, isResumed: true };
   }
 
-  /** The digest after the snapshot at `index`. Snapshots of older builds store none, so it begins there. */
-  static resume(index: number, format: number, stored: StoredResults | undefined): ResultDigest {
-    if (stored?.[0] !== format) return new ResultDigest(index);
-    const [, after, firstCommand, sum] = stored;
-    const digest = new ResultDigest(after);
-    if (firstCommand > 0) digest.firstCommand = firstCommand;
-    digest.#sum = sum;
-    return digest;
+  store(): StoredDigests {
+    const { round, firstCommand } = this;
+    const numbers = [this.#changes, this.disputedIn, round?.firstCommand];
+    const report = round === undefined ? [] : encodeCheck({ ...round, type: 'report' });
+    return {
+      results: [formatOf(this.#comparison), this.#after, firstCommand === Infinity ? 0 : firstCommand, this.#results],
+      checks: [...numbers.map((value = Infinity) => (value === Infinity ? -1 : value)), ...report],
+    };
   }
 
-  add(index: number, response: Uint8Array, comparison?: AppComparison): void {
-    const part = partOf(response, comparison);
-    this.addHash(index, hashResponse(part, comparedLength(part)));
-  }
-
-  /** The same as `add`, with the result of `hashInSteps`. */
-  addHash(index: number, responseHash: number): void {
+  add(index: number, response: Uint8Array, hash = hashResponse(...comparedPart(response, this.#comparison))): void {
+    const change = this.#comparison?.changesOf?.(index);
     if (index < this.firstCommand) this.firstCommand = index;
-    const hash = avalanche(responseHash ^ Math.imul(index, 0x9e3779b1));
-    this.#sum = (this.#sum + hash) | 0;
+    this.#results = addAt(this.#results, index, hash);
+    if (this.#changes !== undefined)
+      this.#changes = change === undefined ? undefined : addAt(this.#changes, index, change);
+    if (response === this.#comparison?.lostResponse) this.#restart(index);
   }
 
-  store(format: number): StoredResults {
-    return [format, this.after, this.firstCommand === Infinity ? 0 : this.firstCommand, this.#sum >>> 0];
+  /** Takes the check entry at `index`. Returns the round that a report ends. */
+  pass(check: Check, index: number): Round | undefined {
+    const { round, firstCommand } = this;
+    const comparison = this.#comparison;
+    if (check.type === 'report') {
+      if (hasSupport(check, 'disputed')) this.disputedIn = comparison?.version?.() ?? 0;
+      else if (hasSupport(check, 'majority', 'state')) this.disputedIn = undefined;
+      if (round?.mark !== check.mark) return undefined;
+      this.round = undefined;
+      return round;
+    }
+    const digests = [digestOf('results', comparison, this.#results, this.#after)];
+    if (comparison?.changesOf !== undefined && this.#changes !== undefined)
+      digests.push(digestOf('changes', comparison, this.#changes, this.#after));
+    if (check.type === 'mark')
+      this.round = { mark: index, firstCommand, digests, isResumed: firstCommand <= this.#beganAt };
+    else this.round = this.disputedIn = undefined;
+    this.#restart(index);
+    return undefined;
   }
 
-  digest(format: number): Digest {
-    return { kind: 'results', format, after: this.after, value: this.#sum >>> 0, support: 'unconfirmed' };
+  #restart(after: number): void {
+    [this.#after, this.firstCommand, this.#results, this.#changes] = [after, Infinity, 0, 0];
   }
 }

@@ -62,6 +62,8 @@ export class Applier {
   #idleWaiters: (() => void)[] = [];
   #stopped = false;
   #unfinished: PartialBatch | undefined;
+  /** The entries that `ApplyObserver.limit` has left, so that they are not read again. */
+  #rest: EntryBatch | undefined;
 
   constructor(deps: ApplierDeps, applied: number, time: number, sessions: SessionTable) {
     this.#deps = deps;
@@ -166,7 +168,7 @@ export class Applier {
       const from = this.#applied + 1;
       const to = Math.min(this.#committed, deps.applyLimit ?? Infinity);
       if (from > to) return;
-      const batch = deps.entries(from, to, deps.maxApplyBytes);
+      const batch = this.#rest?.firstIndex === from ? this.#rest : deps.entries(from, to, deps.maxApplyBytes);
       if (batch instanceof Promise) {
         this.#wait(
           batch,
@@ -244,6 +246,7 @@ export class Applier {
     const startedAt = this.#deps.clock.now();
     try {
       const batch = this.#deps.comparison?.limit(entries) ?? entries;
+      this.#rest = batch === entries ? undefined : entries.slice(batch.lastIndex + 1, entries.lastIndex);
       // With the checks on receive and load, this ensures that the app gets exactly the proposed bytes (rule 16).
       batch.verify();
       const classified = classifyBatch(this.#sessions, batch);

@@ -1,19 +1,17 @@
 import type { Consensus } from '../../consensus/consensus.js';
 import type { Effect, Input } from '../../consensus/effects.js';
-import { unstoredTime } from '../../consensus/log/log-time.js';
-import { isVoter, quorumValue } from '../../consensus/quorum.js';
+import { quorumValue } from '../../consensus/quorum.js';
 import { goesFirst } from '../../consensus/election/restart.js';
 import { seatOf } from '../../consensus/identity/seats.js';
 import { isTransferring } from '../../consensus/election/transfer.js';
 import { membersOf, settingsOf, type Member } from '../../model/configuration.js';
-import { EntryKind } from '../../model/entry.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import {
   AppFailedError,
   ClosedError,
   invariant,
   NotLeaderError,
-  RaftError,
+  type RaftError,
   UnavailableError,
 } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
@@ -41,6 +39,7 @@ import type { StoredChecks } from '../comparison/check-entry.js';
 import { Comparison } from '../comparison/comparison.js';
 import { GroupReads, type ReadDeps } from './group-reads.js';
 import { GroupWrites, type WriteDeps } from './group-writes.js';
+import { Handover } from './handover.js';
 import type { Candidate } from '../host/elections.js';
 import type { Vouched } from '../host/host-liveness.js';
 import type { GroupOptions } from '../host/host-options.js';
@@ -93,8 +92,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #fullDiskCheckpoints: FullDiskCheckpoints | undefined;
   /** The group stops with `error` once it has applied all entries up to `after`. */
   #pendingStop: { readonly error: RaftError; readonly after: number } | undefined;
-  /** Shutdowns that wait until the log is durable. Each is called after a write, and when the group stops. */
-  #durableWaits: Set<() => void> | undefined;
+  #handover: Handover | undefined;
 
   constructor(id: GroupId, host: HostServices, options: GroupOptions, consensus: Consensus, checks: StoredChecks) {
     const { app } = options;
@@ -347,8 +345,10 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** Undefined if there is no response to this request. */
   respond({ topic, payload }: PeerRequest): MaybePromise<Uint8Array | undefined> {
     if (topic === PeerTopic.Description) return this.describe();
-    if (topic === PeerTopic.Digests) return this.comparison.digestsRequested(payload);
-    if (topic === PeerTopic.StateCheck) this.comparison.stateCheckRequested();
+    if (topic === PeerTopic.Digests) return this.comparison.vote(payload);
+    if (topic !== PeerTopic.StateCheck) return undefined;
+    this.comparison.writer.isScanWanted = true;
+    this.wake();
     return undefined;
   }
 
@@ -398,7 +398,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   #memberUp(peer: NodeId, { store, incarnation, history }: PeerIdentity, build: PeerBuild): void {
-    this.comparison.peerUp(peer);
+    this.comparison.peerUp();
     this.step({ type: 'peerUp', now: this.host.now(), peer, store, build, incarnation, history });
   }
 
@@ -411,7 +411,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   peerDown(host: NodeId): void {
     for (const peer of [host, ...(this.#numbered?.hostDown(host) ?? [])])
       this.step({ type: 'peerDown', now: this.host.now(), peer });
-    if (this.comparison.isFlushing) this.wake();
+    this.#handover?.check();
   }
 
   notVouched(host: NodeId, silentSince: number | undefined): void {
@@ -424,7 +424,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.logMemory.written(this);
     this.#storeCommit();
     this.snapshots?.durable();
-    for (const check of this.#durableWaits ?? []) check();
+    this.#handover?.check();
   }
 
   get cachedLogBytes(): number {
@@ -433,7 +433,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   uncacheLog(): void {
     // Keep unapplied entries, except during loading: with thousands of groups they would take too much memory.
-    this.consensus.uncacheLog(this.#hasStarted ? this.applier.applied : Infinity);
+    this.consensus.uncacheLog(
+      this.#hasStarted && !this.consensus.state.needsSnapshot ? this.applier.applied : Infinity,
+    );
   }
 
   hardStateWritten(write: number): void {
@@ -484,7 +486,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** Writes stay queued during a leadership transfer, which usually takes only milliseconds. */
   get #isHandingOver(): boolean {
     const l = this.consensus.state.leadership;
-    return l !== undefined && isTransferring(l);
+    return l !== undefined && (isTransferring(l) || this.#handover?.holdsWrites === true);
   }
 
   /** Applies newly committed entries, and serves the reads that waited for them. */
@@ -492,32 +494,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.applier.run();
     this.#reads?.answer();
     this.comparison.update();
+    this.#handover?.check();
     this.#attachment?.update();
   }
 
-  /**
-   * Transfers leadership to another voter before this node stops. If the target is stopping too, tries the next one. A
-   * sole voter stores its log time instead.
-   */
-  async handOver(): Promise<void> {
-    const { state } = this.consensus;
-    const prepared = this.prepareHandover();
-    if (prepared !== undefined) await prepared;
-    const flushed = this.comparison.flush();
-    if (flushed !== undefined) await flushed;
-    if (this.#wouldLoseTime) await this.#storeTime();
-    const end = this.host.now() + state.options.electionTimeoutMin;
-    for (let others = state.configuration.voters.length - 1; others > 0; others--) {
-      const timeout = end - this.host.now();
-      if (this.#failure !== undefined || state.role !== 'leader' || timeout <= 0) return;
-      try {
-        await this.administration.transfer(undefined, { timeout });
-        return;
-      } catch (error) {
-        // If no transfer succeeds, the other voters elect a leader after this node has stopped.
-        if (!(error instanceof RaftError)) throw error;
-      }
-    }
+  get handover(): Handover {
+    this.#handover ??= new Handover(this);
+    return this.#handover;
   }
 
   /** Undefined if there is nothing to wait for. */
@@ -527,45 +510,12 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return prepareHandover(this.app, this.host.clock, options.electionTimeoutMin);
   }
 
-  /** Whether this node leads without another voter, which would keep the log time since the last entry. */
-  get #wouldLoseTime(): boolean {
-    const { state } = this.consensus;
-    const { leadership, configuration, options } = state;
-    if (leadership === undefined || this.#failure !== undefined || this.host.diskFull()) return false;
-    if (state.others().some(({ id }) => isVoter(configuration, id))) return false;
-    return unstoredTime(state, leadership, this.host.now()) > options.electionTimeoutMin;
-  }
-
-  /** Appends a no-op, which carries the log time. Resolves when it is durable, or after `electionTimeoutMin`. */
-  #storeTime(): Promise<void> {
-    const { log, options } = this.consensus.state;
-    const proposals = [{ kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) }];
-    this.step({ type: 'propose', now: this.host.now(), proposals });
-    this.wake();
-    const index = log.lastIndex;
-    this.#durableWaits ??= new Set();
-    const waits = this.#durableWaits;
-    return new Promise((resolve) => {
-      const end = (): void => {
-        timer.cancel();
-        waits.delete(check);
-        resolve();
-      };
-      const check = (): void => {
-        if (log.durableIndex >= index || this.#failure !== undefined) end();
-      };
-      const timer = this.host.clock.setTimer(options.electionTimeoutMin, end);
-      waits.add(check);
-      check();
-    });
-  }
-
   /** Stops the group on this node: fails all pending calls, and writes and sends nothing more. */
   stop(error: RaftError): void {
     if (this.#failure !== undefined) return;
     this.#failure = error;
     this.applier.stop();
-    this.comparison.stop();
+    this.comparison.cancel();
     this.snapshots?.stop(notApplied(error));
     this.host.dropWrites(this.id);
     this.host.logMemory.delete(this);
@@ -575,7 +525,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#administration?.failAll(error);
     this.#reads?.failAll(() => notApplied(error));
     this.#attachment?.stop(error);
-    for (const check of this.#durableWaits ?? []) check();
+    this.#handover?.check();
     if (error instanceof ClosedError) return;
     // Release the group's connections, so that peers notice sooner that it has stopped.
     this.host.contactsChanged(this.id, []);

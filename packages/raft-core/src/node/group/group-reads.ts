@@ -21,7 +21,7 @@ export interface ReadDeps {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
-  readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
+  readonly comparison: Pick<Comparison, 'refusal' | 'isVerifying'>;
   /** Schedules the group for the end of the turn, and updates its deadline. */
   wake(): void;
 }
@@ -139,7 +139,7 @@ export class GroupReads {
   #refuse(level: ReadLevel, options: ReadOptions, failure: RaftError | undefined): RaftError | undefined {
     const { host, consensus } = this.#deps;
     if (failure !== undefined) return notApplied(failure);
-    const refusal = this.#deps.comparison.callRefusal;
+    const refusal = this.#deps.comparison.refusal;
     if (refusal !== undefined) return refusal;
     if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
     if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');

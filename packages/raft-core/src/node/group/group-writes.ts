@@ -51,7 +51,7 @@ export interface WriteDeps {
   readonly app: RaftApp;
   readonly consensus: Consensus;
   readonly applier: Applier;
-  readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
+  readonly comparison: Pick<Comparison, 'refusal' | 'mayServeCached'>;
   /** Why the group has stopped, if it has. */
   readonly failure?: RaftError | undefined;
   /** Schedules the group for the end of the turn. */
@@ -256,7 +256,7 @@ export class GroupWrites {
   /** The cached result of an already applied command. Undefined if there is none, or while the applier is busy. */
   #cachedResult(session: number, sequence: number): WriteResult | RaftError | undefined {
     const { applier, comparison } = this.#deps;
-    return applier.busy || comparison.isVerifying
+    return applier.busy || !comparison.mayServeCached
       ? undefined
       : applier.sessions.answered(session, sequence, applier.applied);
   }
@@ -308,7 +308,7 @@ export class GroupWrites {
     const { host, consensus } = this.#deps;
     const { limits } = host;
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
-    const refusal = this.#deps.comparison.callRefusal;
+    const refusal = this.#deps.comparison.refusal;
     if (refusal !== undefined) return refusal;
     if (
       this.#proposals.count >= limits.maxPendingWrites ||

@@ -131,6 +131,12 @@ export class RaftGroup {
     return this.#driver.snapshots?.checkpoint() ?? Promise.reject(noSnapshots());
   }
 
+  /** @internal Like `checkpoint`, but retains no trailing entries. */
+  compact(): Promise<TakenSnapshot> {
+    this.#driver.snapshots?.dropTrailing();
+    return this.checkpoint();
+  }
+
   /** The bytes of this node's newest snapshot: enough to start a new cluster from. */
   readSnapshot(signal: AbortSignal): AsyncIterable<SnapshotPart> {
     if (this.#driver.failure !== undefined) throw notApplied(this.#driver.failure);
@@ -278,6 +284,7 @@ export class RaftGroup {
       settings: changedSettings(this.#settings),
       failure: this.#driver.failure,
       divergence: this.#driver.comparison.status,
+      appVersions: this.#driver.app.versionsInUse?.(),
       beatsOf: (peer) => this.#driver.host.beatsOf(peer),
       now: this.#driver.host.now(),
     });

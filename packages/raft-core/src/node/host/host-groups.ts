@@ -441,7 +441,7 @@ export class HostGroups {
   /** Transfers leadership first, so that the other members need not wait for an election timeout. */
   async #stopGracefully(driver: GroupDriver): Promise<void> {
     if (driver.failure === undefined) {
-      await driver.handOver();
+      await driver.handover.run(true);
       await driver.rest();
     }
     await this.#unload(driver);

@@ -642,7 +642,8 @@ export class RaftHost {
 
   /**
    * Transfers leadership, so that the other nodes need not wait for an election timeout, and closes. A leader first
-   * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`.
+   * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`. A replica
+   * that serves results which others lack also takes a snapshot.
    */
   shutdown(): Promise<void> {
     // If the host is already closing, return that promise.
@@ -651,7 +652,7 @@ export class RaftHost {
   }
 
   async #handOverAndClose(): Promise<void> {
-    await this.handOver();
+    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(true)));
     await this.close();
   }
 
@@ -660,7 +661,7 @@ export class RaftHost {
    * pending calls can complete. It remains the leader if no other node takes over in time.
    */
   async handOver(): Promise<void> {
-    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handOver()));
+    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(false)));
   }
 
   /**

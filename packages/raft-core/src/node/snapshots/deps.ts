@@ -9,7 +9,7 @@ import type { RaftApp } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { Applier } from '../group/applier.js';
-import type { StoredResults } from '../comparison/result-digest.js';
+import type { StoredDigests } from '../comparison/result-digest.js';
 import type { Events, HostEvents } from '../events.js';
 import type { LogReads } from '../disk/log-reads.js';
 
@@ -18,8 +18,9 @@ export interface SnapshotComparison {
   /** Defined while the replica has diverged. Its snapshots are not served then. */
   readonly refusal: RaftError | undefined;
   blocksSnapshot(isRequested: boolean): boolean;
-  storeResults(): StoredResults | undefined;
-  installed(index: number, results: StoredResults | undefined): void;
+  readonly mayLoseResults: boolean;
+  storeDigests(): StoredDigests;
+  installed(index: number, stored: StoredDigests): void;
 }
 
 /** The dependencies that a group provides to its snapshot components. */

@@ -1,5 +1,7 @@
 import type { StoreId } from '../../model/ids.js';
 import { sameTag } from '../../model/snapshot-record.js';
+import type { SnapshotTag } from '../../model/state.js';
+import { parseSnapshotTag } from '../../ports/snapshot-names.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { makeSnapshot } from './make-snapshot.js';
 import type { SnapshotDeps } from './deps.js';
@@ -14,14 +16,22 @@ export function divergedOwnerOf(owner: SnapshotOwner): SnapshotOwner {
   return { ...owner, store: NO_STORE };
 }
 
-/** Stores the app's state for inspection, replacing any earlier one. The app must be idle. Never rejects. */
-export async function keepDivergedState(deps: SnapshotDeps, signal: AbortSignal): Promise<void> {
-  const { store, events, group } = deps;
+/** Deletes the saved states, except `kept`. */
+export async function dropDivergedState({ store, owner: own }: SnapshotDeps, kept?: SnapshotTag): Promise<void> {
+  const owner = divergedOwnerOf(own);
+  for await (const { tag } of store.list(owner))
+    if (kept === undefined || !sameTag(tag, kept)) await store.delete(owner, tag);
+}
+
+/** Stores the app's state, and replaces an older one. The applier must not begin another batch. */
+export async function saveDivergedState(deps: SnapshotDeps, signal: AbortSignal): Promise<void> {
+  const { store, applier, consensus } = deps;
   const owner = divergedOwnerOf(deps.owner);
-  try {
-    const kept = await makeSnapshot({ ...deps, owner }, 'copy', signal, undefined, { isUrgent: () => true });
-    for await (const { tag } of store.list(owner)) if (!sameTag(tag, kept.tag)) await store.delete(owner, tag);
-  } catch (error) {
-    if (!signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
-  }
+  await applier.idle();
+  // A replay must not replace the state from before its restart, whose results clients may have.
+  for await (const { tag, partial } of store.list(owner))
+    if (!partial && (parseSnapshotTag(tag)?.name.index ?? 0) >= applier.applied) return;
+  if (signal.aborted || applier.busy || consensus.state.installing !== undefined) return;
+  const saved = await makeSnapshot({ ...deps, owner }, 'copy', signal, undefined, { isUrgent: () => true });
+  await dropDivergedState(deps, saved.tag);
 }

@@ -9,7 +9,7 @@ import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
-import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
+import { divergedOwnerOf, dropDivergedState, saveDivergedState } from './diverged-state.js';
 import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { WriteThrottle } from './durable/write-throttle.js';
@@ -73,6 +73,11 @@ export class GroupSnapshots {
       isMaking: () => this.#creator.isMaking || this.#isExporting,
       isReached: () => this.#isIdle,
       reach: () => this.#becomeIdle(),
+      lacksSpace: () => {
+        // A majority or an operator has decided against the saved state, so it must not prevent the repair.
+        if (deps.consensus.state.divergence?.isAsking === true)
+          void this.#changeDivergedState(() => dropDivergedState(deps));
+      },
     });
     this.#installer = new SnapshotInstaller(deps, options, {
       mayTryAgain: () => !this.#receiver.isHandingOver,
@@ -233,14 +238,35 @@ export class GroupSnapshots {
   }
 
   /** Stores the diverged state for inspection. Never rejects. */
-  async keepDivergedState(): Promise<void> {
-    const { applier, consensus } = this.#deps;
-    await this.#keepingDiverged?.done;
-    await applier.idle();
-    if (this.#stopped || applier.busy || consensus.state.divergence?.isReplaced !== false) return;
-    const stop = new AbortController();
-    this.#keepingDiverged = { stop, done: keepDivergedState(this.#deps, stop.signal) };
-    await this.#keepingDiverged.done;
+  saveDivergedState(): Promise<void> {
+    return this.#changeDivergedState(saveDivergedState);
+  }
+
+  #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<void> {
+    const { events, group } = this.#deps;
+    const { stop, done: previous } = this.#keepingDiverged ?? { stop: new AbortController(), done: Promise.resolve() };
+    const done = previous
+      .then(() => (this.#stopped ? undefined : change(this.#deps, stop.signal)))
+      .catch((error: unknown) => {
+        if (!stop.signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
+      });
+    this.#keepingDiverged = { stop, done };
+    return done;
+  }
+
+  /** Takes a snapshot or a checkpoint of the present state soon. A fold would compute the state anew. */
+  request(): void {
+    this.#deps.clock.defer(() => {
+      if (this.#deps.applier.applied > this.#deps.consensus.state.snapshot.index) this.#creator.replace();
+    });
+  }
+
+  /** The next snapshot or checkpoint is taken at once, and drops all entries up to it. */
+  dropTrailing(): void {
+    const { exported } = this.#deps.consensus.state;
+    if (exported !== undefined) this.#exports.withdraw(exported.tag);
+    this.#creator.dropsTrailing = true;
+    this.#creator.replace();
   }
 
   /** More of the log may be durable. */
@@ -284,6 +310,7 @@ export class GroupSnapshots {
     const { applier, reads } = this.#deps;
     await applier.hold();
     await Promise.all([this.#creator.abort(), this.#installer.abort(), this.#exporter?.abort()]);
+    if (this.#deps.comparison.mayLoseResults) await this.saveDivergedState();
     await reads.idle(Infinity);
   }
 

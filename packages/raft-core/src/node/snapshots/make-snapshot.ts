@@ -40,7 +40,7 @@ export function makeSnapshot(
     time: applier.appliedTime,
     configuration,
     configurationIndex,
-    results: deps.comparison.storeResults(),
+    ...deps.comparison.storeDigests(),
   };
   let source: SnapshotSource;
   let checkpoint: ResourceHeader['checkpoint'];

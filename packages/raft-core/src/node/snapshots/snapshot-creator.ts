@@ -27,6 +27,8 @@ export interface SnapshotCreatorHooks {
 
 /** Takes and records snapshots or checkpoints of the local state when they are due or requested, one at a time. */
 export class SnapshotCreator {
+  /** Whether the next snapshot retains no trailing entries. */
+  dropsTrailing = false;
   readonly #deps: SnapshotDeps;
   readonly #retention: SnapshotRetention;
   readonly #options: () => CompactionOptions;
@@ -246,6 +248,8 @@ export class SnapshotCreator {
     this.#retry = NO_RETRY;
     this.#lastAt = now;
     const trailing = { ...trailingOf(this.#options()), exporting: this.#hooks.exporting() };
+    if (this.dropsTrailing) trailing.entries = 0;
+    this.dropsTrailing = false;
     this.#deps.step({ type: 'snapshotRecorded', now, record, trailing });
     if (isCheckpoint(record) && !this.#stopped) this.#reportCheckpoint(index);
     if (this.#stopped) return;

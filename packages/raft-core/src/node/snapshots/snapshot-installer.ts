@@ -94,7 +94,7 @@ export class SnapshotInstaller {
     else this.#installed(record, loaded, clock.now() - startedAt);
   }
 
-  #installed(record: TaggedRecord, { index, time, sessions, results }: LoadedState, milliseconds: number): void {
+  #installed(record: TaggedRecord, { index, time, sessions, digests }: LoadedState, milliseconds: number): void {
     const { clock, events, group, applier } = this.#deps;
     const { size } = record;
     this.#rereads = 0;
@@ -102,7 +102,7 @@ export class SnapshotInstaller {
     this.#deps.installed(index);
     this.#deps.step({ type: 'snapshotInstalled', now: clock.now(), index });
     if (this.#stopped) return;
-    this.#deps.comparison.installed(index, results);
+    this.#deps.comparison.installed(index, digests);
     this.#hooks.installed(record);
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }

@@ -10,7 +10,8 @@ import type { SavedSnapshot, SnapshotStore, SnapshotWriter } from '../../ports/s
 import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../calls/abortable.js';
 import { readSessionTable } from './format/read-session-table.js';
-import { openResource, type ResourceHeader } from './format/resource.js';
+import type { StoredDigests } from '../comparison/result-digest.js';
+import { openResource } from './format/resource.js';
 import type { Measure, SummedBytes } from './format/resource-blocks.js';
 import { openSnapshotBytes } from './parts/open-snapshot.js';
 
@@ -25,7 +26,7 @@ export interface LoadedState {
   /** Log time of that entry, in milliseconds. */
   readonly time: number;
   readonly sessions: SessionTable;
-  readonly results: ResourceHeader['results'];
+  readonly digests: StoredDigests;
 }
 
 /** A recorded snapshot for the app to read. It remembers read errors, to distinguish them from errors of the app. */
@@ -34,7 +35,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   readonly term: number;
   readonly time: number;
   /** From the header, once the resource was opened. */
-  results: ResourceHeader['results'];
+  digests: StoredDigests = {};
   position: AppliedPosition | undefined;
   readonly #store: SnapshotStore;
   readonly #clock: Clock;
@@ -88,7 +89,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   /** @throws as `table`. */
   async load(): Promise<LoadedState> {
     const sessions = await this.table();
-    return { index: this.index, time: this.time, sessions, results: this.results };
+    return { index: this.index, time: this.time, sessions, digests: this.digests };
   }
 
   /** Only errors thrown here count as read errors, not those of the consumer. */
@@ -113,7 +114,7 @@ export class RecordedSnapshot implements StoredSnapshot {
             `${header.term}`,
         );
       this.#sessions = sessions;
-      this.results = header.results;
+      this.digests = header;
       this.position = header.checkpoint?.position;
       yield* state;
     } finally {

@@ -5,9 +5,9 @@ import { AppError } from '../../../src/model/errors.js';
 import { nodeId } from '../../../src/model/ids.js';
 import { encodeError } from '../../../src/node/app/app-responses.js';
 import { decodeCheck, type Digest, encodeCheck } from '../../../src/node/comparison/check-entry.js';
-import { hashBytes, StreamHash } from '../../../src/node/comparison/hashes.js';
-import { hashInSteps, ResultDigest } from '../../../src/node/comparison/result-digest.js';
-import { tally } from '../../../src/node/comparison/tally.js';
+import { hashBytes, hashResponseInSteps, StreamHash } from '../../../src/node/comparison/hashes.js';
+import { ResultDigest } from '../../../src/node/comparison/result-digest.js';
+import { Tally } from '../../../src/node/comparison/tally.js';
 import { bootstrapConfiguration } from '../../../src/node/bootstrap/bootstrap.js';
 import { bytes } from '../../support/sum-app.js';
 
@@ -20,7 +20,7 @@ function streamHash(...pieces: Uint8Array[]): number {
 function resultsOf(...responses: Uint8Array[]): number | undefined {
   const digest = new ResultDigest(0);
   for (const [i, response] of responses.entries()) digest.add(i + 1, response);
-  return digest.digest(0).value;
+  return digest.store().results?.[3];
 }
 
 const state = (value: number): Digest => ({ kind: 'state', format: 7, after: 0, value, support: 'unconfirmed' });
@@ -81,10 +81,11 @@ describe('digests', () => {
 
   it('rule 23: have a majority only if more than half of the voters have the same value', () => {
     const configuration = bootstrapConfiguration(['a', 'b', 'c', 'd'].map((id) => ({ id, address: `mem:${id}` })));
-    const support = (votes: Record<string, number>): unknown =>
-      tally(configuration, new Map(Object.entries(votes).map(([id, value]) => [nodeId(id), [state(value)]]))).map(
-        ({ support, value }) => `${support} ${value}`,
-      );
+    const support = (votes: Record<string, number>): unknown => {
+      const tally = new Tally(configuration);
+      for (const [id, value] of Object.entries(votes)) tally.votes.set(nodeId(id), [state(value)]);
+      return tally.byMajority().map(({ support, value }) => `${support} ${value}`);
+    };
     expect(support({ a: 1, b: 2, c: 2, d: 2 })).to.deep.equal(['majority 2']);
     expect(support({ a: 1, b: 1, c: 2, d: 2 })).to.deep.equal(['disputed 1']);
     expect(support({ a: 1, b: 1, learner: 1 })).to.deep.equal(['unconfirmed 1']);
@@ -96,12 +97,12 @@ describe('the hash of a long response', () => {
     for (let shift = 0; shift < 12; shift++) {
       const text = `{"${'k'.repeat(shift)}":[${'{"a":"\\"}"},'.repeat(50_000)}1],"b":{`;
       const response = new TextEncoder().encode(text);
-      const work = hashInSteps(response);
+      const work = hashResponseInSteps(response, response.length);
       let [step, steps] = [work.next(), 0];
       for (; step.done !== true; step = work.next()) steps++;
       const digest = new ResultDigest(0);
-      digest.addHash(1, step.value);
-      expect([digest.digest(0).value, steps]).to.deep.equal([resultsOf(response), 3]);
+      digest.add(1, response, step.value);
+      expect([digest.store().results?.[3], steps]).to.deep.equal([resultsOf(response), 3]);
     }
   });
 });

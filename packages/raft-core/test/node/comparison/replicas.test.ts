@@ -1,48 +1,24 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import type { HostEvents } from '../../../src/node/events.js';
-import { SnapshotCluster, type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
+import { type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
 import { bytes, SumApp, type SumAppOptions } from '../../support/sum-app.js';
-
-let cluster: SnapshotCluster;
-let alarms: ({ readonly node: string } & HostEvents['diverged'])[];
-let repairs: string[];
-
-const appOf = ({ app }: SnapshotNode): SumApp => app as SumApp;
-const sums = (): number[] => [...cluster.nodes.values()].map((node) => appOf(node).sum);
-const alarmed = (): string[] => alarms.map(({ node, repairing }) => `${node}${repairing ? ' repairs' : ''}`).sort();
-const isHealthy = (node: SnapshotNode): boolean => node.group.status().divergence === undefined;
-
-async function start(id: string, options: SumAppOptions | SumApp = {}): Promise<SnapshotNode> {
-  const node = await cluster.start(id, { app: options instanceof SumApp ? options : new SumApp(options) });
-  node.host?.events.on('diverged', (event) => alarms.push({ node: id, ...event }));
-  node.host?.events.on('repaired', () => repairs.push(id));
-  return node;
-}
-
-async function up(ids: string, options: SumAppOptions = {}): Promise<[SnapshotNode, ...SnapshotNode[]]> {
-  cluster = new SnapshotCluster(Array.from(ids));
-  [alarms, repairs] = [[], []];
-  for (const id of ids) await start(id, options);
-  const leader = await cluster.leader();
-  return [leader, ...[...cluster.nodes.values()].filter((node) => node !== leader)];
-}
-
-async function three(options: SumAppOptions = {}): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
-  return (await up('abc', options)) as [SnapshotNode, SnapshotNode, SnapshotNode];
-}
-
-async function end<T>(call: Promise<T> | undefined): Promise<string> {
-  const watched = watch(call ?? Promise.reject(new Error('the node is down')));
-  await cluster.until('the call ends', () => watched.ending !== 'open', 10);
-  return watched.ending;
-}
-
-async function restart(node: SnapshotNode, options: SumAppOptions | SumApp): Promise<void> {
-  await end(node.host?.shutdown());
-  await cluster.stop(node.id);
-  await start(node.id, options);
-}
+import {
+  alarmed,
+  alarms,
+  appOf,
+  cluster,
+  down,
+  end,
+  isHealthy,
+  loseOffers,
+  readLocally,
+  repairs,
+  restart,
+  start,
+  sums,
+  three,
+  up,
+} from '../../support/sum-cluster.js';
 
 /** The leader differs from one follower. The other follower is down, and will need the leader's snapshot. */
 async function wrongLeaderWithSnapshot(): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
@@ -56,18 +32,8 @@ async function wrongLeaderWithSnapshot(): Promise<[SnapshotNode, SnapshotNode, S
   return [leader, right, late];
 }
 
-const readLocally = (node: SnapshotNode): Promise<string> => end(node.group.read(bytes(''), { level: 'local' }));
-
-/** Keeps a repair from ending. */
-function loseOffers(): void {
-  cluster.lose = (_from, _to, { type }) => type === 'snapshotOffer';
-}
-
 describe('the comparison of replicas', () => {
-  afterEach(async () => {
-    await cluster.close();
-    for (const node of cluster.nodes.values()) expect(node.violations).to.deep.equal([]);
-  });
+  afterEach(down);
 
   it('writes two entries after a write, and then lets the group become quiescent', async () => {
     const [leader] = await three();
@@ -235,8 +201,8 @@ describe('the comparison of replicas', () => {
       const reported = leader.group.status().lastIndex + 3;
       await cluster.write(leader, '1');
       await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
-      // A replay with another format has no digest that it can compare with a report.
-      for (const format of ['', 'next']) {
+      // The finding of a scan is noted, so it needs no digest that a replay can compare.
+      for (const format of ['', kind === 'state' ? 'next' : '']) {
         await restart(odd, { ...options, format });
         expect(await readLocally(odd)).to.equal('UNAVAILABLE');
         expect(odd.group.status().divergence).to.include({ repairing: true });
@@ -245,24 +211,24 @@ describe('the comparison of replicas', () => {
       await cluster.until('the repair', () => isHealthy(odd));
       expect([await readLocally(odd), appOf(odd).sum]).to.deep.equal(['done', 3]);
     });
-
-    it(`ends a repair without a snapshot if the replay has the ${kind} of the majority`, async () => {
-      const options = { respondsWithSum: kind === 'results', withState: kind === 'state' };
-      const [leader, odd] = await three(options);
-      loseOffers();
-      appOf(odd).sum = 50;
-      await cluster.write(leader, '1');
-      await cluster.until('the alarm', () => !isHealthy(odd));
-      const reported = leader.group.status().lastIndex + 3;
-      await cluster.write(leader, '1');
-      await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
-      await restart(odd, options);
-      expect([await readLocally(odd), isHealthy(odd), appOf(odd).sum]).to.deep.equal(['done', true, 2]);
-      await end(odd.group.takeSnapshot());
-      await restart(odd, options);
-      expect([await readLocally(odd), isHealthy(odd)]).to.deep.equal(['done', true]);
-    });
   }
+
+  it('ends a repair without a snapshot if the replay has the reported results', async () => {
+    const options = {};
+    const [leader, odd] = await three(options);
+    loseOffers();
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the alarm', () => !isHealthy(odd));
+    const reported = leader.group.status().lastIndex + 3;
+    await cluster.write(leader, '1');
+    await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
+    await restart(odd, options);
+    expect([await readLocally(odd), isHealthy(odd), appOf(odd).sum]).to.deep.equal(['done', true, 2]);
+    await end(odd.group.takeSnapshot());
+    await restart(odd, options);
+    expect([await readLocally(odd), isHealthy(odd)]).to.deep.equal(['done', true]);
+  });
 
   it('rule 23: ends no repair by a replay that is outvoted at an earlier mark', async () => {
     const options = { withState: false };
@@ -379,16 +345,17 @@ describe('the comparison of replicas', () => {
     expect([isHealthy(right), ...sums()]).to.deep.equal([true, 2, 2, 2]);
   });
 
-  it('checks the state again without a write if votes were lost, and waits longer each time', async () => {
+  it('leaves an idle group alone if votes were lost, and decides at the next write', async () => {
     const [leader, ...followers] = await three({ respondsWithSum: false });
     appOf(leader).sum = 50;
     cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
     await cluster.write(leader, '1');
-    await cluster.clock.advance(60_000);
-    expect(appOf(leader).digests).to.be.within(3, 6);
+    await cluster.clock.advance(20_000);
+    expect([appOf(leader).digests, followers.some(isHealthy)]).to.deep.equal([1, false]);
     cluster.lose = () => false;
-    await cluster.clock.advance(70_000);
-    expect([followers.every(isHealthy), ...sums()]).to.deep.equal([true, 1, 1, 1]);
+    await cluster.write(leader, '1');
+    await cluster.clock.advance(10_000);
+    expect([followers.every(isHealthy), ...sums()]).to.deep.equal([true, 2, 2, 2]);
   });
 
   it('checks a state without a majority again when a voter connects', async () => {
@@ -396,46 +363,13 @@ describe('the comparison of replicas', () => {
     cluster.cut(away.id);
     appOf(odd).sum = 50;
     await cluster.write(leader, '1');
-    await cluster.until('the fifth check', () => appOf(leader).digests === 5, 100);
+    await cluster.until('the dispute', () => !isHealthy(leader));
     await cluster.clock.advance(5000);
     cluster.heal();
     if (away.identity === undefined) throw new Error('the follower is down');
     leader.handlers?.onPeerUp(away.identity);
     await cluster.clock.advance(10_000);
     expect(sums()).to.deep.equal([1, 1, 1]);
-  });
-
-  for (const cause of ['disputed', 'unconfirmed']) {
-    it(`checks a large state without a write if the results were ${cause}`, async () => {
-      const [leader, follower, away] = await three({ padding: 1024 * 1024 });
-      const reported = leader.group.status().lastIndex + 3;
-      await cluster.write(leader, '1');
-      await cluster.until('the first report', () => leader.group.status().commitIndex >= reported);
-      if (cause === 'disputed') cluster.cut(away.id);
-      else cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
-      appOf(cause === 'disputed' ? follower : leader).sum = 50;
-      await cluster.write(leader, '1');
-      await cluster.until('the alarm', () => !isHealthy(follower));
-      expect([appOf(leader).digests, alarms.some(({ repairing }) => repairing)]).to.deep.equal([1, false]);
-      cluster.heal();
-      cluster.lose = () => false;
-      await cluster.until('the repair', () => sums().every((sum) => sum === 2) && [leader, follower].every(isHealthy));
-    });
-  }
-
-  it('waits longer before each check of a large state that is equal, while the results stay disputed', async () => {
-    const nodes = await three({ padding: 8 << 20 });
-    const [leader] = nodes;
-    for (const node of nodes) {
-      const app = appOf(node);
-      const apply = app.apply.bind(app);
-      app.apply = async (commands) => (await apply(commands)).map(() => bytes(node.id));
-    }
-    for (let second = 0; second < 60; second++) {
-      await cluster.write(leader, '1');
-      await cluster.clock.advance(1_000);
-    }
-    expect(appOf(leader).digests).to.be.within(2, 7);
   });
 
   it('waits longer before each repair of code that differs for good', async () => {
@@ -460,20 +394,40 @@ describe('the comparison of replicas', () => {
     expect(alarms).to.deep.equal([]);
   });
 
-  it('digests a large state only after a start, or after enough log growth', async () => {
-    const [leader, other] = await three({ padding: 1024 * 1024 });
-    for (let i = 0; i < 5; i++) {
+  it('scans a large state after a start or a new version, and after 100 times its last duration', async () => {
+    const large = { padding: 100_000 };
+    const [leader, other] = await three(large);
+    appOf(leader).beforeDigest = () => new Promise((resolve) => cluster.clock.setTimer(200, resolve));
+    const scansAfterWrite = async (): Promise<number> => {
       await cluster.write(leader, '1');
-      await cluster.clock.advance(1500);
-    }
-    expect(appOf(leader).digests).to.equal(1);
-    await restart(other, { padding: 1024 * 1024 });
+      await cluster.clock.advance(2000);
+      return appOf(leader).digests;
+    };
+    expect([await scansAfterWrite(), await scansAfterWrite()]).to.deep.equal([1, 1]);
+    await restart(other, large);
     await cluster.clock.advance(5000);
     expect(appOf(leader).digests).to.equal(2);
-    await cluster.write(leader, ...Array.from({ length: 10 }, () => '1'.padEnd(900_000)));
-    await cluster.clock.advance(1500);
-    expect([appOf(leader).digests, alarms]).to.deep.equal([3, []]);
+    appOf(leader).version++;
+    expect([await scansAfterWrite(), await scansAfterWrite()]).to.deep.equal([3, 3]);
+    await cluster.clock.advance(20_000);
+    expect([appOf(leader).digests, await scansAfterWrite(), alarms]).to.deep.equal([3, 4, []]);
   });
+
+  for (const respondsWithSum of [true, false])
+    it(respondsWithSum ? 'reports results without waiting for a scan' : 'reports a long scan later', async () => {
+      const nodes = await three({ respondsWithSum });
+      const [leader, odd] = nodes;
+      for (const node of nodes)
+        appOf(node).beforeDigest = () => new Promise((resolve) => cluster.clock.setTimer(5000, resolve));
+      appOf(odd).sum = 50;
+      for (let i = 0; i < 2; i++) {
+        await cluster.write(leader, '1');
+        await cluster.clock.advance(2000);
+      }
+      expect(alarms).to.have.length(respondsWithSum ? 1 : 0);
+      await cluster.until('the repair', () => repairs.length === 1);
+      expect(sums()).to.deep.equal([2, 2, 2]);
+    });
 
   it('says once that the state cannot be digested, and still compares the results', async () => {
     const [leader, odd] = await three();

@@ -250,7 +250,7 @@ describe('a command that older builds do not know', () => {
     const clock = new ManualClock();
     const writes = new GroupWrites({
       group: groupId('main'),
-      comparison: { callRefusal: undefined, isVerifying: false },
+      comparison: { refusal: undefined, mayServeCached: true },
       host: {
         clock,
         now: () => clock.now(),

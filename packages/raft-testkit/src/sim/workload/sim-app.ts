@@ -24,6 +24,7 @@ export interface AppWatcher {
 export class SimApp implements RaftApp {
   readonly comparison: AppComparison = {
     repair: true,
+    byMajority: true,
     state: () => {
       if (this.#busy) this.#watcher.onBroken('a digest during apply');
       return this.#state.source(0);

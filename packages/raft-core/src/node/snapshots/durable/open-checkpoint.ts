@@ -3,7 +3,7 @@ import { EntryCursor } from '../../../model/entry-cursor.js';
 import { AbortedError, CorruptionError, InvalidArgumentError } from '../../../model/errors.js';
 import type { AppliedPosition, AppliedState } from '../../../ports/durable-state.js';
 import { checkAt } from '../../comparison/check-entry.js';
-import { formatOf, ResultDigest } from '../../comparison/result-digest.js';
+import { ResultDigest } from '../../comparison/result-digest.js';
 import { classifyBatch } from '../../group/classify-batch.js';
 import type { SnapshotDeps } from '../deps.js';
 import type { LoadedState, RecordedSnapshot } from '../stored.js';
@@ -59,11 +59,10 @@ async function recoverUpTo(
   to: number,
   signal: AbortSignal,
 ): Promise<LoadedState> {
-  const { comparison } = deps.app;
   const { sessions } = base;
   const slicer = new TimeSlicer(deps.clock);
   let { index, time } = base;
-  let digest = ResultDigest.resume(index, formatOf(comparison), base.results);
+  const digest = new ResultDigest(index, deps.app.comparison, base.digests);
   while (index < to) {
     if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
     const batch = await deps.entries(index + 1, to, deps.maxReadBytes);
@@ -77,13 +76,14 @@ async function recoverUpTo(
     for (const decision of decisions) {
       const response = decision.type === 'apply' ? responses[next++] : undefined;
       sessions.settle(entry, decision, response);
-      if (response !== undefined) digest.add(entry.index, response, comparison);
-      else if (checkAt(batch, entry.index)?.type === 'mark') digest = new ResultDigest(entry.index);
+      const check = checkAt(batch, entry.index);
+      if (response !== undefined) digest.add(entry.index, response);
+      else if (check !== undefined) digest.pass(check, entry.index);
       entry.index++;
     }
     index = batch.lastIndex;
     time = batch.time(index);
     await slicer.yieldIfDue();
   }
-  return { index, time, sessions, results: digest.store(formatOf(comparison)) };
+  return { index, time, sessions, digests: digest.store() };
 }

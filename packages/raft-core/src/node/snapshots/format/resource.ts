@@ -32,6 +32,8 @@ export interface ResourceHeader {
   readonly configuration: Configuration;
   /** For the comparison of replicas. Older builds write none, and ignore it. */
   readonly results?: StoredResults | undefined;
+  /** @internal See `StoredDigests`. It counts only with `results`. */
+  readonly checks?: readonly number[] | undefined;
   /** @internal Only in a checkpoint. */
   readonly checkpoint?: CheckpointHeader | undefined;
 }
@@ -62,8 +64,12 @@ function encodeHeader({ configuration, ...rest }: ResourceHeader): Uint8Array {
   return new TextEncoder().encode(JSON.stringify({ ...rest, configuration: plainConfiguration(configuration) }));
 }
 
+function areIntegers(value: unknown): value is readonly number[] {
+  return Array.isArray(value) && value.every(Number.isSafeInteger);
+}
+
 function isStoredResults(value: unknown): value is StoredResults {
-  return Array.isArray(value) && value.length === 4 && value.every(Number.isSafeInteger);
+  return areIntegers(value) && value.length === 4;
 }
 
 /** @throws {CorruptionError} if the bytes are not a valid header, despite their correct checksum. */
@@ -75,7 +81,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is not an index`);
       return value as number;
     };
-    const { results, checkpoint } = parsed;
+    const { results, checks, checkpoint } = parsed;
+    if (checks !== undefined && !areIntegers(checks)) throw new TypeError('checks are not integers');
     if (checkpoint !== undefined && !isCheckpointHeader(checkpoint)) throw new TypeError('the checkpoint is invalid');
     if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are not four integers');
     return {
@@ -87,6 +94,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       configurationIndex: number('configurationIndex'),
       configuration: parseConfiguration(parsed['configuration']),
       ...(results !== undefined && { results }),
+      ...(checks !== undefined && { checks }),
       ...(checkpoint !== undefined && { checkpoint }),
     };
   } catch (error) {

@@ -1,4 +1,5 @@
 import { errorMessage } from '../../../internal/error-message.js';
+import { StorageFullError } from '../../../model/errors.js';
 import type { NodeId } from '../../../model/ids.js';
 import type { TransferMessage } from '../../../model/messages.js';
 import type { TaggedRecord } from '../../../model/state.js';
@@ -14,6 +15,8 @@ export interface IdleBarrier {
   isMaking(): boolean;
   isReached(): boolean;
   reach(): Promise<void>;
+  /** A fetch has failed for lack of disk space. */
+  lacksSpace(): void;
 }
 
 /** Fetches the snapshot that consensus last requested, and hands it to consensus once the group is idle. */
@@ -106,6 +109,7 @@ export class SnapshotReceiver {
       if (this.#fetching !== fetching || this.#stopped) return undefined;
       this.#fetching = undefined;
       this.#failed = { index: fetching.offered.record.index, message: errorMessage(error) };
+      if (error instanceof StorageFullError) this.#idle.lacksSpace();
       this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'fetch', error });
       this.#deps.step({ type: 'snapshotFailed', now: this.#deps.clock.now() });
       return undefined;

@@ -1,0 +1,49 @@
+import { expect } from 'chai';
+import { ROWS, sqlApp } from './support/app.js';
+import { TestReplica } from './support/test-replica.js';
+
+const WIDE = `CREATE TABLE w (${Array.from({ length: 1500 }, (_, i) => `c${i}`).join()})`;
+
+async function digestOf(replica: TestReplica, input: unknown, command = 'exec'): Promise<number | undefined> {
+  await replica.batch([command, input]);
+  return replica.replica.app.comparison!.changesOf!(replica.log.length);
+}
+
+describe('the digest of the rows that a command changes', () => {
+  it('depends on each value and its type, and never changes', async () => {
+    await using replica = new TestReplica(sqlApp(`${ROWS}; ${WIDE}`));
+    const texts = [
+      "''",
+      "'1'",
+      "'ü'",
+      "CAST(x'ff' AS TEXT)",
+      "CAST(x'fe' AS TEXT)",
+      "'1' || char(0, 1)",
+      "'1' || char(0, 2)",
+    ];
+    const values = ['NULL', '0', '1', '1.0', '0.1', '9007199254740993', '9007199254740992', "x'00'", ...texts];
+    const digests = [];
+    for (const target of ['t (id, v)', 'w (rowid, c1499)'])
+      for (const value of values) digests.push(await digestOf(replica, `REPLACE INTO ${target} VALUES (1, ${value})`));
+    expect(new Set(digests).size).to.equal(2 * values.length);
+    expect(digests.reduce((sum, each) => sum! ^ each!)).to.equal(-548006976);
+  });
+
+  it('covers updates and deletes, and nothing that was undone', async () => {
+    await using replica = new TestReplica(sqlApp(ROWS));
+    const direct = await digestOf(replica, 'INSERT INTO t VALUES (1, 2)');
+    expect(await digestOf(replica, 'DELETE FROM t')).to.equal(2 ** 32 - direct!);
+    expect(await digestOf(replica, 'INSERT INTO t VALUES (1, 1); UPDATE t SET v = 2')).to.equal(direct);
+    const failing = 'INSERT INTO t VALUES (2, 0); INSERT INTO t VALUES (3, 0), (1, 0)';
+    expect([await digestOf(replica, failing), await digestOf(replica, [failing], 'attempt')]).to.deep.equal([0, 0]);
+  });
+
+  it('is stored with the response', async () => {
+    await using replica = new TestReplica(sqlApp(ROWS));
+    const first = await digestOf(replica, 'INSERT INTO t VALUES (1, 2)');
+    await digestOf(replica, 'DELETE FROM t');
+    const { durableState, comparison } = replica.replica.app;
+    await durableState!.applied!.responses(replica.log);
+    expect(comparison!.changesOf!(1)).to.equal(first);
+  });
+});

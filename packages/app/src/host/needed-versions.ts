@@ -1,0 +1,24 @@
+import type { AppHost, AppVersions } from '@lolraft/raft-core';
+import type { Machine } from '../machine/machine.js';
+import { classVersionOf, historyOf } from '../machine/versions.js';
+import { describeMembers } from './members.js';
+
+function oldestInCode({ latest }: Machine): number {
+  return classVersionOf(latest)?.version ?? (historyOf(latest)[0] ?? latest).app.version;
+}
+
+/** The versions that this node needs. What it cannot know counts as needed. */
+export function versionsInUse(machine: Machine, host: AppHost | undefined): AppVersions {
+  const { firstVersion = oldestInCode(machine), meta, usedUntil } = machine;
+  const replaysAfter = host?.logStatus?.().replaysAfter ?? 0;
+  const inForce = meta.manifest?.version ?? firstVersion;
+  const replayed = [...usedUntil].flatMap(([version, index]) => (index > replaysAfter ? version : []));
+  return { inForce, oldestNeeded: Math.min(replaysAfter === 0 ? firstVersion : inForce, ...replayed) };
+}
+
+/** The oldest version that any member needs. One that does not say may need all. */
+export async function oldestVersionNeeded(machine: Machine, host: AppHost): Promise<number> {
+  const members = await describeMembers(host);
+  const own = versionsInUse(machine, host).oldestNeeded;
+  return Math.min(own, ...members.map(([, code]) => code?.oldestNeeded ?? oldestInCode(machine)));
+}

@@ -1,0 +1,22 @@
+const CAUSES =
+  'Check that all nodes run the same code, and that apply uses no clock, random numbers, outside state or deep ' +
+  'recursion.';
+const REPLAY_ADVICE =
+  'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
+  'After a stack overflow, start node with a larger --stack-size. During development, delete the data folder instead.';
+
+export const DECIDE = 'To give all nodes the state of one, run "raftctl keep NODE". See docs/comparison.md.';
+export const SERVES = 'Nothing is overwritten, and it goes on serving.';
+export const DISPUTED = `the replicas differ, and no majority agrees. ${SERVES} A failover changes results. ${CAUSES}`;
+export const CONTESTED = `other voters differ from this leader, whose results the clients have. ${SERVES} ${CAUSES}`;
+export const REPAIRS = 'It serves no calls until it has the snapshot of a peer.';
+export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
+
+/** @param reference what the replica differs from; undefined for its own log. */
+export function difference(isState: boolean, index: number, mark: number, reference: string | undefined): string {
+  const what = isState ? 'another state' : 'other results';
+  const range = `between index ${index} and ${mark}`;
+  if (reference === undefined)
+    return `the replay of its log gives ${what} than the log records, ${range}. ${REPLAY_ADVICE}`;
+  return `its replica has ${what} than the ${reference}, ${range}. ${CAUSES}`;
+}

@@ -1,0 +1,127 @@
+import { unstoredTime } from '../../consensus/log/log-time.js';
+import { isVoter } from '../../consensus/quorum.js';
+import { EntryKind } from '../../model/entry.js';
+import { RaftError } from '../../model/errors.js';
+import type { Comparison } from '../comparison/comparison.js';
+import { type ComparisonDeps, followsLeader, intervalOf } from '../comparison/deps.js';
+import type { Administration } from './administration.js';
+
+/** Milliseconds for which a shutdown waits for the snapshot of a state that a replay may not reproduce. */
+const SNAPSHOT_TIMEOUT = 60_000;
+
+export interface HandoverDeps extends ComparisonDeps {
+  readonly comparison: Comparison;
+  readonly administration: Administration;
+  /** Whether a majority of the voters is connected. */
+  readonly hasProspect: boolean;
+  prepareHandover(): Promise<void> | undefined;
+}
+
+/** What a group does before its node stops. */
+export class Handover {
+  /** Whether new writes stay queued, because no report or snapshot would have their results. */
+  holdsWrites = false;
+  readonly #deps: HandoverDeps;
+  readonly #waits = new Set<() => void>();
+
+  constructor(deps: HandoverDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Reports the last results, and transfers leadership. A sole voter stores its log time instead.
+   * @param isFinal whether the group stops afterwards.
+   */
+  async run(isFinal: boolean): Promise<void> {
+    const { applier, comparison, consensus, snapshots } = this.#deps;
+    const { state } = consensus;
+    const prepared = this.#deps.prepareHandover();
+    if (prepared !== undefined) await prepared;
+    this.holdsWrites ||= isFinal && followsLeader(this.#deps);
+    const { lastIndex } = state.log;
+    if (this.#awaitsReport(lastIndex)) {
+      comparison.writer.isFlushing = true;
+      await this.#until(() => !this.#awaitsReport(lastIndex));
+      comparison.writer.isFlushing = false;
+    }
+    if (this.#wouldLoseTime) await this.#storeTime();
+    await this.#transfer();
+    if (!isFinal || snapshots === undefined || comparison.divergence.warning !== 'unique') return;
+    const { applied } = applier;
+    snapshots.request();
+    await this.#until(
+      () => state.snapshot.index >= applied || snapshots.status().failure !== undefined,
+      SNAPSHOT_TIMEOUT,
+    );
+  }
+
+  /** The group calls it when a wait may have ended. */
+  check(): void {
+    for (const check of this.#waits) check();
+  }
+
+  #awaitsReport(index: number): boolean {
+    const { applier, comparison, consensus, hasProspect, host } = this.#deps;
+    const { role, lacksState } = consensus.state;
+    const canReport = role === 'leader' && !lacksState && hasProspect && !host.diskFull();
+    return (
+      canReport &&
+      intervalOf(this.#deps) !== Infinity &&
+      (applier.applied < index || comparison.firstUnreported <= index)
+    );
+  }
+
+  /** If the target is stopping too, tries the next one. */
+  async #transfer(): Promise<void> {
+    const { state } = this.#deps.consensus;
+    const end = this.#deps.host.now() + state.options.electionTimeoutMin;
+    for (let others = state.configuration.voters.length - 1; others > 0; others--) {
+      const timeout = end - this.#deps.host.now();
+      if (this.#deps.failure !== undefined || state.role !== 'leader' || timeout <= 0) return;
+      try {
+        await this.#deps.administration.transfer(undefined, { timeout });
+        return;
+      } catch (error) {
+        // If no transfer succeeds, the other voters elect a leader after this node has stopped.
+        if (!(error instanceof RaftError)) throw error;
+      }
+    }
+  }
+
+  /** Whether this node leads without another voter, which would keep the log time since the last entry. */
+  get #wouldLoseTime(): boolean {
+    const { consensus, failure, host } = this.#deps;
+    const { state } = consensus;
+    const { leadership, configuration, options } = state;
+    if (leadership === undefined || failure !== undefined || host.diskFull()) return false;
+    if (state.others().some(({ id }) => isVoter(configuration, id))) return false;
+    return unstoredTime(state, leadership, host.now()) > options.electionTimeoutMin;
+  }
+
+  /** Appends a no-op, which carries the log time, and waits until it is durable. */
+  #storeTime(): Promise<void> {
+    const { log } = this.#deps.consensus.state;
+    const proposals = [{ kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) }];
+    this.#deps.step({ type: 'propose', now: this.#deps.host.now(), proposals });
+    const index = log.lastIndex;
+    return this.#until(() => log.durableIndex >= index);
+  }
+
+  /** Resolves when the condition holds, the group has stopped, or `timeout` milliseconds have passed. */
+  #until(condition: () => boolean, timeout = this.#deps.consensus.state.options.electionTimeoutMin): Promise<void> {
+    return new Promise((resolve) => {
+      const end = (): void => {
+        timer.cancel();
+        this.#waits.delete(check);
+        resolve();
+      };
+      const check = (): void => {
+        if (this.#deps.failure !== undefined || condition()) end();
+      };
+      const timer = this.#deps.host.clock.setTimer(timeout, end);
+      this.#waits.add(check);
+      this.#deps.wake();
+      check();
+    });
+  }
+}

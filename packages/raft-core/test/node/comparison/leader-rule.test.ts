@@ -1,0 +1,251 @@
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+import type { SnapshotNode } from '../../support/snapshot-cluster.js';
+import { bytes } from '../../support/sum-app.js';
+import {
+  alarmed,
+  alarms,
+  appOf,
+  cluster,
+  down,
+  end,
+  isHealthy,
+  readLocally,
+  repairs,
+  restart,
+  start,
+  sums,
+  three,
+} from '../../support/sum-cluster.js';
+
+const SAME = { byMajority: false };
+const CHANGED = { ...SAME, fee: 10 };
+const hasStopped = (node: SnapshotNode): boolean => node.group.status().divergence?.repairing === true;
+const savedBy = ({ snapshots }: SnapshotNode): string[] =>
+  snapshots.paths.filter((path) => path.includes('0'.repeat(32)));
+
+async function write(leader: SnapshotNode): Promise<void> {
+  await cluster.write(leader, '1');
+  await cluster.clock.advance(5000);
+}
+
+async function keep(target: SnapshotNode): Promise<string> {
+  const { handlers, group } = await cluster.leader();
+  const request = { type: 'transferLeadership', group: group.id, target: target.id, keep: true } as const;
+  const ending = await end(handlers?.onCall(request, { signal: new AbortController().signal } as never));
+  await cluster.clock.advance(10_000);
+  return ending;
+}
+
+/** Both followers run changed code, and wait. */
+async function contested(): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
+  const [leader, first, second] = await three(SAME);
+  for (const node of [first, second]) await restart(node, CHANGED);
+  await write(leader);
+  return [leader, first, second];
+}
+
+/** No two voters agree. */
+async function disputed(): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
+  const nodes = await three(SAME);
+  for (const [i, node] of nodes.entries()) appOf(node).sum = 10 * i;
+  await write(nodes[0]);
+  return nodes;
+}
+
+describe("rule 23: the leader's results are the reference", () => {
+  afterEach(down);
+
+  it('repairs a follower if a majority confirms the leader', async () => {
+    const [leader, odd] = await three(SAME);
+    appOf(odd).sum = 50;
+    await write(leader);
+    expect([alarmed(), sums()]).to.deep.equal([[`${odd.id} repairs`], [1, 1, 1]]);
+  });
+
+  it('stops two followers that agree against the leader, and overwrites nothing', async () => {
+    const nodes = await contested();
+    await write(nodes[0]);
+    expect(nodes.map((node) => appOf(node).sum)).to.deep.equal([2, 11, 11]);
+    expect([nodes.map(hasStopped), nodes.some(isHealthy)]).to.deep.equal([[false, true, true], false]);
+    expect(await readLocally(nodes[1])).to.equal('UNAVAILABLE');
+  });
+
+  it('ends all alarms by a rollback of the followers', async () => {
+    const nodes = await contested();
+    for (const node of nodes.slice(1)) await restart(node, SAME);
+    await cluster.clock.advance(5000);
+    expect([nodes.every(isHealthy), sums()]).to.deep.equal([true, [1, 1, 1]]);
+  });
+
+  for (const how of ['crash', 'shutdown'])
+    it(`keeps the leader's results over its ${how}, and lets it lead again`, async () => {
+      const [leader] = await contested();
+      if (how === 'shutdown') await cluster.write(leader, '1');
+      const { sum } = appOf(leader);
+      if (how === 'shutdown') await end(leader.host?.shutdown());
+      await cluster.stop(leader.id);
+      await cluster.clock.advance(8000);
+      await start(leader.id, CHANGED);
+      await cluster.clock.advance(10_000);
+      expect([await cluster.leader(), appOf(leader).sum, isHealthy(leader)]).to.have.ordered.members([
+        leader,
+        sum,
+        false,
+      ]);
+    });
+
+  it('does not replace the saved state of a waiting replica at its restart', async () => {
+    const [, waiting] = await contested();
+    const saved = savedBy(waiting);
+    await restart(waiting, { ...SAME, fee: 20 });
+    await cluster.clock.advance(3000);
+    expect([hasStopped(waiting), saved.length, savedBy(waiting)]).to.deep.equal([true, 1, saved]);
+  });
+
+  it('repairs a waiting replica once a majority confirms the leader', async () => {
+    const [leader, odd, away] = await three(SAME);
+    await cluster.stop(away.id);
+    appOf(odd).sum = 50;
+    await write(leader);
+    expect([hasStopped(odd), appOf(odd).sum]).to.deep.equal([true, 51]);
+    await start(away.id, SAME);
+    await cluster.until('all are well', () => [leader, odd].every(isHealthy));
+    expect(sums()).to.deep.equal([1, 1, 1]);
+  });
+
+  it('never repairs a former leader whose last results its successor has reported', async () => {
+    const [former, ...others] = await three(SAME);
+    appOf(former).sum = 50;
+    await cluster.write(former, '1');
+    cluster.cut(former.id);
+    await cluster.clock.advance(8000);
+    cluster.heal();
+    await write(others.find(({ group }) => group.status().role === 'leader')!);
+    expect([hasStopped(former), appOf(former).sum, repairs]).to.deep.equal([true, 51, []]);
+  });
+
+  it('reports the acknowledged results before a transfer', async () => {
+    const [leader, next] = await three(SAME);
+    await restart(next, CHANGED);
+    await cluster.clock.advance(3000);
+    await cluster.write(leader, '1');
+    await end(leader.group.transferLeadership(next.id));
+    await cluster.clock.advance(10_000);
+    expect(sums()).to.deep.equal([1, 1, 1]);
+  });
+
+  it('compares a snapshot from between a mark and its report', async () => {
+    const options = { ...SAME, withState: false };
+    const [leader, odd] = await three(options);
+    cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
+    appOf(odd).sum = 50;
+    const mark = leader.group.status().lastIndex + 2;
+    await cluster.write(leader, '1');
+    await cluster.until('the mark', () => odd.group.status().appliedIndex === mark);
+    await end(odd.group.takeSnapshot());
+    await restart(odd, options);
+    await cluster.clock.advance(5000);
+    expect([odd.group.status().snapshotIndex, hasStopped(odd)]).to.deep.equal([mark, true]);
+  });
+
+  for (const pause of [0, 5000])
+    it(`sees no dispute in a node that changes its code between two marks, and is down for ${pause} ms`, async () => {
+      const [leader, first, second] = await three(SAME);
+      await restart(first, CHANGED);
+      await cluster.clock.advance(5000);
+      await cluster.write(leader, '1');
+      await cluster.until('the write', () => appOf(second).sum === 1);
+      await end(second.group.takeSnapshot());
+      await cluster.stop(second.id);
+      await cluster.write(leader, '1');
+      await cluster.clock.advance(pause);
+      await start(second.id, CHANGED);
+      await cluster.clock.advance(8000);
+      expect([leader, first, second].map((node) => appOf(node).sum)).to.deep.equal([2, 22, 12]);
+      expect([first, second].every(hasStopped)).to.equal(true);
+    });
+
+  describe('keep', () => {
+    for (const [role, position, sum] of [
+      ['leader', 0, 2],
+      ['waiting follower', 1, 22],
+    ] as const)
+      it(`gives all nodes the state of a ${role}, also after a crash of all`, async () => {
+        const nodes = await contested();
+        await write(nodes[0]);
+        expect(await keep(nodes[position])).to.equal('done');
+        expect([nodes.every(isHealthy), sums()]).to.deep.equal([true, [sum, sum, sum]]);
+        expect(savedBy(nodes[1 - position]!)).to.have.length(1);
+        for (const { id } of nodes) await cluster.stop(id);
+        for (const { id } of nodes) await start(id, { ...SAME, fee: 7 });
+        await cluster.clock.advance(8000);
+        expect([nodes.every(isHealthy), sums()]).to.deep.equal([true, [sum, sum, sum]]);
+      });
+
+    it('reaches a node that was down, and refuses to keep one', async () => {
+      const [leader, away] = await contested();
+      await cluster.stop(away.id);
+      expect([await keep(away), await keep(leader)]).to.deep.equal(['UNAVAILABLE', 'done']);
+      await start(away.id, CHANGED);
+      await cluster.clock.advance(5000);
+      expect([isHealthy(away), sums()]).to.deep.equal([true, [1, 1, 1]]);
+    });
+
+    it('decides if no replica matches the log', async () => {
+      const nodes = await three(SAME);
+      await write(nodes[0]);
+      for (const { id } of nodes) await cluster.stop(id);
+      for (const { id } of nodes) await start(id, CHANGED);
+      const leader = await cluster.leader();
+      await cluster.until('all have stopped', () => nodes.every(hasStopped));
+      await cluster.clock.advance(1000);
+      expect(await keep(nodes.find((node) => node !== leader)!)).to.equal('done');
+      expect(await end((await cluster.leader()).group.write(bytes('1')))).to.equal('done');
+      expect(nodes.every(isHealthy)).to.equal(true);
+    });
+  });
+
+  describe('unless no two voters agree', () => {
+    it('keeps all nodes serving their own state over restarts, also if two agree later', async () => {
+      const nodes = await disputed();
+      appOf(nodes[2]).sum = 11;
+      await write(nodes[0]);
+      for (const node of nodes) await restart(node, SAME);
+      await write(await cluster.leader());
+      expect(nodes.map((node) => appOf(node).sum)).to.deep.equal([3, 13, 13]);
+      expect([nodes.some(isHealthy), alarms.some(({ repairing }) => repairing)]).to.deep.equal([false, false]);
+    });
+
+    it('lets a waiting replica serve again if a late voter differs from both', async () => {
+      const [leader, first, late] = await three(SAME);
+      await cluster.stop(late.id);
+      appOf(first).sum = 50;
+      await write(leader);
+      await start(late.id, CHANGED);
+      await cluster.clock.advance(8000);
+      expect([await readLocally(first), await readLocally(late), appOf(first).sum]).to.deep.equal(['done', 'done', 51]);
+    });
+
+    it('saves the state of a replica before it catches up from a snapshot', async () => {
+      const [leader, late] = await disputed();
+      cluster.cut(late.id);
+      await write(leader);
+      await end(leader.group.compact());
+      cluster.heal();
+      await cluster.until('the snapshot', () => appOf(late).sum === 2);
+      expect(savedBy(late)).to.have.length(1);
+    });
+
+    for (const how of ['keep', 'a new version'])
+      it(`applies the rule again after ${how}`, async () => {
+        const nodes = await disputed();
+        if (how === 'keep') await keep(nodes[0]);
+        else for (const node of nodes) Object.assign(appOf(node), { version: 2, sum: 1 });
+        appOf(nodes[1]).sum = 50;
+        await write(nodes[0]);
+        await cluster.clock.advance(5000);
+        expect([nodes.every(isHealthy), sums()]).to.deep.equal([true, [2, 2, 2]]);
+      });
+  });
+});
