@@ -65,6 +65,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-apps',
+      what: 'declared apps through deploys, faults and repairs',
+      command: ['node', 'tools/app-sim/dist/src/main.js', '--seeds', `1..${count(20_000)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),

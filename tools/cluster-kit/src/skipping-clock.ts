@@ -9,12 +9,16 @@ const TURN_TIME = 0.5;
  * call, and a busy machine causes no timeout. It does not wait for sockets, files or the timers of another clock.
  */
 export class SkippingClock implements Clock {
-  readonly #random = new SimRandom(1);
+  readonly #random: SimRandom;
   /** The earliest is last. */
   readonly #timers: { readonly at: number; readonly fire: () => void }[] = [];
   #now = 1_000;
   #isBusy = false;
   #isScheduled = false;
+
+  constructor(seed = 1) {
+    this.#random = new SimRandom(seed);
+  }
 
   get pendingTimers(): number {
     return this.#timers.length;

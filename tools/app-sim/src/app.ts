@@ -1,0 +1,78 @@
+// The simulated app. A booking may set a timer, whose command emits an effect. Version 2 renames their inputs.
+import { type Context, type DeclaredApp, defineApp, type MigrationContext, Table } from '@lolraft/app';
+import { type Database, sqlite } from '@lolraft/app-sqlite';
+
+/** The code that a node runs. */
+export interface Build {
+  readonly version: 1 | 2;
+  readonly dropsPrevious?: boolean;
+  /** Has another initial value, and a command that nobody calls. */
+  readonly isExtended?: boolean;
+  /** `fails` stands for an overflow of the stack, and in SQLite names a column that does not exist. */
+  readonly mistake?: 'price' | 'fails' | 'random' | undefined;
+}
+
+/** `booked` and `fired` count how often the command and its timer were applied. */
+export type Row = [id: number, price: number, booked: number, fired: number];
+interface Memory {
+  rows: Table<number, Row>;
+  spare: number;
+}
+type Input = Partial<Record<string, number>>;
+
+const SCHEMA = 'CREATE TABLE rows (id INTEGER PRIMARY KEY, price INTEGER, booked INTEGER, fired INTEGER)';
+const UPSERT =
+  'VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET booked = booked + excluded.booked, fired = fired + excluded.fired';
+
+function add(state: Memory | Database, row: Row, fails = false): void {
+  if ('prepare' in state) {
+    state.prepare(`INSERT INTO rows (id, price, booked, ${fails ? 'note' : 'fired'}) ${UPSERT}`).run(...row);
+    return;
+  }
+  if (fails) throw new RangeError('Maximum call stack size exceeded');
+  const [id, price, booked, fired] = state.rows.get(row[0]) ?? [row[0], row[1], 0, 0];
+  state.rows.set(id, [id, price, booked + row[2], fired + row[3]]);
+}
+
+function rowsOf(state: Memory | Database): unknown {
+  return 'prepare' in state ? state.prepare('SELECT * FROM rows').raw().all() : [...state.rows.values()];
+}
+
+function schemaWith(field: string): DeclaredApp['input'][string] {
+  const validate = (value: unknown) =>
+    field in (value as Input) ? { value } : { issues: [{ message: `no ${field}` }] };
+  return { '~standard': { version: 1, vendor: 'simulator', validate } };
+}
+
+function migrate(old: unknown, ...rest: unknown[]): unknown {
+  for (const task of (rest.at(-1) as MigrationContext).tasks)
+    task.rewrite({ input: { booking: (task.input as Input)['id'] } });
+  return rest.length === 1 ? old : undefined;
+}
+
+/** @param noise gives the prices of the mistake `random`. */
+export function appOf(build: Build, inSqlite: boolean, noise: () => number): DeclaredApp {
+  const { version, dropsPrevious = false, isExtended = false, mistake } = build;
+  const field = version === 1 ? 'id' : 'booking';
+  return defineApp({
+    name: 'bookings',
+    version,
+    ...(version > 1 && !dropsPrevious && { previous: appOf({ ...build, version: 1 }, inSqlite, noise), migrate }),
+    state: inSqlite ? sqlite(SCHEMA) : (): Memory => ({ rows: new Table(), spare: Number(isExtended) }),
+    input: { expire: schemaWith(field) },
+    effects: { mail: schemaWith(field) },
+    commands: {
+      // It returns nothing, so only the digest of the state or of the rows shows another price.
+      book(state: Memory | Database, { id = 0, delay }: Input, { after }: Context): void {
+        add(state, [id, mistake === 'random' ? noise() : version + (mistake ? 10 : 0), 1, 0], mistake === 'fails');
+        if (delay !== undefined) after(delay, 'expire', { [field]: id });
+      },
+      expire(state: Memory | Database, input: Input, { emit }: Context): void {
+        add(state, [input[field] ?? 0, 0, 0, 1]);
+        emit('mail', input);
+      },
+      ...(isExtended && version === 1 && { unused: (): void => undefined }),
+    },
+    queries: { rows: rowsOf },
+  } as never);
+}

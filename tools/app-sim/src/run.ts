@@ -1,0 +1,174 @@
+import { decodeResult } from '@lolraft/app/internal';
+import { RaftClient } from '@lolraft/raft-client';
+import { type Clock, nodeId, RaftError, waitFor } from '@lolraft/raft-core';
+import { nodeIds, SkippingClock } from '@lolraft/tool-cluster-kit';
+import { Random } from '@lolraft/tool-process-kit';
+import type { Build, Row } from './app.js';
+import {
+  Cluster,
+  ELECTION_TIMEOUT,
+  hasStopped,
+  type Node,
+  ROWS,
+  request,
+  rowsOf,
+  type Surroundings,
+} from './cluster.js';
+import { Violation } from './ledger.js';
+
+export const FAULTS = ['none', 'price', 'fails', 'random', 'bit flips'] as const;
+
+export interface RunOptions {
+  readonly seed: number;
+  readonly inSqlite: boolean;
+  /** By default, the seed chooses. */
+  readonly fault?: (typeof FAULTS)[number] | undefined;
+  /** The names of the actions to choose from; by default all. */
+  readonly actions?: readonly string[] | undefined;
+}
+
+export const CALL = { timeout: 2 * ELECTION_TIMEOUT };
+
+/** Calls may fail during faults. Undefined if this one has. */
+export function attempt<T>(call: Promise<T> | undefined): Promise<T | undefined> {
+  return Promise.resolve(call).catch((error: unknown) => {
+    if (error instanceof RaftError && error.code !== 'INTERNAL') return undefined;
+    throw error;
+  });
+}
+
+/** One seed: its cluster, its clients, and the checks that hold at all times. */
+export class Run implements Surroundings {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly inSqlite: boolean;
+  readonly fault: (typeof FAULTS)[number];
+  readonly skews = new Map<string, number>();
+  readonly trace: string[] = [];
+  /** The bookings that set a timer. */
+  readonly timed = new Set<number>();
+  /** By booking: the key of its effect. */
+  readonly keys = new Map<number, string>();
+  cluster: Cluster;
+  /** The code that the operator means to run. */
+  release: Build;
+  backup: Uint8Array[] | undefined;
+  isCut = false;
+  /** Whether an operator has run `keep`, which stops even correct replicas. */
+  hasKept = false;
+  #failure: Error | undefined;
+  #bookings = 0;
+  #calls: Promise<unknown>[] = [];
+
+  constructor({ seed, inSqlite, fault }: RunOptions) {
+    this.clock = new SkippingClock(seed);
+    this.random = new Random(Math.floor(this.clock.random() * 2 ** 31));
+    this.inSqlite = inSqlite;
+    this.fault = fault ?? this.random.pick(inSqlite ? FAULTS.slice(0, -1) : FAULTS);
+    this.release = { version: 1, mistake: this.fault === 'random' ? 'random' : undefined };
+    this.cluster = new Cluster(this, nodeIds(this.random.pick([1, 2, 3, 3, 3, 3, 3, 5])));
+    this.log(`fault: ${this.fault}; ${this.cluster.ids.length} nodes`);
+  }
+
+  log(line: string): void {
+    this.trace.push(`${this.clock.now().toFixed(0)} ${line.slice(0, 150)}`);
+  }
+
+  /** After a dispute, two nodes often agree by chance. */
+  noise(): number {
+    return this.random.below(this.cluster.ledger.disputedAt === undefined ? 1e9 : 2);
+  }
+
+  mailed(booking: number, key: string): void {
+    if ((this.keys.get(booking) ?? key) !== key) this.#failure ??= new Violation(`two keys: booking ${booking}`);
+    this.keys.set(booking, key);
+  }
+
+  alarmed(message: string, hasStopped: boolean, index: number): void {
+    this.log(`${hasStopped ? 'stops' : 'warns'} at ${index}: ${message}`);
+    if (this.fault === 'none') this.#failure ??= new Violation(`false alarm: ${message}`);
+    const { disputedAt = Infinity } = this.cluster.ledger;
+    if (hasStopped && index > disputedAt && this.release.version === 1 && !this.hasKept)
+      this.#failure ??= new Violation(`stopped in a dispute: ${message}`);
+  }
+
+  /** Starts a client that books once, and retries in its session. */
+  book(delay = [50, 1500][this.random.below(4)]): void {
+    const id = ++this.#bookings;
+    if (delay !== undefined) this.timed.add(id);
+    const booking = this.#book(this.cluster, id, request('call', 'book', { id, delay }));
+    this.#calls.push(booking.catch((error: unknown) => (this.#failure ??= error as Error)));
+  }
+
+  async #book(cluster: Cluster, id: number, command: Uint8Array): Promise<void> {
+    let session: number | undefined;
+    for (let attempts = 0; attempts < 4; attempts++, await waitFor(this.clock, ELECTION_TIMEOUT / 2)) {
+      const leader = cluster.findLeader();
+      session ??= (await attempt(leader?.group.session('open', 0, CALL)))?.session;
+      if (leader === undefined || session === undefined) continue;
+      const { term } = leader.group.consensusState;
+      const written = await attempt(leader.group.write(command, { session, sequence: 1, window: 1, ...CALL }));
+      // Some responses are lost.
+      if (written === undefined || this.random.below(8) === 0 || leader.group.failure !== undefined) continue;
+      const price = rowsOf(leader).find(([each]) => each === id)?.[1];
+      cluster.ledger.results.push({ id, price, index: written.index, term });
+      this.log(`${leader.id} books ${id} at ${written.index} for ${String(price)}`);
+      return;
+    }
+  }
+
+  async endCalls(): Promise<void> {
+    await Promise.all(this.#calls.splice(0));
+  }
+
+  /** The rows that a node serves to a client now, checked against the ledger. */
+  async read(node: Node): Promise<Row[] | undefined> {
+    const read = await attempt(node.group.read(ROWS, { level: 'local', timeout: 20 }));
+    if (read === undefined) return undefined;
+    const rows = decodeResult(read.value) as Row[];
+    this.cluster.observe(node);
+    this.cluster.ledger.check(node.id, read.index, rows, this.fault === 'none');
+    return rows;
+  }
+
+  async check(): Promise<void> {
+    for (const { id, group, build } of this.cluster.running) {
+      if (group.failure === undefined || group.failure.code === 'REMOVED') continue;
+      // A rollback may come too late.
+      if (build.version >= this.release.version) throw new Violation(`failed node: ${id}: ${group.failure.message}`);
+      await this.cluster.restart(id, this.release);
+    }
+    await Promise.all(this.cluster.running.map((node) => this.read(node)));
+    if (this.cluster.ledger.disputedAt !== undefined && (this.fault === 'price' || this.fault === 'fails'))
+      throw new Violation('false dispute: two builds count as an app that is not deterministic');
+    if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** Checks the nodes until the condition holds. */
+  async until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+    const deadline = this.clock.now() + 300 * ELECTION_TIMEOUT;
+    while (!(await condition())) {
+      if (this.clock.now() > deadline) throw new Violation(`no progress: ${what}`);
+      await waitFor(this.clock, ELECTION_TIMEOUT / 2);
+      await this.check();
+    }
+  }
+
+  /** The nodes that run, and are members in the leader's view. */
+  get members(): Node[] {
+    const { voters = [], learners = [] } = this.cluster.findLeader()?.group.consensusState.configuration ?? {};
+    return [...voters, ...learners].flatMap(({ id }) => this.cluster.nodes.get(id) ?? []);
+  }
+
+  get isHealthy(): boolean {
+    const { running, builds } = this.cluster;
+    return !this.isCut && running.length === builds.size && !running.some(hasStopped);
+  }
+
+  async keep({ id }: Node): Promise<void> {
+    this.log(`keep ${id}`);
+    this.hasKept = true;
+    await using client = new RaftClient(this.cluster.connection(this.cluster.findLeader()?.id ?? id));
+    await attempt(client.keepState(nodeId(id), CALL));
+  }
+}

@@ -1,0 +1,15 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { simulate } from '../src/simulate.js';
+
+describe('the simulator of apps', () => {
+  it('passes some seeds in memory', async () => {
+    for (let seed = 1; seed <= 15; seed++)
+      expect((await simulate({ seed, inSqlite: false })).failure, `seed ${seed}`).to.equal(undefined);
+  });
+
+  it('repeats a seed exactly', async () => {
+    const options = { seed: 7, inSqlite: false, fault: 'price' } as const;
+    expect(await simulate(options)).to.deep.equal(await simulate(options));
+  });
+});
