@@ -150,6 +150,13 @@ function steps(scale) {
       resultLines: /upgrade|passed,|FAILED/,
     },
     {
+      name: 'upgrade-apps',
+      what: 'rolling upgrades and downgrades of declared apps from the released 121e1bc4, under load',
+      command: npm('tools/compatibility/test/rolling.system.ts'),
+      prepare: () => releasedPrograms('121e1bc4'),
+      resultLines: /writes|passed,|FAILED/,
+    },
+    {
       name: 'runbooks',
       what: 'all runbooks in random order under load, on kvs, lock and declared apps, also with shards or SQLite',
       command: npm('tools/integration', '--grep', 'days of an operator'),

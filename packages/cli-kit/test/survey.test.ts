@@ -184,7 +184,9 @@ describe('a status survey', () => {
   it('shows a diverged replica, and reports the cluster as unhealthy', async () => {
     const divergence = { index: 5, repairing: true, message: 'its replica has another state' };
     const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { divergence }) }), ['ws://n2:1']);
-    expect(statusTable(found).split('\n')[1]).to.match(/^n2 .* follower, in repair .* its replica has another state$/);
+    expect(statusTable(found).split('\n')[1]).to.match(
+      /^n2 .* follower, not serving .* its replica has another state$/,
+    );
     expect(isHealthy(found.answers)).to.equal(false);
   });
 

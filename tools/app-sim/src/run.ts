@@ -102,7 +102,8 @@ export class Run implements Surroundings {
 
   async #book(cluster: Cluster, id: number, command: Uint8Array): Promise<void> {
     let session: number | undefined;
-    for (let attempts = 0; attempts < 4; attempts++, await waitFor(this.clock, ELECTION_TIMEOUT / 2)) {
+    for (let attempts = 0; attempts < 4; attempts++) {
+      if (attempts > 0) await waitFor(this.clock, ELECTION_TIMEOUT / 2);
       const leader = cluster.findLeader();
       session ??= (await attempt(leader?.group.session('open', 0, CALL)))?.session;
       if (leader === undefined || session === undefined) continue;

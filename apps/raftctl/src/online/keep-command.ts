@@ -38,7 +38,8 @@ async function keep(call: OnlineCall, named: string): Promise<number> {
 async function awaitCopies(call: OnlineCall, kept: string, index: number, deadline: number): Promise<string[]> {
   const isDone = ({ id, divergence, snapshotIndex, firstIndex }: NodeStatus): boolean =>
     divergence?.repairing !== true && (id === kept ? snapshotIndex : firstIndex - 1) > index;
-  for (; ; await setTimeout(POLL_INTERVAL_MS)) {
+  for (;;) {
+    await setTimeout(POLL_INTERVAL_MS);
     const { answers, best } = await surveyNodes(call);
     const members = best.membership.members.map(({ id }) => id);
     const running = answers.flatMap((each) =>

@@ -2,7 +2,7 @@ import type { DeclaredApp } from '@lolraft/app';
 import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
-import { Connection } from './binding.js';
+import { Connection, type NativeStatement } from './binding.js';
 import { checkCopyable } from './check-copyable.js';
 import { checkRunnable } from './check-runnable.js';
 import { asAppError, refused } from './errors.js';
@@ -50,6 +50,7 @@ export class Writer {
   readonly #file: SharedFile | undefined;
   readonly #functions: Functions;
   readonly #database: AppDatabase;
+  readonly #readDigest: NativeStatement;
   readonly #states = new Map<DeclaredApp, object>();
   /** Shadow tables that have the rowids of a virtual table, which cannot have a trigger. */
   #virtualRows: readonly TableInfo[] = [];
@@ -66,6 +67,7 @@ export class Writer {
     this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
     connection.define('_lol_hash', true, hashRow);
     connection.exec('CREATE TEMP TABLE _lol_command (id INTEGER PRIMARY KEY, digest INTEGER)');
+    this.#readDigest = connection.prepare('SELECT digest FROM _lol_command');
     this.#adoptSchema();
   }
 
@@ -97,7 +99,7 @@ export class Writer {
 
   /** The digest of the rows that the last command has changed. */
   get rowDigest(): number {
-    return Number(this.connection.all('SELECT digest FROM _lol_command')[0]?.[0]);
+    return Number(this.#readDigest.get()?.[0]);
   }
 
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {

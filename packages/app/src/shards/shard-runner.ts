@@ -112,7 +112,7 @@ export class ShardRunner extends Runner {
       // Cron jobs have the empty key.
       if (key === '') continue;
       const tasks = entriesOf(draft.tasks.byId, key).map(([, task]) => task);
-      const part = migrate(target, from, partOf(state, key), draft.context(tasks));
+      const part = this.guard(() => migrate(target, from, partOf(state, key), draft.context(tasks)));
       const taskSize = tasks
         .flatMap((task) => draft.resultOf(task) ?? [])
         .reduce((sum, task) => sum + taskBytes(task), 0);

@@ -78,7 +78,7 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
     response.endpoint,
     memberRole(membership, id),
     storeId.slice(0, STORE_DIGITS),
-    failure === undefined ? (divergence?.repairing === true ? `${role}, in repair` : role) : 'stopped',
+    failure === undefined ? (divergence?.repairing === true ? `${role}, not serving` : role) : 'stopped',
     String(term),
     leader ?? '-',
     String(commitIndex),

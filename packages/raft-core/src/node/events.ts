@@ -83,12 +83,12 @@ export interface HostEvents {
     readonly group: GroupId;
     /** The first index at which the replicas may differ. */
     readonly index: number;
-    /** Whether this node has stopped serving and waits for the snapshot of a peer. */
+    /** Whether this node has stopped serving, and waits for the snapshot of a peer or for `raftctl keep`. */
     readonly repairing: boolean;
     /** A complete text for the log: what differs, and what to do. */
     readonly message: string;
   };
-  /** The replica on this node agrees with the majority again, as of `index`. */
+  /** The replica on this node agrees with the majority again, or an operator has kept it, as of `index`. */
   repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
   /** `AppComparison.state` has failed, so only the results are compared. Not repeated before it has worked again. */
   digestFailed: { readonly group: GroupId; readonly index: number; readonly error: unknown };

@@ -6,7 +6,7 @@ import type { ConsensusState } from '../state.js';
 /**
  * Handles a replica whose state differs from a report (rule 23). Its log is correct, so it keeps voting and
  * logging. But its app counts as having no state, and it offers no snapshot, until a leader's snapshot has replaced
- * that state.
+ * that state, or a decision has accepted it.
  */
 export function onDiverged(s: ConsensusState, input: Extract<Input, { type: 'diverged' }>): void {
   const { index, mark, expected, foundAt } = input;

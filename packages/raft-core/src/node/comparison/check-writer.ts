@@ -4,6 +4,8 @@ import { EntryKind } from '../../model/entry.js';
 import { PeerTopic } from '../../model/messages.js';
 import { type Check, decodeCheck, type Digest, encodeCheck, hasSupport, type Round } from './check-entry.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
+import type { Divergence } from './divergence.js';
+import { CONTESTED } from './messages.js';
 import type { ResultDigest } from './result-digest.js';
 import type { StateScanner } from './state-scanner.js';
 import { asVote, Tally } from './tally.js';
@@ -16,8 +18,7 @@ interface Replica {
   readonly results: ResultDigest;
   readonly scanner: StateScanner;
   readonly isDisputed: boolean;
-  /** Voters differ from it, and no majority confirms it. */
-  contested(round: Round): void;
+  readonly divergence: Divergence;
 }
 
 /** The votes that the leader collects for one report. */
@@ -142,7 +143,8 @@ export class CheckWriter {
     const limit = this.#replica.isDisputed ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
     const digests = own.flatMap((digest) => tally.byLeader(digest, limit));
     const isDisputed = limit === 'unconfirmed' || hasSupport({ digests }, 'disputed');
-    if (!isDisputed && open.some((digest) => tally.isContested(digest))) this.#replica.contested(rounds[0]);
+    if (!isDisputed && open.some((digest) => tally.hasRival(digest)))
+      this.#replica.divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
     return this.append({ type: 'report', mark, digests });
   }
 

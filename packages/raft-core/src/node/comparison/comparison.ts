@@ -1,7 +1,6 @@
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { UnavailableError } from '../../model/errors.js';
 import { PeerTopic } from '../../model/messages.js';
-import type { DivergenceStatus } from '../../model/service.js';
 import type { AppliedCommand } from '../../ports/app.js';
 import {
   areComparable,
@@ -20,7 +19,7 @@ import { CheckWriter } from './check-writer.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
 import { BINDING, Divergence } from './divergence.js';
 import { hashResponseInSteps, STEP_BYTES } from './hashes.js';
-import { CONTESTED, DISPUTED, difference, SERVES } from './messages.js';
+import { DISPUTED, difference, SERVES } from './messages.js';
 import { comparedPart, ResultDigest, type StoredDigests } from './result-digest.js';
 import { StateScanner } from './state-scanner.js';
 import { asVote } from './tally.js';
@@ -28,10 +27,7 @@ import { asVote } from './tally.js';
 /** A replica that is further behind its log than this skips scans, in milliseconds of log time. */
 const MAX_SCAN_LAG = 10_000;
 
-/**
- * Compares this node's replica with the reports in its log (`docs/comparison.md`, rule 23). All decisions come from
- * the log, so a replay repeats them.
- */
+/** Compares this node's replica with the reports in its log, also in a replay (`docs/comparison.md`, rule 23). */
 export class Comparison {
   results: ResultDigest;
   readonly scanner: StateScanner;
@@ -63,14 +59,13 @@ export class Comparison {
 
   // ---- what the group may do ----
 
-  get status(): DivergenceStatus | undefined {
-    return this.divergence.status;
-  }
-
   /** The error with which a replica that has stopped refuses to serve its state. */
   get refusal(): UnavailableError | undefined {
     if (this.#deps.consensus.state.divergence === undefined) return undefined;
-    return new UnavailableError(this.status?.message ?? 'this replica differs from the others', 'not_applied');
+    return new UnavailableError(
+      this.divergence.status?.message ?? 'this replica differs from the others',
+      'not_applied',
+    );
   }
 
   /** Whether this replica may have acknowledged results that a peer's snapshot lacks. */
@@ -207,11 +202,7 @@ export class Comparison {
 
   /** A majority may be possible now. */
   peerUp(): void {
-    if (this.status !== undefined) this.#wantScan();
-  }
-
-  contested({ firstCommand, mark }: Round): void {
-    this.divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
+    if (this.divergence.status !== undefined) this.#wantScan();
   }
 
   get deadline(): number {
@@ -318,11 +309,11 @@ export class Comparison {
     } else if (support !== undefined) {
       const isMajority = support === 'majority' && !followsLeader(this.#deps);
       const text = difference(isState, index, mark, isReplay ? undefined : isMajority ? 'majority' : 'leader');
-      if (!this.#mayStop || !BINDING.includes(support))
-        return divergence.warn(index, `${text} ${SERVES}`, support === 'majority' ? 'outvoted' : 'unconfirmed');
-      const vote = isReplay || isResumed ? [] : [own];
-      divergence.stop({ index, mark, support, vote, text }, isState && !isReplay ? undefined : at);
-      this.#wantScan();
+      if (this.#mayStop && BINDING.includes(support)) {
+        const vote = isReplay || isResumed ? [] : [own];
+        divergence.stop({ index, mark, support, vote, text }, isState && !isReplay ? undefined : at);
+        this.#wantScan();
+      } else divergence.warn(index, `${text} ${SERVES}`, support === 'majority' ? 'outvoted' : 'unconfirmed');
     }
   }
 

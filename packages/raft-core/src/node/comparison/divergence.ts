@@ -33,16 +33,12 @@ export interface Finding {
  * for a decision.
  */
 export class Divergence {
-  status: DivergenceStatus | undefined;
-  /** Defined while the replica has stopped. */
-  finding: Finding | undefined;
-  /** Defined while it serves with an alarm. */
-  warning: Warning | undefined;
   /** A decision has accepted this replica's state, whatever the reports up to this index say. */
   acceptedTo = 0;
   /** When the node requests a snapshot. */
   deadline = Infinity;
   readonly #deps: ComparisonDeps;
+  #alarm: { readonly status: DivergenceStatus; readonly cause: Finding | Warning } | undefined;
   /** The last entry that the stopped replica has read; Infinity during a read. */
   #readTo = 0;
   /** Repairs in a row, each soon after the previous one, and when the last one ended. */
@@ -52,16 +48,28 @@ export class Divergence {
     this.#deps = deps;
   }
 
+  get status(): DivergenceStatus | undefined {
+    return this.#alarm?.status;
+  }
+
+  /** Defined while the replica has stopped. */
+  get finding(): Finding | undefined {
+    return typeof this.#alarm?.cause === 'object' ? this.#alarm.cause : undefined;
+  }
+
+  warns(warning: Warning): boolean {
+    return this.#alarm?.cause === warning;
+  }
+
   /** Raises the alarm of a replica that keeps serving. */
   warn(index: number, text: string, warning: Warning): void {
-    if (this.status !== undefined && (this.warning !== 'unconfirmed' || warning === 'unconfirmed')) return;
-    this.warning = warning;
-    this.#announce(index, text);
+    if (this.status !== undefined && (!this.warns('unconfirmed') || warning === 'unconfirmed')) return;
+    this.#announce(warning, index, text);
     if (warning === 'unique') this.#deps.snapshots?.request();
   }
 
   agrees(mark: number): void {
-    if (this.warning !== 'outvoted' && mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
+    if (!this.warns('outvoted') && mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
   }
 
   /** @param foundAt the entry at which a replay finds this again. Without it, the finding is noted. */
@@ -70,7 +78,6 @@ export class Divergence {
     const { index, mark, support } = finding;
     this.#readTo = consensus.state.divergence?.needed ?? applier.applied;
     this.#deps.step({ type: 'diverged', now: host.now(), index, mark, expected: BINDING.indexOf(support), foundAt });
-    this.warning = undefined;
     void this.#stopped(finding);
   }
 
@@ -81,8 +88,9 @@ export class Divergence {
       snapshots === undefined
         ? 'It cannot be repaired without a snapshot store: restart it.'
         : `It saves its state in the snapshot store under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
-    this.finding = finding;
-    this.#deps.failCalls(this.#announce(finding.index, `${finding.text} ${isConfirmed ? REPAIRS : WAITS} ${saved}`));
+    this.#deps.failCalls(
+      this.#announce(finding, finding.index, `${finding.text} ${isConfirmed ? REPAIRS : WAITS} ${saved}`),
+    );
     await snapshots?.stopTaking();
     await snapshots?.saveDivergedState();
     if (snapshots === undefined || this.finding !== finding || !isConfirmed) return;
@@ -134,9 +142,10 @@ export class Divergence {
   /** Lets the stopped replica continue from its own state. */
   resume(acceptedTo: number, why: string): void {
     const index = this.finding?.index ?? acceptedTo;
-    [this.finding, this.deadline, this.acceptedTo, this.warning] = [undefined, Infinity, acceptedTo, 'unconfirmed'];
+    this.deadline = Infinity;
+    this.acceptedTo = acceptedTo;
     this.#deps.step({ type: 'divergenceEnded', now: this.#deps.host.now() });
-    this.#announce(index, `its replica may differ from index ${index} on, and ${why}. ${SERVES}`);
+    this.#announce('unconfirmed', index, `its replica may differ from index ${index} on, and ${why}. ${SERVES}`);
   }
 
   /** The app has the state of a snapshot. */
@@ -149,19 +158,21 @@ export class Divergence {
 
   end(index: number, what: string): void {
     if (this.status === undefined) return;
-    [this.status, this.finding, this.warning, this.deadline] = [undefined, undefined, undefined, Infinity];
+    this.#alarm = undefined;
+    this.deadline = Infinity;
     const { group, host } = this.#deps;
     host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
   }
 
-  #announce(index: number, text: string): string {
+  #announce(cause: Finding | Warning, index: number, text: string): string {
     const message = `${this.#subject}: ${text} ${DECIDE}`;
-    this.status = {
+    const status = {
       index: Math.min(index, this.status?.index ?? index),
-      repairing: this.finding !== undefined,
+      repairing: typeof cause === 'object',
       message,
     };
-    this.#deps.host.events.emit('diverged', { group: this.#deps.group, ...this.status });
+    this.#alarm = { status, cause };
+    this.#deps.host.events.emit('diverged', { group: this.#deps.group, ...status });
     return message;
   }
 

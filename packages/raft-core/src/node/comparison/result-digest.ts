@@ -75,6 +75,7 @@ export class ResultDigest {
     const comparison = this.#comparison;
     if (check.type === 'report') {
       if (hasSupport(check, 'disputed')) this.disputedIn = comparison?.version?.() ?? 0;
+      // During a dispute, only an older build reports a majority.
       else if (hasSupport(check, 'majority', 'state')) this.disputedIn = undefined;
       if (round?.mark !== check.mark) return undefined;
       this.round = undefined;

@@ -36,10 +36,9 @@ export class Tally {
     return quorumValue(this.#configuration, (id) => ((voteOf(id)?.support ?? 'copied') === 'copied' ? 0 : 1)) > 0;
   }
 
-  /** Whether a voter differs from `digest`, and no majority confirms it. */
-  isContested(digest: Digest): boolean {
-    const hasRival = this.waiting.length > 0 || this.#votesFor(digest).some(({ value }) => value !== digest.value);
-    return hasRival && !this.hasMajority(digest);
+  /** Whether a voter differs from `digest`. */
+  hasRival(digest: Digest): boolean {
+    return this.waiting.length > 0 || this.#votesFor(digest).some(({ value }) => value !== digest.value);
   }
 
   /** For each thing that any voter has digested: the value of the majority, if there is one. */
@@ -48,7 +47,7 @@ export class Tally {
     return kinds.slice(0, MAX_DIGESTS).map((digest) => {
       const winner = this.#votesFor(digest).find((vote) => this.hasMajority(vote));
       if (winner !== undefined) return { ...winner, support: 'majority' };
-      return { ...digest, support: this.isContested(digest) ? 'disputed' : 'unconfirmed' };
+      return { ...digest, support: this.hasRival(digest) ? 'disputed' : 'unconfirmed' };
     });
   }
 

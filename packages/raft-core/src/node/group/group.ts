@@ -283,7 +283,7 @@ export class RaftGroup {
       diskFull: this.#driver.host.diskFull(),
       settings: changedSettings(this.#settings),
       failure: this.#driver.failure,
-      divergence: this.#driver.comparison.status,
+      divergence: this.#driver.comparison.divergence.status,
       appVersions: this.#driver.app.versionsInUse?.(),
       beatsOf: (peer) => this.#driver.host.beatsOf(peer),
       now: this.#driver.host.now(),

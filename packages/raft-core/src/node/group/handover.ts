@@ -9,7 +9,7 @@ import type { Administration } from './administration.js';
 /** Milliseconds for which a shutdown waits for the snapshot of a state that a replay may not reproduce. */
 const SNAPSHOT_TIMEOUT = 60_000;
 
-export interface HandoverDeps extends ComparisonDeps {
+interface HandoverDeps extends ComparisonDeps {
   readonly comparison: Comparison;
   readonly administration: Administration;
   /** Whether a majority of the voters is connected. */
@@ -46,7 +46,7 @@ export class Handover {
     }
     if (this.#wouldLoseTime) await this.#storeTime();
     await this.#transfer();
-    if (!isFinal || snapshots === undefined || comparison.divergence.warning !== 'unique') return;
+    if (!isFinal || snapshots === undefined || !comparison.divergence.warns('unique')) return;
     const { applied } = applier;
     snapshots.request();
     await this.#until(

@@ -46,7 +46,7 @@ export class GroupSnapshots {
   /** The size of the durable state in each snapshot. The state may shrink before the snapshot is offered. */
   readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
-  #keepingDiverged: Job | undefined;
+  #savingDiverged: Job | undefined;
   #stopped = false;
 
   constructor(deps: SnapshotDeps, slots: Semaphore, overrides: Partial<CompactionOptions>) {
@@ -157,7 +157,7 @@ export class GroupSnapshots {
     this.#receiver.stop();
     this.#server.stop();
     this.#reader.stop();
-    this.#keepingDiverged?.stop.abort();
+    this.#savingDiverged?.stop.abort();
     void this.#retention.stop();
   }
 
@@ -168,7 +168,7 @@ export class GroupSnapshots {
       this.#exporter?.abort(),
       this.#receiver.ended(),
       this.#retention.stop(),
-      this.#keepingDiverged?.done,
+      this.#savingDiverged?.done,
     ]);
   }
 
@@ -244,13 +244,13 @@ export class GroupSnapshots {
 
   #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<void> {
     const { events, group } = this.#deps;
-    const { stop, done: previous } = this.#keepingDiverged ?? { stop: new AbortController(), done: Promise.resolve() };
+    const { stop, done: previous } = this.#savingDiverged ?? { stop: new AbortController(), done: Promise.resolve() };
     const done = previous
       .then(() => (this.#stopped ? undefined : change(this.#deps, stop.signal)))
       .catch((error: unknown) => {
         if (!stop.signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
       });
-    this.#keepingDiverged = { stop, done };
+    this.#savingDiverged = { stop, done };
     return done;
   }
 

@@ -122,13 +122,7 @@ export const DECLARED: readonly Mutant[] = [
     'for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);',
     '',
   ),
-  app(
-    'shard-import-loses-tasks',
-    MOVES,
-    'shards/shard-replica',
-    'for (const task of piece.tasks) machine.tasks.put(task, false);',
-    '',
-  ),
+  app('shard-import-loses-tasks', MOVES, 'shards/shard-replica', 'machine.tasks.put(task, false);', ''),
   app(
     'shard-import-queues-tasks-before-it-serves',
     TASKS,
@@ -196,8 +190,8 @@ export const DECLARED: readonly Mutant[] = [
     'shard-tasks-of-a-key-have-no-limit',
     KEYS,
     'shards/shard-runner',
-    'size <= MAX_TASK_BYTES',
-    'size >= -MAX_TASK_BYTES',
+    'return size > MAX_TASK_BYTES',
+    'return size < -MAX_TASK_BYTES',
   ),
   app(
     'shard-key-sizes-outlive-an-import',

@@ -357,8 +357,8 @@ const TRANSFER: readonly Mutant[] = [
     'proposals-during-a-transfer',
     'rule 12',
     'leadership',
-    'if (isTransferring(l)) {',
-    'if (isTransferring({ ...l, transfer: undefined })) {',
+    ': isTransferring(l)) {',
+    ': isTransferring({ ...l, transfer: undefined })) {',
   ),
   core(
     'membership-goes-on-during-a-transfer',
@@ -438,7 +438,7 @@ const TRANSFER: readonly Mutant[] = [
     'a-shutdown-hands-nothing-over',
     'rule 12',
     'host/host',
-    '    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handOver()));\n',
+    '    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(true)));\n',
     '',
   ),
 ];
@@ -541,7 +541,7 @@ const NODES: readonly Mutant[] = [
   driver(
     'shutdown-tries-only-one-transfer-target',
     'rule 12',
-    'group/group-driver',
+    'group/handover',
     'let others = state.configuration.voters.length - 1;',
     'let others = Math.min(1, state.configuration.voters.length - 1);',
   ),

@@ -164,13 +164,7 @@ export const COMPARISON: readonly Mutant[] = [
     "if (warning === 'unique') this.#deps.snapshots?.request();",
     '',
   ),
-  core(
-    'a-shutdown-loses-a-unique-state',
-    RULE,
-    'node/group/handover',
-    "warning !== 'unique'",
-    "warning !== 'outvoted'",
-  ),
+  core('a-shutdown-loses-a-unique-state', RULE, 'node/group/handover', "warns('unique')", "warns('outvoted')"),
   core(
     'a-replay-replaces-the-saved-state',
     RULE,

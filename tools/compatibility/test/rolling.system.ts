@@ -1,0 +1,87 @@
+import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { ProcessCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { connect, defineApp } from 'lolraft';
+import { describe, it } from 'mocha';
+import { FIXTURES, ROOT } from '../src/fixtures.js';
+
+/** The soak builds the released checkout, and names its program kvs. */
+const KVS = process.env['LOL_RELEASED_KVS'];
+const IDS = ['n1', 'n2', 'n3'];
+const calls = defineApp({
+  name: 'rolling',
+  state: () => ({}),
+  commands: { add: (_, n: number) => n },
+  queries: { count: () => 0 },
+});
+
+(KVS === undefined ? describe.skip : describe)('a declared app on a mix of the released build and this one', () => {
+  for (const kind of ['memory', 'SQLite', 'random'])
+    it(
+      kind === 'random' ? 'serves on all nodes if it is not deterministic' : `raises no alarm in ${kind}`,
+      async () => {
+        await prepareSqlite();
+        await using cluster = await new ProcessCluster().add(...IDS);
+        for (const [build, root] of Object.entries({ old: path.join(KVS!, '../../../..'), new: ROOT })) {
+          mkdirSync(path.join(cluster.folder, build));
+          symlinkSync(path.join(root, 'node_modules'), path.join(cluster.folder, build, 'node_modules'));
+          copyFileSync(path.join(FIXTURES, 'programs/rolling.mjs'), path.join(cluster.folder, build, 'main.mjs'));
+        }
+        const members = JSON.stringify(Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address])));
+        const binding = SQLITE_BINDING.startsWith('node:')
+          ? SQLITE_BINDING
+          : path.resolve(ROOT, 'node_modules', SQLITE_BINDING);
+        const start = (id: string, build: string) =>
+          cluster.start(id, [
+            process.execPath,
+            path.join(cluster.folder, build, 'main.mjs'),
+            kind,
+            id,
+            cluster.node(id).dataDir,
+            members,
+            binding,
+          ]);
+        await Promise.all(IDS.map((id) => start(id, 'old')));
+
+        await using app = connect(calls, cluster.addresses, { timeout: 120_000 });
+        let [writes, isOver] = [0, false];
+        const write = async () => {
+          while (!isOver) await Promise.all([app.commands.add(writes++), setTimeout(20)]);
+        };
+        const progress = async (id: string) => {
+          const goal = (await app.client.status()).commitIndex + 200;
+          await until(
+            async () => (await app.client.status(cluster.node(id).address)).appliedIndex > goal,
+            `${id} applies`,
+          );
+        };
+        const deploy = async (id: string, build: string, signal: 'SIGTERM' | 'SIGKILL') => {
+          await cluster.node(id).process?.stop(signal);
+          await start(id, build);
+          await progress(id);
+          if ((await app.client.status()).leader !== id) await app.client.transferLeadership(id as never);
+          await progress(id);
+        };
+        const operate = async () => {
+          await progress('n3');
+          await deploy('n1', 'new', 'SIGTERM');
+          await deploy('n2', 'new', 'SIGKILL');
+          await deploy('n1', 'old', 'SIGKILL');
+          await deploy('n3', 'new', 'SIGTERM');
+          await deploy('n1', 'new', 'SIGTERM');
+          await app.client.raiseClusterVersion(7);
+          await deploy('n2', 'new', 'SIGKILL');
+        };
+        await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
+
+        expect(await app.queries.count()).to.equal(writes);
+        for (const id of IDS) {
+          expect(cluster.log(id)).to.not.include('serves no calls');
+          expect(cluster.log(id).includes('docs/comparison.md'), cluster.log(id)).to.equal(kind === 'random');
+        }
+        console.log(`      ${writes} writes`);
+      },
+    );
+});
