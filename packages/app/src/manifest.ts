@@ -51,6 +51,17 @@ export function manifestOf(app: DeclaredApp, migrate: unknown): Manifest {
   return { name, version, commands: names, fields, sources };
 }
 
+const COMMENTS_AND_STRINGS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g;
+const CLOCK_OR_RANDOM = /\b(?:(?:Date\.now|performance\.now|Math\.random|randomUUID|randomBytes)\)?\(|new Date\(\))/;
+
+/**
+ * Whether a command's own text reads the clock or random numbers. Votes alone often cannot tell that from changed code,
+ * because two followers read the same millisecond.
+ */
+export function readsClockOrRandom({ commands }: DeclaredApp): boolean {
+  return Object.values(commands).some((run) => CLOCK_OR_RANDOM.test(String(run).replaceAll(COMMENTS_AND_STRINGS, '')));
+}
+
 /** The commands that both have, with different source texts. */
 export function changedCommands(a: Manifest, b: Manifest): string[] {
   return a.commands.filter(

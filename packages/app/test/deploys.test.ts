@@ -3,6 +3,7 @@ import { describe, it } from 'mocha';
 import { z } from 'zod';
 import { findMigrationError } from '../src/host/upgrade.js';
 import { type DeclaredApp, defineApp, effect, Table } from '../src/index.js';
+import { readsClockOrRandom } from '../src/manifest.js';
 import { decode } from '../src/state/codec.js';
 import { rejection, TestLog, thrown } from './support/log.js';
 
@@ -115,4 +116,16 @@ describe('a timer that fires again after a restore', () => {
         expect(a!.filter((value, i) => value === b![i])).to.have.length(derivesIds ? 3 : 0);
       },
     );
+});
+
+describe('the text of a command', () => {
+  const reads = (run: () => unknown) =>
+    readsClockOrRandom(defineApp({ name: 'a', state: () => ({}), commands: { run } }));
+
+  it('shows a use of the clock or of random numbers, but not in a comment or a string', () => {
+    expect(
+      [() => Date.now(), () => `${Math.random()}`, () => new Date(), () => crypto.randomUUID()].map(reads),
+    ).to.not.include(false);
+    expect([() => new Date(0), () => 'Date.now()', () => /* not Date.now() */ 1].map(reads)).to.not.include(true);
+  });
 });

@@ -98,7 +98,7 @@ describe('raftctl and a declared app', function () {
   it('keep ends the wait of SQLite nodes whose rows differ, which a rollback does not', async () => {
     await prepareSqlite();
     const members = { n1: address, n2: `ws://127.0.0.1:${await freePort()}` };
-    const open = (id: string, fee: number) => {
+    const open = (id: string, fee: number, more = {}) => {
       const bank = defineApp({
         name: 'bank',
         state: sqlite('CREATE TABLE payments (cents)'),
@@ -106,7 +106,7 @@ describe('raftctl and a declared app', function () {
         queries: { payments: (db) => db.prepare('SELECT cents FROM payments').all() },
       });
       const options = { sqlite: SQLITE_BINDING, endOnSignals: false, timeout: 60_000, log: () => undefined };
-      return start({ id, members, app: bank, folder: path.join(folder, id), ...options });
+      return start({ id, members, app: bank, folder: path.join(folder, id), ...options, ...more });
     };
     const fees = { n1: 20, n2: 30 } as Record<string, number>;
     const nodes = await Promise.all([open('n1', 20), open('n2', 30)]);
@@ -119,10 +119,21 @@ describe('raftctl and a declared app', function () {
       await using again = await open(odd.id, fees[leader.id]!);
       await until(() => again.raft.status().divergence?.repairing, 'the difference is found again');
       await until(() => again.raft.status().leader === leader.id, 'the leader');
+      expect(await raftctl('keep', again.id, '--endpoints', address).catch(String)).to.include('will be lost');
       expect((await raftctl('keep', leader.id, '--endpoints', address)).stdout).to.include(`the state of ${leader.id}`);
       await raftctl('transfer', again.id, '--endpoints', address);
       expect(await again.queries.payments()).to.deep.equal([{ cents: 100 + fees[leader.id]! }]);
       await raftctl('status', '--endpoints', address);
+      expect((await raftctl('keep', again.id, '--endpoints', address)).stdout).to.include('nothing was changed');
+
+      const saved = `$(find ${odd.id}/snapshots -type f -path '*${'0'.repeat(32)}*')`;
+      await promisify(execFile)('sh', ['-c', `tail -c +65 ${saved} > saved.backup`], { cwd: folder });
+      const scratch = {
+        members: { x: `ws://127.0.0.1:${await freePort()}` },
+        restore: path.join(folder, 'saved.backup'),
+      };
+      await using restored = await open('x', 0, scratch);
+      expect(await restored.queries.payments()).to.deep.equal([{ cents: 100 + fees[odd.id]! }]);
     } finally {
       await Promise.all(nodes.map((node) => node.close()));
     }
@@ -139,7 +150,7 @@ describe('raftctl and a declared app', function () {
     await until(async () => (await second.status()).version === 2, 'the upgrade');
     expect((await second.status()).oldestVersionNeeded).to.equal(1);
     expect(await ctl('status')).to.include('the code must keep the versions from 1 on');
-    expect(await ctl('compact')).to.include('no node needs a version of the app before 2');
+    expect(await ctl('compact')).to.include('must keep the versions from 2 on');
     expect((await second.status()).oldestVersionNeeded).to.equal(2);
     await second.raft.shutdown();
     await using third = await open(defineApp({ ...app, version: 2 }));

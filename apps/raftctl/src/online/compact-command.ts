@@ -3,6 +3,7 @@ import { type AppVersions, RaftError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { forNodes } from './node-replicas.js';
+import { requireCommand } from './nodes.js';
 
 /** The snapshot of a large state takes long. */
 const DEFAULT_TIMEOUT_MS = 600_000;
@@ -13,8 +14,7 @@ async function compact(call: OnlineCall): Promise<number> {
     try {
       if (groups.length > 0)
         await atNode(async (client, address) => {
-          // A node that is down must not take the long timeout.
-          await client.status(address);
+          requireCommand(await client.status(address), 'compact');
           await client.compactLog(address, { timeout: call.namedTimeout ?? DEFAULT_TIMEOUT_MS });
           const { appVersions } = await client.status(address);
           if (appVersions !== undefined) versions.push(appVersions);
@@ -31,7 +31,9 @@ async function compact(call: OnlineCall): Promise<number> {
   call.show(
     () => [
       ...nodes.map(({ id, error }) => `${id}: ${error ?? 'compacted'}`),
-      ...(oldest === undefined ? [] : [`no node needs a version of the app before ${oldest}; older backups still do`]),
+      ...(oldest === undefined
+        ? []
+        : [`the app's code must keep the versions from ${oldest} on, and those of your backups`]),
     ],
     () => ({ nodes, oldestVersionNeeded: oldest }),
   );

@@ -3,25 +3,44 @@ import { EXIT } from '@lolraft/cli-kit';
 import { type NodeStatus, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { memberOf, surveyNodes } from './nodes.js';
+import { memberOf, requireCommand, surveyNodes } from './nodes.js';
 
 const POLL_INTERVAL_MS = 200;
 /** A large state takes long to copy. */
 const DEFAULT_TIMEOUT_MS = 600_000;
 
-async function keep(call: OnlineCall, named: string): Promise<number> {
-  const { best } = await surveyNodes(call);
+async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): Promise<number> {
+  const { answers, best } = await surveyNodes(call);
   const { id, address } = memberOf(best, named);
-  const { failure, snapshot } = await call.client.status(address);
+  const statuses = answers.flatMap((each) => ('status' in each ? each.status : []));
+  for (const status of statuses) requireCommand(status, 'keep');
+  const { failure, snapshot, divergence } = await call.client.status(address);
   if (failure !== undefined || snapshot.activity === 'unreadable')
     throw new UnavailableError(
       `${id} has no state to keep: ${failure ?? 'its snapshot cannot be read'}`,
       'not_applied',
     );
+  // Another decision would replace the states that the last one has saved.
+  if (statuses.every((status) => status.divergence === undefined)) {
+    call.show(
+      () => 'no node reports a difference, so nothing was changed',
+      () => ({ kept: null, absent: [] }),
+    );
+    return EXIT.ok;
+  }
+  const serves = divergence?.repairing !== true;
+  if (!(serves && id === best.leader) && call.options.yes !== true) {
+    const why = serves ? `is not the leader, ${best.leader ?? 'if there is one'}` : 'differs from the log';
+    call.terminal.note(`raftctl: ${id} ${why}. Results that clients have received, and that ${id} lacks, will be lost`);
+    if (!(await call.confirm('go on? [y/N] ', '--yes'))) return EXIT.failed;
+  }
+  const timeout = call.namedTimeout ?? DEFAULT_TIMEOUT_MS;
+  // If the node crashes after the decision, it replays only what follows this snapshot.
+  if (serves) await call.client.takeSnapshot(address, { timeout });
+  const { commitIndex } = await call.client.status();
   await call.client.keepState(id);
   call.terminal.note(`raftctl: the other nodes save their state, and fetch that of ${id}`);
-  const timeout = call.namedTimeout ?? DEFAULT_TIMEOUT_MS;
-  const absent = await awaitCopies(call, id, best.commitIndex, performance.now() + timeout);
+  const absent = await awaitCopies(call, id, commitIndex, performance.now() + timeout);
   // New members then get the snapshot, and do not compute the old results anew. An absent one needs the log's decision.
   if (absent.length === 0) await call.client.compactLog(address, { timeout });
   call.show(
@@ -52,7 +71,7 @@ async function awaitCopies(call: OnlineCall, kept: string, index: number, deadli
     if (pending.length === 0) return absent;
     if (performance.now() >= deadline)
       throw new UnavailableError(
-        `${pending.join(', ')} did not get the state in time: see "raftctl status". A node with an older build, or ` +
+        `${pending.join(', ')} did not get the state in time: see "raftctl status". A node ` +
           'with consensus.repair=false, keeps its own. It is safe to repeat this command',
         'unknown',
       );
@@ -63,5 +82,6 @@ export function keepCommand(calls: Calls): Command {
   return new Command('keep')
     .description('if replicas differ: give all nodes the state of one')
     .argument('<id>', 'the voter whose state stays; results that only the others have are lost')
+    .option('--yes', 'do not ask if it is not the leader, or has stopped serving')
     .action(calls.online(keep));
 }

@@ -16,7 +16,7 @@ import { Machine } from '../machine/machine.js';
 import { isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
-import { changedCommands, type Manifest } from '../manifest.js';
+import { changedCommands, type Manifest, readsClockOrRandom } from '../manifest.js';
 import { keyOrderOf } from '../state/transaction.js';
 import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
@@ -131,6 +131,7 @@ export class Replica {
         keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
         format: COMPARISON_FORMAT,
         repair: true,
+        isRandom: () => machine.rules !== undefined && readsClockOrRandom(machine.rules.app),
         version: () => machine.meta.manifest?.version ?? 0,
       },
     };

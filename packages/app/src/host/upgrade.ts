@@ -22,8 +22,7 @@ const MAX_LINES = 100;
 
 interface MigrationError {
   readonly message: string;
-  /** False if `migrate` has no part in it, so that a retry need not wait until all members have restarted. */
-  readonly isOfMigrate: boolean;
+  readonly isOfTasks?: boolean;
 }
 
 /** The result of a migration on a copy of the state. */
@@ -133,7 +132,7 @@ export class Upgrader {
     const startedAt = host.clock.now();
     const isOutOfTrials = (pause?.trials ?? 0) > MAX_TRIALS;
     const error = isOutOfTrials
-      ? { message: `${MAX_TRIALS} attempts of migrate have ended their process`, isOfMigrate: true }
+      ? { message: `${MAX_TRIALS} attempts of migrate have ended their process` }
       : findMigrationError(leader);
     if (isOutOfTrials) leader.log(`the old version stays in force: ${error?.message ?? ''}`);
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
@@ -149,10 +148,10 @@ export class Upgrader {
  */
 function awaitedMembers(members: readonly Member[], target: Manifest, failure: UpgradeFailure | undefined): string[] {
   const hasRestarted = ([, code]: Member): boolean => failure?.starts?.includes(code?.start ?? '') === false;
-  const isMixed = members.some(hasRestarted);
+  const isMixed = failure?.isOfTasks !== true && members.some(hasRestarted);
   return members.flatMap((member) => {
     const [id, code] = member;
-    if (code === undefined) return `${id} (does not respond, or runs no declared app)`;
+    if (code === undefined) return `${id} (does not respond, differs, or runs no declared app)`;
     if (code.version !== target.version) return `${id} (runs version ${code.version})`;
     if (!isSameCode(code, target)) return `${id} (runs another build of version ${code.version})`;
     return isMixed && !hasRestarted(member) ? `${id} (has not restarted since the migration failed)` : [];
@@ -166,12 +165,12 @@ function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Mem
 
 function newFailure(
   { clock }: Leader,
-  { message: error, isOfMigrate }: MigrationError,
+  { message: error, isOfTasks }: MigrationError,
   members: readonly Member[],
   previous: UpgradeFailure | undefined,
 ): UpgradeFailure {
-  const starts = isOfMigrate ? members.flatMap(([, code]) => code?.start ?? []) : undefined;
-  return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts };
+  const starts = members.flatMap(([, code]) => code?.start ?? []);
+  return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts, isOfTasks };
 }
 
 /**
@@ -200,15 +199,15 @@ export function findMigrationError({
 }: Pick<Leader, 'machine' | 'log'> & Partial<Leader>): MigrationError | undefined {
   const { latest, rules, tasks } = machine;
   const draft = new TaskDraft(tasks);
-  let isOfMigrate = true;
+  let isOfTasks = false;
   try {
     machine.tryMigration(latest, draft);
-    isOfMigrate = draft.wasRead;
+    isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);
     return undefined;
   } catch (error) {
     const { name, version } = latest.manifest;
     log(`${name} cannot migrate to version ${version}, so the old version stays in force: ${errorStack(error)}`);
-    return { message: errorMessage(error), isOfMigrate };
+    return { message: errorMessage(error), isOfTasks };
   }
 }

@@ -68,8 +68,10 @@ export interface UpgradeFailure {
   readonly date: number;
   /** Failures in a row. */
   readonly count: number;
-  /** The members' start ids at that time: see `Description`. Undefined if `migrate` was not the cause. */
+  /** The members' start ids at that time: see `Description`. Older builds leave them out for waiting timers. */
   readonly starts?: readonly string[] | undefined;
+  /** Whether only waiting tasks were the cause, so that a retry need not wait until all members have restarted. */
+  readonly isOfTasks?: boolean | undefined;
 }
 
 export type Operation = { readonly key?: string | undefined } & (

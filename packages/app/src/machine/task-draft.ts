@@ -58,9 +58,11 @@ export class TaskDraft {
   }
 
   #rewrite(stored: Task, change: Parameters<PendingTask['rewrite']>[0]): void {
-    const task = this.resultOf(stored) ?? stored;
-    const { name = task.name, input, ...others } = change;
-    if (typeof name !== 'string' || Object.keys(others).length > 0) throw invalidValue('rewrite takes { name, input }');
+    const task = this.resultOf(stored);
+    if (task === undefined) return;
+    const { name = task.name, input, ...others } = { ...change };
+    if (Object(change) !== change || typeof name !== 'string' || Object.keys(others).length > 0)
+      throw invalidValue('rewrite takes { name, input }');
     const text = 'input' in change ? encodeTaskInput(input, `the ${task.kind} ${name}`) : task.input;
     this.#changes.set(stored, { ...task, name, input: text });
   }

@@ -44,9 +44,9 @@ function appVersionLines(responses: readonly NodeResponse[]): string[] {
   if (versions.length === 0) return [];
   const inForce = Math.max(...versions.map((each) => each.inForce));
   const oldest = Math.min(...versions.map((each) => each.oldestNeeded));
-  let needed = 'the nodes of this group need no older one';
-  if (versions.length < responses.length) needed = 'not every node says which versions it needs';
-  else if (oldest < inForce) needed = `the code must keep the versions from ${oldest} on, until "raftctl compact"`;
+  let needed = `the code must keep the versions from ${oldest} on`;
+  if (versions.length < responses.length) needed = 'drop no version, because some nodes run other code or are down';
+  else if (oldest < inForce) needed += ', until "raftctl compact"';
   return [`version ${inForce} of the app is in force: ${needed}`];
 }
 

@@ -61,6 +61,7 @@ export class Health implements Disposable {
       host.events.on('state', ({ group }) => {
         this.#watched.get(group)?.catchUp.checkLeader();
       }),
+      host.events.on('repaired', ({ group }) => this.#watched.get(group)?.catchUp.awaitComparison()),
       // A group that is stopped on purpose does not make the host unhealthy.
       host.events.on('groupChanged', ({ group: id, change }) => {
         this.#watched.get(id)?.catchUp.stop();
@@ -145,5 +146,6 @@ function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup
   const own = [result('running', failure)];
   // A replica that continues to serve stays ready, because all nodes may report the same divergence.
   if (divergence !== undefined) own.push({ ...result('replica', divergence.message), isNote: !divergence.repairing });
+  else if (catchUp.awaitsComparison) own.push(result('replica', 'its first results are not compared yet'));
   return { status, own, shared: [result('leader', leaderProblem), result('applied', applyProblem)] };
 }

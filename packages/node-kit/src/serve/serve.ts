@@ -295,7 +295,8 @@ async function shutDown(
   }
   await detach?.();
   await moved?.close();
-  await host.close();
+  // A shutdown repeats the handover, and stores a state that only this node has.
+  await ([...host.groups.values()].some((group) => group.status().divergence) ? host.shutdown() : host.close());
   await Promise.all([operations?.close(), secretsWatcher?.close()]);
   metrics[Symbol.dispose]();
 }

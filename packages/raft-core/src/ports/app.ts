@@ -62,6 +62,8 @@ export interface AppComparison {
   readonly changesOf?: (index: number) => number | undefined;
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
+  /** @internal Whether the code in force is known not to be deterministic. Two results then make a dispute. */
+  readonly isRandom?: () => boolean;
 }
 
 /**

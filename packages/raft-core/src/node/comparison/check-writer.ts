@@ -140,11 +140,14 @@ export class CheckWriter {
     if (!followsLeader(this.#deps)) return this.append({ type: 'report', mark, digests: tally.byMajority() });
     // The leader of an earlier term may have acknowledged other results, so no majority may overwrite it.
     const isInherited = firstCommand < (this.#deps.consensus.state.leadership?.termStart ?? 0);
-    const limit = this.#replica.isDisputed ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
-    const digests = own.flatMap((digest) => tally.byLeader(digest, limit));
-    const isDisputed = limit === 'unconfirmed' || hasSupport({ digests }, 'disputed');
-    if (!isDisputed && open.some((digest) => tally.hasRival(digest)))
-      this.#replica.divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
+    // After `keep` or a new version, the rule applies again only once a majority agrees.
+    const { isDisputed, results, divergence } = this.#replica;
+    const onlyWarns = isDisputed || (results.disputedIn !== undefined && open.length > 0);
+    const limit = onlyWarns ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
+    const isRandom = open.length > 0 && this.#deps.app.comparison?.isRandom?.() === true;
+    const digests = own.flatMap((digest) => tally.byLeader(digest, limit, isRandom));
+    if (!isDisputed && !hasSupport({ digests }, 'disputed') && open.some((digest) => tally.hasRival(digest)))
+      divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
     return this.append({ type: 'report', mark, digests });
   }
 

@@ -19,7 +19,7 @@ import { CheckWriter } from './check-writer.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
 import { BINDING, Divergence } from './divergence.js';
 import { hashResponseInSteps, STEP_BYTES } from './hashes.js';
-import { DISPUTED, difference, SERVES } from './messages.js';
+import { DISPUTED, difference, RECOMPUTED, SERVES } from './messages.js';
 import { comparedPart, ResultDigest, type StoredDigests } from './result-digest.js';
 import { StateScanner } from './state-scanner.js';
 import { asVote } from './tally.js';
@@ -308,9 +308,11 @@ export class Comparison {
       if (support === 'majority' && isProof) this.#agrees(report);
     } else if (support !== undefined) {
       const isMajority = support === 'majority' && !followsLeader(this.#deps);
-      const text = difference(isState, index, mark, isReplay ? undefined : isMajority ? 'majority' : 'leader');
+      // Other code cannot change the results that are in the app's files.
+      const isOwnLog = isReplay && !(isResumed && this.#deps.app.durableState?.applied);
+      const text = difference(isState, index, mark, isOwnLog ? undefined : isMajority ? 'majority' : 'leader');
       if (this.#mayStop && BINDING.includes(support)) {
-        const vote = isReplay || isResumed ? [] : [own];
+        const vote = isReplay || isResumed || support === 'inherited' ? [] : [own];
         divergence.stop({ index, mark, support, vote, text }, isState && !isReplay ? undefined : at);
         this.#wantScan();
       } else divergence.warn(index, `${text} ${SERVES}`, support === 'majority' ? 'outvoted' : 'unconfirmed');
@@ -330,6 +332,7 @@ export class Comparison {
     this.cancel();
     if (node === hashText(this.#deps.consensus.state.identity.node)) {
       this.divergence.end(index, 'is kept');
+      if (index <= this.#stored.lastReport) this.divergence.warn(index, RECOMPUTED, 'unconfirmed');
       this.#deps.snapshots?.request();
     } else if (index > this.divergence.acceptedTo && this.#mayReplace)
       this.divergence.stop(

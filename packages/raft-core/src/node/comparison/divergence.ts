@@ -133,7 +133,7 @@ export class Divergence {
       if (check.node === hashText(this.#deps.consensus.state.identity.node)) this.resume(index, 'its state is kept');
       else repair();
     } else if (check.type === 'report' && finding.support !== 'majority') {
-      if (hasSupport(check, 'disputed')) this.resume(index, 'no two voters agree');
+      if (hasSupport(check, 'disputed')) this.resume(index, 'no majority agrees');
       else if (finding.support === 'leader' && check.mark >= finding.mark && hasSupport(check, 'majority', 'state'))
         repair();
     }

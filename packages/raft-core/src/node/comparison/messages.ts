@@ -1,11 +1,12 @@
 const CAUSES =
-  'Check that all nodes run the same code, and that apply uses no clock, random numbers, outside state or deep ' +
-  'recursion.';
+  'Check that all nodes run the same code, also in previous, and that commands use no clock, random numbers, outside ' +
+  'state or deep recursion.';
 const REPLAY_ADVICE =
   'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
   'After a stack overflow, start node with a larger --stack-size. During development, delete the data folder instead.';
 
-export const DECIDE = 'To give all nodes the state of one, run "raftctl keep NODE". See docs/comparison.md.';
+export const DECIDE = 'If the alarm stays, run "raftctl keep" for the leader. See docs/comparison.md.';
+export const RECOMPUTED = 'its state was kept, but a replay has computed it anew. Its last results may have changed.';
 export const SERVES = 'Nothing is overwritten, and it goes on serving.';
 export const DISPUTED = `the replicas differ, and no majority agrees. ${SERVES} A failover changes results. ${CAUSES}`;
 export const CONTESTED = `other voters differ from this leader, whose results the clients have. ${SERVES} ${CAUSES}`;

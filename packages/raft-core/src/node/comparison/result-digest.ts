@@ -19,6 +19,9 @@ export function comparedPart(response: Uint8Array, comparison: AppComparison | u
   return [part, comparedLength(part)];
 }
 
+/** Stands for a version that is over. */
+const KEPT = Number.MAX_SAFE_INTEGER;
+
 const addAt = (sum: number, index: number, hash: number): number =>
   (sum + avalanche(hash ^ Math.imul(index, 0x9e3779b1))) >>> 0;
 
@@ -28,7 +31,7 @@ export class ResultDigest {
   firstCommand = Infinity;
   /** The digests at the last mark, until its report. */
   round: Round | undefined;
-  /** The version of the app in which the voters had no majority. */
+  /** The version of the app in which no two voters agreed, or `KEPT`. Defined until a majority agrees again. */
   disputedIn: number | undefined;
   readonly #comparison: AppComparison | undefined;
   readonly #beganAt: number;
@@ -75,8 +78,7 @@ export class ResultDigest {
     const comparison = this.#comparison;
     if (check.type === 'report') {
       if (hasSupport(check, 'disputed')) this.disputedIn = comparison?.version?.() ?? 0;
-      // During a dispute, only an older build reports a majority.
-      else if (hasSupport(check, 'majority', 'state')) this.disputedIn = undefined;
+      else if (hasSupport(check, 'majority', comparison?.state && 'state')) this.disputedIn = undefined;
       if (round?.mark !== check.mark) return undefined;
       this.round = undefined;
       return round;
@@ -86,7 +88,7 @@ export class ResultDigest {
       digests.push(digestOf('changes', comparison, this.#changes, this.#after));
     if (check.type === 'mark')
       this.round = { mark: index, firstCommand, digests, isResumed: firstCommand <= this.#beganAt };
-    else this.round = this.disputedIn = undefined;
+    else [this.round, this.disputedIn] = [undefined, this.disputedIn === undefined ? undefined : KEPT];
     this.#restart(index);
     return undefined;
   }

@@ -2,7 +2,7 @@
 import { quorumValue } from '../../consensus/quorum.js';
 import type { Configuration } from '../../model/configuration.js';
 import type { NodeId } from '../../model/ids.js';
-import { areComparable, type Digest, MAX_DIGESTS, type Report, type Round } from './check-entry.js';
+import { areComparable, type Digest, hasSupport, MAX_DIGESTS, type Report, type Round } from './check-entry.js';
 
 /** The digests of a replica as its vote. @param copiedAt see `Notes.copiedAt`. */
 export function asVote(rounds: readonly Round[], copiedAt: number | undefined): readonly Digest[] {
@@ -14,8 +14,7 @@ export function asVote(rounds: readonly Round[], copiedAt: number | undefined): 
   ];
 }
 
-const areDistinct = (digests: readonly Digest[]): boolean =>
-  new Set(digests.map(({ value }) => value)).size === digests.length;
+const countValues = (digests: readonly Digest[]): number => new Set(digests.map(({ value }) => value)).size;
 
 export class Tally {
   readonly votes = new Map<NodeId, readonly Digest[]>();
@@ -55,21 +54,23 @@ export class Tally {
    * The leader's digest, which the voters only confirm.
    * @param limit the strongest support that it may get.
    */
-  byLeader(own: Digest, limit: 'unconfirmed' | 'inherited' | 'majority'): Digest[] {
-    if (this.#isDisputed(own)) return [{ ...own, support: 'disputed' }];
+  byLeader(own: Digest, limit: 'unconfirmed' | 'inherited' | 'majority', isRandom: boolean): Digest[] {
+    if (!this.hasMajority(own) && (isRandom ? this.hasRival(own) : this.#hasThreeValues(own)))
+      return [{ ...own, support: 'disputed' }];
     const support = limit === 'majority' && !this.hasMajority(own) ? 'leader' : limit;
     // Older builds skip the two newer supports, and warn if they differ from the first digest.
     return [...(support === 'leader' || support === 'inherited' ? [own] : []), { ...own, support }];
   }
 
   /**
-   * Whether no two of three or more voters agree: at this mark, or at the one at which the others have stopped.
-   * A resumed vote occurs twice, and so prevents that: in a deploy, a mix of old and new code gives a third value.
+   * Whether the voters have three values, which two builds cannot explain: at this mark, or at the one
+   * at which the others have stopped. A resumed vote does not count, because a mix of two builds gives a third value.
    */
-  #isDisputed(own: Digest): boolean {
-    const votes = this.#votesFor(own);
+  #hasThreeValues(own: Digest): boolean {
+    const unmixed = [...this.votes.values()].filter((digests) => !hasSupport({ digests }, 'inherited')).flat();
     const stopped = this.waiting.flatMap(({ mark, digests }) => (mark === this.waiting[0]?.mark ? digests : []));
-    return areDistinct(votes) && (votes.length >= 3 || (stopped.length >= 2 && areDistinct(stopped)));
+    const values = Math.max(countValues(unmixed.filter((vote) => areComparable(vote, own))), 1 + countValues(stopped));
+    return values >= 3;
   }
 
   #votesFor(digest: Digest): Digest[] {

@@ -344,7 +344,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** Undefined if there is no response to this request. */
   respond({ topic, payload }: PeerRequest): MaybePromise<Uint8Array | undefined> {
-    if (topic === PeerTopic.Description) return this.describe();
+    // A deploy waits for a replica that has stopped, so that a rollback stays possible.
+    if (topic === PeerTopic.Description) return this.comparison.refusal === undefined ? this.describe() : undefined;
     if (topic === PeerTopic.Digests) return this.comparison.vote(payload);
     if (topic !== PeerTopic.StateCheck) return undefined;
     this.comparison.writer.isScanWanted = true;

@@ -28,6 +28,8 @@ import type {
 } from '../calls/call-options.js';
 import type { Forward } from '../calls/forwarder.js';
 import type { GroupDriver, PendingCalls } from './group-driver.js';
+import { refuseRemoval } from './keep-state.js';
+import { followsLeader } from '../comparison/deps.js';
 import type { WriteResult } from './proposals.js';
 import type { ReadResult } from './read-queue.js';
 import type { CompactionOptions } from '../snapshots/compaction-options.js';
@@ -168,6 +170,8 @@ export class RaftGroup {
     options: ChangeOptions = {},
   ): Promise<ChangedMembership> {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    const refusal = refuseRemoval(this.#driver, changes);
+    if (refusal !== undefined) return Promise.reject(refusal);
     const { settings, role, configurations, commitIndex } = this.#driver.consensus.state;
     const { index, configuration } = configurations.current;
     // The leader updates the addresses of moved members by itself, so a request for the same move must still succeed.
@@ -298,6 +302,11 @@ export class RaftGroup {
   /** @internal Stops this replica, also at later starts, because it belongs to a second cluster under the same id. */
   stopAsSecondCluster(): void {
     this.#driver.step({ type: 'secondCluster', now: this.#driver.host.now() });
+  }
+
+  /** @internal If the leader's results are the reference: the first applied command that is not compared yet. */
+  get firstUnreported(): number {
+    return followsLeader(this.#driver) ? this.#driver.comparison.firstUnreported : Infinity;
   }
 
   /** @internal See `NewGroupOptions.replica`. */

@@ -1,10 +1,20 @@
-import { InvalidArgumentError, NotLeaderError, UnavailableError } from '../../model/errors.js';
+import {
+  ChangeInProgressError,
+  InvalidArgumentError,
+  NotLeaderError,
+  type RaftError,
+  UnavailableError,
+} from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
+import type { ConfigurationChange } from '../../model/membership.js';
+import { hostOfReplica } from '../../model/replica-ids.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import { hashText } from '../comparison/check-entry.js';
 import { intervalOf } from '../comparison/deps.js';
 import type { TransferredLeadership } from './administration.js';
 import type { GroupDriver } from './group-driver.js';
+
+const LEAVING: readonly ConfigurationChange['type'][] = ['remove', 'replace', 'demote'];
 
 /**
  * Appends the decision that all replicas get the state of `target` (rule 23). A leader that has stopped serving can do
@@ -26,4 +36,22 @@ export function keepState(driver: GroupDriver, target: NodeId | undefined): Tran
   if (!comparison.writer.append({ type: 'keep', node: hashText(target) }))
     throw new UnavailableError('the leader cannot append now: check its disk, and retry', 'not_applied');
   return { leader: identity.node, term };
+}
+
+/** If at most the leader serves, a member that leaves may take the only state with the clients' results along. */
+export function refuseRemoval(driver: GroupDriver, changes: readonly ConfigurationChange[]): RaftError | undefined {
+  const { divergence } = driver.comparison;
+  const { configuration, identity, leadership } = driver.consensus.state;
+  if (leadership === undefined || configuration.voters.some(({ id }) => leadership.peers.get(id)?.hasState === true))
+    return undefined;
+  const mayBeOnly = (id: NodeId): boolean =>
+    divergence.finding !== undefined ||
+    (divergence.warns('unique') && hostOfReplica(id) === hostOfReplica(identity.node));
+  const id = changes
+    .flatMap((change) => (LEAVING.includes(change.type) && 'id' in change ? change.id : []))
+    .find(mayBeOnly);
+  return (
+    id &&
+    new ChangeInProgressError(`replicas differ, and ${id} may have the only right state: first run "raftctl keep"`)
+  );
 }

@@ -71,6 +71,12 @@ describe("rule 23: the leader's results are the reference", () => {
     expect(await readLocally(nodes[1])).to.equal('UNAVAILABLE');
   });
 
+  it('refuses to remove the only replica that serves, until keep', async () => {
+    const [leader] = await contested();
+    const remove = () => end(leader.group.changeMembership([{ type: 'remove', id: leader.id }]));
+    expect([await remove(), await keep(leader), await remove()]).to.deep.equal(['CHANGE_IN_PROGRESS', 'done', 'done']);
+  });
+
   it('ends all alarms by a rollback of the followers', async () => {
     const nodes = await contested();
     for (const node of nodes.slice(1)) await restart(node, SAME);
@@ -235,6 +241,21 @@ describe("rule 23: the leader's results are the reference", () => {
       cluster.heal();
       await cluster.until('the snapshot', () => appOf(late).sum === 2);
       expect(savedBy(late)).to.have.length(1);
+    });
+
+    it('needs only two results of an app that is known to read the clock', async () => {
+      const nodes = await three(SAME);
+      Object.assign(appOf(nodes[0]).comparison, { isRandom: () => true });
+      appOf(nodes[0]).sum = 50;
+      await write(nodes[0]);
+      expect([nodes.some(isHealthy), nodes.some(hasStopped)]).to.deep.equal([false, false]);
+    });
+
+    it('stops no replica in a new version before a majority has agreed', async () => {
+      const nodes = await disputed();
+      for (const [i, node] of nodes.entries()) Object.assign(appOf(node), { version: 2, sum: Math.min(i, 1) });
+      await write(nodes[0]);
+      expect([nodes.some(isHealthy), nodes.some(hasStopped)]).to.deep.equal([false, false]);
     });
 
     for (const how of ['keep', 'a new version'])

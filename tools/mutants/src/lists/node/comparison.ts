@@ -187,4 +187,5 @@ export const COMPARISON: readonly Mutant[] = [
     'index < 0',
   ),
   core('a-deploy-looks-like-a-dispute', RULE, 'node/comparison/result-digest', '<= this.#beganAt', '<= -this.#beganAt'),
+  core('the-only-right-replica-is-removed', RULE, 'node/group/keep-state', "['remove', ", '['),
 ];
