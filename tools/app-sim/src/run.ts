@@ -155,10 +155,14 @@ export class Run implements Surroundings {
     }
   }
 
-  /** The nodes that run, and are members in the leader's view. */
+  /** The members that run and can catch up. A leader that has stopped sends no snapshot. */
   get members(): Node[] {
-    const { voters = [], learners = [] } = this.cluster.findLeader()?.group.consensusState.configuration ?? {};
-    return [...voters, ...learners].flatMap(({ id }) => this.cluster.nodes.get(id) ?? []);
+    const leader = this.cluster.findLeader();
+    if (leader === undefined) return [];
+    const { configuration, log } = leader.group.consensusState;
+    return [...configuration.voters, ...configuration.learners]
+      .flatMap(({ id }) => this.cluster.nodes.get(id) ?? [])
+      .filter(({ group }) => !hasStopped(leader) || group.consensusState.commitIndex >= log.baseIndex);
   }
 
   get isHealthy(): boolean {

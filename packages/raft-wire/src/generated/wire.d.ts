@@ -7308,7 +7308,7 @@ export namespace lol {
             /** The first index at which the replicas may differ. */
             index: number;
 
-            /** The node has stopped serving, and waits for the snapshot of a peer. */
+            /** The node has stopped serving, and waits for the snapshot of a peer or for "raftctl keep". */
             repairing: boolean;
 
             /** Human-readable, at most 4,096 bytes of UTF-8. */
@@ -7341,7 +7341,7 @@ export namespace lol {
                 /** The first index at which the replicas may differ. */
                 index?: (number|null);
 
-                /** The node has stopped serving, and waits for the snapshot of a peer. */
+                /** The node has stopped serving, and waits for the snapshot of a peer or for "raftctl keep". */
                 repairing?: (boolean|null);
 
                 /** Human-readable, at most 4,096 bytes of UTF-8. */

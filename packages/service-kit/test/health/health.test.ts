@@ -44,6 +44,24 @@ describe('health', () => {
     expect(notes()).to.deep.equal([true, undefined, undefined]);
   });
 
+  it('of a restarted follower is not ready until its first results are compared', async () => {
+    await using cluster = await new Cluster(3).start();
+    const leader = await cluster.leader();
+    await leader.host.group(DEFAULT_GROUP).write(new Uint8Array(1));
+    const { host } = cluster.others(leader)[0]!;
+    const group = host.group(DEFAULT_GROUP);
+    await until(() => group.status().appliedIndex > 0, 'the follower has a log');
+    let firstUnreported = 1;
+    Object.defineProperty(group, 'firstUnreported', { get: () => firstUnreported });
+    using health = new Health();
+    health.attach(host, barrier);
+    await until(() => failed(health.ready()).join() === 'group/main/replica', 'it has caught up');
+    firstUnreported = group.status().commitIndex + 1;
+    expect(isReady(health)).to.equal(true);
+    host.events.emit('repaired', { group: group.id, index: (firstUnreported = 1), message: '' });
+    expect(isReady(health)).to.equal(false);
+  });
+
   it('is ready once a leader is known and its commits are applied; a node in a minority is alive but not ready', async () => {
     await using cluster = await new Cluster(3).start();
     const healths = watched(cluster);
