@@ -72,7 +72,9 @@ export interface PendingTask {
   readonly name: string;
   /** A copy. Only `rewrite` changes the task. */
   readonly input: unknown;
+  /** Gives it another name or input, if the migration succeeds. */
   rewrite(change: { readonly name?: string; readonly input?: unknown }): void;
+  /** Deletes it, if the migration succeeds. */
   drop(): void;
 }
 

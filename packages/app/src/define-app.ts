@@ -1,7 +1,7 @@
 import { checkOptionNames, InvalidArgumentError, type OptionNames, REQUIRED } from '@lolraft/raft-core';
 import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declaration.js';
 import { errorMessage } from './errors.js';
-import { changedFields, type Manifest, manifestOf } from './manifest.js';
+import { changedFields, type Manifest, manifestOf, readsClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
 import { hasDatabase } from './state/database.js';
 import { storeState } from './state/transaction.js';
@@ -10,6 +10,7 @@ import { storeState } from './state/transaction.js';
 export interface Version {
   readonly app: DeclaredApp;
   readonly manifest: Manifest;
+  readonly readsClockOrRandom: boolean;
   readonly previous: Version | ClassVersion | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
 }
@@ -97,7 +98,13 @@ function declare(definition: Definition): DeclaredApp {
   });
   checkNames(app);
   const manifest = manifestOf(app, migrate);
-  versions.set(app, { app, manifest, previous: checkedPrevious(manifest, definition), migrate });
+  versions.set(app, {
+    app,
+    manifest,
+    previous: checkedPrevious(manifest, definition),
+    migrate,
+    readsClockOrRandom: readsClockOrRandom(app),
+  });
   return app;
 }
 

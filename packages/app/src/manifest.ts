@@ -52,7 +52,7 @@ export function manifestOf(app: DeclaredApp, migrate: unknown): Manifest {
 }
 
 const COMMENTS_AND_STRINGS = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g;
-const CLOCK_OR_RANDOM = /\b(?:(?:Date\.now|performance\.now|Math\.random|randomUUID|randomBytes)\)?\(|new Date\(\))/;
+const CLOCK_OR_RANDOM = /\b(?:(?:Date\.now|Math\.random|randomUUID|randomBytes)\)?\(|new Date\(\))/;
 
 /**
  * Whether a command's own text reads the clock or random numbers. Votes alone often cannot tell that from changed code,

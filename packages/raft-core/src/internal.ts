@@ -1,6 +1,6 @@
 // Only for other packages of lol. These exports are not stable.
 export { areComparable, checkAt, decodeCheck, type Digest, digestOf } from './node/comparison/check-entry.js';
-export { avalanche, hashBytes } from './node/comparison/hashes.js';
+export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
 export { classifyBatch } from './node/group/classify-batch.js';

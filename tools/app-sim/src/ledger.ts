@@ -17,7 +17,7 @@ export interface Result {
 /** The results that clients have of one cluster, and the reports that make them binding. */
 export class Ledger {
   readonly results: Result[] = [];
-  /** The index of the first report since `keep` in which no two voters agreed. */
+  /** The index of the first report since `keep` that has a dispute. */
   disputedAt: number | undefined;
   keptAt = 0;
   /** By term and index: the check entries that any node has stored. */

@@ -3,10 +3,7 @@ import { type AppVersions, RaftError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { forNodes } from './node-replicas.js';
-import { requireCommand } from './nodes.js';
-
-/** The snapshot of a large state takes long. */
-const DEFAULT_TIMEOUT_MS = 600_000;
+import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
 
 async function compact(call: OnlineCall): Promise<number> {
   const versions: AppVersions[] = [];
@@ -15,7 +12,7 @@ async function compact(call: OnlineCall): Promise<number> {
       if (groups.length > 0)
         await atNode(async (client, address) => {
           requireCommand(await client.status(address), 'compact');
-          await client.compactLog(address, { timeout: call.namedTimeout ?? DEFAULT_TIMEOUT_MS });
+          await client.compactLog(address, { timeout: call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS });
           const { appVersions } = await client.status(address);
           if (appVersions !== undefined) versions.push(appVersions);
           return [];

@@ -3,11 +3,9 @@ import { EXIT } from '@lolraft/cli-kit';
 import { type NodeStatus, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { memberOf, requireCommand, surveyNodes } from './nodes.js';
+import { memberOf, requireCommand, SNAPSHOT_TIMEOUT_MS, surveyNodes } from './nodes.js';
 
 const POLL_INTERVAL_MS = 200;
-/** A large state takes long to copy. */
-const DEFAULT_TIMEOUT_MS = 600_000;
 
 async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): Promise<number> {
   const { answers, best } = await surveyNodes(call);
@@ -34,7 +32,7 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
     call.terminal.note(`raftctl: ${id} ${why}. Results that clients have received, and that ${id} lacks, will be lost`);
     if (!(await call.confirm('go on? [y/N] ', '--yes'))) return EXIT.failed;
   }
-  const timeout = call.namedTimeout ?? DEFAULT_TIMEOUT_MS;
+  const timeout = call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS;
   // If the node crashes after the decision, it replays only what follows this snapshot.
   if (serves) await call.client.takeSnapshot(address, { timeout });
   const { commitIndex } = await call.client.status();
@@ -72,7 +70,7 @@ async function awaitCopies(call: OnlineCall, kept: string, index: number, deadli
     if (performance.now() >= deadline)
       throw new UnavailableError(
         `${pending.join(', ')} did not get the state in time: see "raftctl status". A node ` +
-          'with consensus.repair=false, keeps its own. It is safe to repeat this command',
+          'with consensus.repair=false keeps its own state. It is safe to repeat this command',
         'unknown',
       );
   }

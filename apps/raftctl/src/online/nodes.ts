@@ -42,6 +42,8 @@ export function memberOf({ membership }: NodeStatus, id: string): MemberStatus {
   );
 }
 
+/** The default timeout of `keep` and `compact`. A large state takes long to copy. */
+export const SNAPSHOT_TIMEOUT_MS = 600_000;
 /** Builds from this cluster version on know `keep` and `compact`. Older ones would take them for other requests. */
 const KEEP_AND_COMPACT_SINCE = 7;
 

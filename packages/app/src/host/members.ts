@@ -27,6 +27,14 @@ export async function describeMembers(host: AppHost): Promise<Member[]> {
   return [...(await host.describeMembers())].map(([id, bytes]) => [id, bytes && parseDescription(bytes)]);
 }
 
+/** Whether no member that responds has other code. */
+export async function runSameCode(host: AppHost | undefined, own: Manifest): Promise<boolean> {
+  const members = host === undefined ? [] : await describeMembers(host);
+  return members.every(
+    ([, code = own]) => String(code.sources) === String(own.sources) && code.version === own.version,
+  );
+}
+
 function parseDescription(bytes: Uint8Array): Description | undefined {
   try {
     return (JSON.parse(textOf(bytes)) as Description | null) ?? undefined;

@@ -13,15 +13,15 @@ import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { Machine } from '../machine/machine.js';
-import { isMessage } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
-import { changedCommands, type Manifest, readsClockOrRandom } from '../manifest.js';
+import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/transaction.js';
 import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
-import { newDescription } from './members.js';
+import { newDescription, runSameCode } from './members.js';
 import { versionsInUse } from './needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
@@ -123,6 +123,8 @@ export class Replica {
       prepareEntry: (payload) => requests.prepare(payload),
       describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
+      // Timers that are overdue fire at once, and must give their effects the keys that they had.
+      commandAfterRestore: () => ({ payload: requests.entry({ type: 'init' }), clusterVersion: DERIVED_IDS_SINCE }),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [watches.service],
       comparison: {
@@ -131,7 +133,8 @@ export class Replica {
         keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
         format: COMPARISON_FORMAT,
         repair: true,
-        isRandom: () => machine.rules !== undefined && readsClockOrRandom(machine.rules.app),
+        isRandom: () =>
+          machine.rules?.readsClockOrRandom === true && runSameCode(requests.host, machine.latest.manifest),
         version: () => machine.meta.manifest?.version ?? 0,
       },
     };

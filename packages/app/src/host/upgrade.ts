@@ -196,7 +196,7 @@ export function findMigrationError({
   machine,
   log,
   workers,
-}: Pick<Leader, 'machine' | 'log'> & Partial<Leader>): MigrationError | undefined {
+}: Pick<Leader, 'machine' | 'log'> & Partial<Pick<Leader, 'workers'>>): MigrationError | undefined {
   const { latest, rules, tasks } = machine;
   const draft = new TaskDraft(tasks);
   let isOfTasks = false;

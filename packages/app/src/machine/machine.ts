@@ -60,7 +60,7 @@ export class Machine implements Contents, EngineMachine {
   wantsSnapshot = false;
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
-  /** For the versions that this run has left: the index of the last entry that needs each. */
+  /** By version: the index of the last upgrade or import of this run that has needed it. */
   readonly usedUntil = new Map<number, number>();
   /** The version of the first entry, if this run has applied it. */
   firstVersion: number | undefined;
@@ -318,7 +318,8 @@ export class Machine implements Contents, EngineMachine {
     if (engine !== undefined) this.#putInForce(manifest, NO_STATE);
     else this.#putInForce(manifest, state ? decodeInitialState(state) : storeState(app.state()));
     if (state !== undefined) this.meta = { ...this.meta, mayRaise: true };
-    this.wantsSnapshot = state === null;
+    // Otherwise a replay would call the `state()` of later code.
+    this.wantsSnapshot = !state;
     this.firstVersion = manifest.version;
   }
 

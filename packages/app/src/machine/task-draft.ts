@@ -1,4 +1,3 @@
-import { AppError } from '@lolraft/raft-core';
 import type { DeclaredApp, MigrationContext, PendingTask } from '../declaration.js';
 import { errorMessage, invalidValue } from '../errors.js';
 import { checkInput } from '../schema.js';
@@ -71,7 +70,7 @@ export class TaskDraft {
    * Checks that `target` can run each waiting task that `old` could run. Only a trial does, because schemas may change
    * without a new version.
    * @param hasHandler an effect that `target` has removed can still run by its handler.
-   * @throws {AppError} `INVALID_TASK`
+   * @throws {AppError} `INVALID_VALUE`
    */
   check(target: DeclaredApp, old?: DeclaredApp, hasHandler?: (effect: Task) => boolean): void {
     for (const stored of this.tasks.byId.values()) {
@@ -79,8 +78,7 @@ export class TaskDraft {
       if (task === undefined || task.kind === 'cron' || task.error !== undefined) continue;
       if (task.kind === 'effect' && !Object.hasOwn(target.effects, task.name) && hasHandler?.(task) === true) continue;
       const error = taskError(target, task);
-      if (error !== undefined && (old === undefined || taskError(old, stored) === undefined))
-        throw new AppError('INVALID_TASK', error);
+      if (error !== undefined && (old === undefined || taskError(old, stored) === undefined)) throw invalidValue(error);
     }
   }
 

@@ -1,5 +1,5 @@
 import { AppError, AppFailedError, type AppliedCommand, type StoredSnapshot } from '@lolraft/raft-core';
-import { bytesOf, type Difference, isSameResult, resultOf, show, stateDifference } from './difference.js';
+import { type Difference, isSameResult, resultOf, show, stateDifference } from './difference.js';
 import { AppTestError } from './errors.js';
 import { describeStep, type Instance } from './instance.js';
 
@@ -59,8 +59,7 @@ export class History {
 }
 
 async function stateOf(instance: Instance): Promise<Buffer> {
-  const state = instance.state();
-  return state === undefined ? Buffer.alloc(0) : bytesOf(state).finally(() => state.release?.());
+  return (await instance.stateBytes()) ?? Buffer.alloc(0);
 }
 
 function differs({ path, values }: Difference): AppTestError {

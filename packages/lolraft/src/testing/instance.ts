@@ -3,6 +3,7 @@ import {
   decode,
   decodeMessage,
   type Entry,
+  errorMessage,
   hasDatabase,
   isDeclaredApp,
   isMessage,
@@ -14,8 +15,8 @@ import {
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { hosted } from '../class-app/hosted.js';
 import type { App } from '../class-app/types.js';
-import { show } from './difference.js';
-import { type AppTestError, migrationFailed } from './errors.js';
+import { bytesOf, show } from './difference.js';
+import { AppTestError } from './errors.js';
 import { guard } from './guard.js';
 
 /** A declared app, or a function that creates a class app. */
@@ -96,7 +97,7 @@ export class Instance {
     try {
       if (rules === latest) new TaskDraft(tasks).check(latest.app, old, () => true);
     } catch (error) {
-      throw migrationFailed(latest.app, error);
+      throw new AppTestError('MIGRATION_FAILED', `${errorMessage(error)} of a new version`, { cause: error });
     }
   }
 
@@ -115,6 +116,12 @@ export class Instance {
   /** A view of the present state. Undefined for a class that has only `fold`. */
   state(): SnapshotSource | undefined {
     return this.replica === undefined ? this.app.snapshot?.() : this.replica.machine.snapshot();
+  }
+
+  /** The bytes of `state`, whose view is taken at once. */
+  async stateBytes(): Promise<Buffer | undefined> {
+    const state = this.state();
+    return state && bytesOf(state).finally(() => state.release?.());
   }
 
   #guard<T>(run: () => T): T {

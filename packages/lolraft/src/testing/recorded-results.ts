@@ -95,9 +95,8 @@ export class RecordedResults {
 
   /** The replay has reached the index of the snapshot. */
   async reached(snapshot: SnapshotData): Promise<void> {
-    const state = this.#instance.state();
-    if (state === undefined) return;
-    const replayed = await bytesOf(state).finally(() => state.release?.());
+    const replayed = await this.#instance.stateBytes();
+    if (replayed === undefined) return;
     const difference = await stateDifference(await bytesOf(snapshot), replayed);
     if (difference === undefined) return;
     const { path, values } = difference;

@@ -12,7 +12,7 @@ import {
 } from '@lolraft/raft-core';
 import { classifyBatch } from '@lolraft/raft-core/internal';
 import type { App } from '../class-app/types.js';
-import { bytesOf, type Difference, isSameResult, stateDifference } from './difference.js';
+import { type Difference, isSameResult, stateDifference } from './difference.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { checkCode, type Code, describeStep, Instance, type Step } from './instance.js';
 import { differenceAt, isCommand, RecordedResults, resultDiffers } from './recorded-results.js';
@@ -170,13 +170,9 @@ class Run {
 
   /** The first difference between the states of the old and the new code. */
   async stateDifference(): Promise<Difference | undefined> {
-    const [old, state] = this.#old === undefined ? [] : [this.#old.state(), this.#new.state()];
-    try {
-      return old && state && (await stateDifference(await bytesOf(old), await bytesOf(state)));
-    } finally {
-      old?.release?.();
-      state?.release?.();
-    }
+    const old = await this.#old?.stateBytes();
+    const state = old && (await this.#new.stateBytes());
+    return old && state && stateDifference(old, state);
   }
 
   /** Tries the migration as a leader does. Returns false if the data needs none. */

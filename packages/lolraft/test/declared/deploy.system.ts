@@ -104,7 +104,7 @@ describe('the second deploy', function () {
     expect((await service.node.queries.all()).balance).to.equal(120);
   });
 
-  it('moves an open watch away from a leader that differs, and gives it the result of the majority', async () => {
+  it('moves an open watch away from a leader whose state is not kept, and gives it the kept result', async () => {
     const faulty = { id: '' };
     const appOf = (id: string) =>
       defineApp({
@@ -119,9 +119,24 @@ describe('the second deploy', function () {
     expect((await watch.next()).value).to.equal(0);
     faulty.id = await service.leader();
     await service.node.commands.add();
+    const other = await until(
+      () => [...service.nodes.values()].find(({ raft }) => raft.status().divergence?.repairing),
+      'a follower stops',
+    );
+    await service.node.client.keepState(other.raft.id);
     for await (const count of watch) if (count === 1) return;
     expect.fail('the watch has ended');
   });
+
+  for (const isChanged of [false, true])
+    it(`${isChanged ? 'stops a changed' : 'stops no'} follower if a command reads the clock`, async () => {
+      const appOf = (add: () => number) => defineApp({ name: 'clock', state: () => ({}), commands: { add } });
+      const skewed = (skew: number) => appOf(() => Math.sign(Date.now()) + skew);
+      await using service = await Service.of(skewed(0), 2);
+      await service.deploy(isChanged ? appOf(() => -Date.now()) : skewed(1), ['n2']);
+      await service.node.commands.add();
+      await service.logged(isChanged ? 'it serves no calls' : 'no majority agrees');
+    });
 
   it('warns of a node that has keys in another order, and lets it serve', async () => {
     const appOf = (isFirst: boolean) =>
@@ -156,9 +171,9 @@ describe('the second deploy', function () {
     const repaired = new Promise((resolve) => raft.events.on('repaired', resolve));
     await service.node.commands.pay('b');
     await repaired;
-    expect(
-      service.lines.filter((line) => line.includes('than the majority')).map((line) => line.slice(0, 2)),
-    ).to.include('n3');
+    expect(service.lines.filter((line) => line.includes('than the leader')).map((line) => line.slice(0, 2))).to.include(
+      'n3',
+    );
     await service.makeLeader('n3');
     expect((await service.node.queries.all()).balance).to.equal(202);
   });

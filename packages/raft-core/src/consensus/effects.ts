@@ -162,7 +162,7 @@ export type Input =
     }
   /** The diverged state may be replaced now. */
   | { readonly type: 'repair'; readonly now: number }
-  /** The state is served again without a repair: an operator accepts it, or no two voters agree. */
+  /** The state is served again without a repair: an operator accepts it, or a dispute begins. */
   | { readonly type: 'divergenceEnded'; readonly now: number }
   /** The state that came from a peer's snapshot is that of the majority. */
   | { readonly type: 'copyConfirmed'; readonly now: number }

@@ -62,8 +62,11 @@ export interface AppComparison {
   readonly changesOf?: (index: number) => number | undefined;
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
-  /** @internal Whether the code in force is known not to be deterministic. Two results then make a dispute. */
-  readonly isRandom?: () => boolean;
+  /**
+   * @internal Whether all members run the same code, which is known not to be deterministic. Two results then make a
+   * dispute. Called at the leader for each report. Never rejects.
+   */
+  readonly isRandom?: () => false | Promise<boolean>;
 }
 
 /**

@@ -120,10 +120,11 @@ export class CheckWriter {
   /** Returns false if the disk is full, or consensus has refused the entry. */
   append(check: Check): boolean {
     const { consensus, host } = this.#deps;
-    const { log, term } = consensus.state;
+    const { log, term, leadership } = consensus.state;
     const [index, now] = [log.lastIndex + 1, host.now()];
     const proposals = [{ kind: EntryKind.Noop, session: 0, sequence: 0, payload: encodeCheck(check) }];
-    if (!host.diskFull()) this.#deps.step({ type: 'propose', now, proposals, duringTransfer: true });
+    if (!host.diskFull() || leadership?.transfer !== undefined)
+      this.#deps.step({ type: 'propose', now, proposals, duringTransfer: true });
     if (log.lastIndex >= index) this.#last = { term, index, at: now, retryAt: -Infinity };
     else this.deadline = this.#last.retryAt = now + intervalOf(this.#deps);
     return log.lastIndex >= index;
@@ -144,8 +145,7 @@ export class CheckWriter {
     const { isDisputed, results, divergence } = this.#replica;
     const onlyWarns = isDisputed || (results.disputedIn !== undefined && open.length > 0);
     const limit = onlyWarns ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
-    const isRandom = open.length > 0 && this.#deps.app.comparison?.isRandom?.() === true;
-    const digests = own.flatMap((digest) => tally.byLeader(digest, limit, isRandom));
+    const digests = own.flatMap((digest) => tally.byLeader(digest, limit));
     if (!isDisputed && !hasSupport({ digests }, 'disputed') && open.some((digest) => tally.hasRival(digest)))
       divergence.warn(Math.min(firstCommand, mark), CONTESTED, 'unique');
     return this.append({ type: 'report', mark, digests });
@@ -162,15 +162,21 @@ export class CheckWriter {
     const timeout = options.electionTimeoutMax + (withState ? 2 * (this.#replica.scanner.last?.duration ?? 0) : 0);
     const voters = consensus.state.others().filter(({ id }) => isVoter(configuration, id));
     const tally = new Tally(configuration);
-    const collection = { rounds, tally, startedAt: host.now(), pending: voters.length };
+    const collection = { rounds, tally, startedAt: host.now(), pending: 0 };
+    const collect = async <T>(response: Promise<T>, use: (value: T) => void): Promise<void> => {
+      collection.pending++;
+      use(await response);
+      collection.pending--;
+      this.#deps.wake();
+    };
+    const isRandom = this.#deps.app.comparison?.isRandom?.() ?? false;
+    if (isRandom !== false) void collect(isRandom, (value) => (tally.isRandom = value));
     tally.votes.set(identity.node, asVote(rounds, copiedAt));
     for (const { id } of voters)
-      void host.requests.request(id, group, request, timeout).then((payload) => {
+      void collect(host.requests.request(id, group, request, timeout), (payload) => {
         const vote = payload && decodeCheck(payload);
         if (vote?.type === 'report' && vote.mark === mark) tally.votes.set(id, vote.digests.filter(isCollected));
         else if (vote?.type === 'report') tally.waiting.push(vote);
-        collection.pending--;
-        this.#deps.wake();
       });
     this.#collections = [...this.#collections, collection];
     return collection;

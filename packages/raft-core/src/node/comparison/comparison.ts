@@ -333,7 +333,7 @@ export class Comparison {
     if (node === hashText(this.#deps.consensus.state.identity.node)) {
       this.divergence.end(index, 'is kept');
       if (index <= this.#stored.lastReport) this.divergence.warn(index, RECOMPUTED, 'unconfirmed');
-      this.#deps.snapshots?.request();
+      void this.#deps.snapshots?.storeState();
     } else if (index > this.divergence.acceptedTo && this.#mayReplace)
       this.divergence.stop(
         { index, mark: index, support: 'majority', text: 'the state of another node is kept.' },

@@ -65,7 +65,7 @@ export class Divergence {
   warn(index: number, text: string, warning: Warning): void {
     if (this.status !== undefined && (!this.warns('unconfirmed') || warning === 'unconfirmed')) return;
     this.#announce(warning, index, text);
-    if (warning === 'unique') this.#deps.snapshots?.request();
+    if (warning === 'unique') void this.#deps.snapshots?.storeState();
   }
 
   agrees(mark: number): void {

@@ -31,7 +31,7 @@ export class ResultDigest {
   firstCommand = Infinity;
   /** The digests at the last mark, until its report. */
   round: Round | undefined;
-  /** The version of the app in which no two voters agreed, or `KEPT`. Defined until a majority agrees again. */
+  /** The version of the app in which a dispute began, or `KEPT`. Defined until a majority agrees again. */
   disputedIn: number | undefined;
   readonly #comparison: AppComparison | undefined;
   readonly #beganAt: number;

@@ -20,6 +20,8 @@ export class Tally {
   readonly votes = new Map<NodeId, readonly Digest[]>();
   /** The responses of voters that wait for a decision: their digest at the mark at which they have stopped. */
   readonly waiting: Report[] = [];
+  /** See `AppComparison.isRandom`. */
+  isRandom = false;
   readonly #configuration: Configuration;
 
   constructor(configuration: Configuration) {
@@ -54,8 +56,11 @@ export class Tally {
    * The leader's digest, which the voters only confirm.
    * @param limit the strongest support that it may get.
    */
-  byLeader(own: Digest, limit: 'unconfirmed' | 'inherited' | 'majority', isRandom: boolean): Digest[] {
-    if (!this.hasMajority(own) && (isRandom ? this.hasRival(own) : this.#hasThreeValues(own)))
+  byLeader(own: Digest, limit: 'unconfirmed' | 'inherited' | 'majority'): Digest[] {
+    if (
+      !this.hasMajority(own) &&
+      ((this.isRandom && countValues(this.#votesFor(own)) > 1) || this.#hasThreeValues(own))
+    )
       return [{ ...own, support: 'disputed' }];
     const support = limit === 'majority' && !this.hasMajority(own) ? 'leader' : limit;
     // Older builds skip the two newer supports, and warn if they differ from the first digest.

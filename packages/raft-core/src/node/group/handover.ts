@@ -33,7 +33,7 @@ export class Handover {
    * @param isFinal whether the group stops afterwards.
    */
   async run(isFinal: boolean): Promise<void> {
-    const { applier, comparison, consensus, snapshots } = this.#deps;
+    const { comparison, consensus, snapshots } = this.#deps;
     const { state } = consensus;
     const prepared = this.#deps.prepareHandover();
     if (prepared !== undefined) await prepared;
@@ -47,12 +47,12 @@ export class Handover {
     if (this.#wouldLoseTime) await this.#storeTime();
     await this.#transfer();
     if (!isFinal || snapshots === undefined || !comparison.divergence.warns('unique')) return;
-    const { applied } = applier;
-    snapshots.request();
-    await this.#until(
-      () => state.snapshot.index >= applied || snapshots.status().failure !== undefined,
-      SNAPSHOT_TIMEOUT,
-    );
+    let isSettled = false;
+    void snapshots.storeState().then(() => {
+      isSettled = true;
+      this.check();
+    });
+    await this.#until(() => isSettled, SNAPSHOT_TIMEOUT);
   }
 
   /** The group calls it when a wait may have ended. */

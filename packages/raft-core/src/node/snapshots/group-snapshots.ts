@@ -14,7 +14,6 @@ import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { WriteThrottle } from './durable/write-throttle.js';
 import { SnapshotInstaller } from './snapshot-installer.js';
-import type { Job } from './job.js';
 import { SnapshotRetention } from './snapshot-retention.js';
 import { SnapshotReceiver } from './transfer/snapshot-receiver.js';
 import { SnapshotReader } from './snapshot-reader.js';
@@ -46,7 +45,7 @@ export class GroupSnapshots {
   /** The size of the durable state in each snapshot. The state may shrink before the snapshot is offered. */
   readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
-  #savingDiverged: Job | undefined;
+  #savingDiverged: { readonly stop: AbortController; readonly done: Promise<unknown> } | undefined;
   #stopped = false;
 
   constructor(deps: SnapshotDeps, slots: Semaphore, overrides: Partial<CompactionOptions>) {
@@ -237,28 +236,33 @@ export class GroupSnapshots {
     return divergedOwnerOf(this.#deps.owner);
   }
 
-  /** Stores the diverged state for inspection. Never rejects. */
-  saveDivergedState(): Promise<void> {
+  /** Stores the diverged state for inspection. Resolves with false if that fails. */
+  saveDivergedState(): Promise<boolean> {
     return this.#changeDivergedState(saveDivergedState);
   }
 
-  #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<void> {
+  #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<boolean> {
     const { events, group } = this.#deps;
     const { stop, done: previous } = this.#savingDiverged ?? { stop: new AbortController(), done: Promise.resolve() };
     const done = previous
       .then(() => (this.#stopped ? undefined : change(this.#deps, stop.signal)))
-      .catch((error: unknown) => {
-        if (!stop.signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
-      });
+      .then(
+        () => true,
+        (error: unknown) => {
+          if (!stop.signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
+          return false;
+        },
+      );
     this.#savingDiverged = { stop, done };
     return done;
   }
 
-  /** Takes a snapshot or a checkpoint of the present state soon. A fold would compute the state anew. */
-  request(): void {
-    this.#deps.clock.defer(() => {
-      if (this.#deps.applier.applied > this.#deps.consensus.state.snapshot.index) this.#creator.replace();
-    });
+  /** Copies the state after the present batch: a fold would compute it anew. A failure is reported, and retried. */
+  async storeState(): Promise<void> {
+    const { applier, consensus } = this.#deps;
+    await applier.idle();
+    if (applier.applied > consensus.state.snapshot.index) this.#creator.replace();
+    await Promise.allSettled([this.#creator.take()]);
   }
 
   /** The next snapshot or checkpoint is taken at once, and drops all entries up to it. */
@@ -310,7 +314,11 @@ export class GroupSnapshots {
     const { applier, reads } = this.#deps;
     await applier.hold();
     await Promise.all([this.#creator.abort(), this.#installer.abort(), this.#exporter?.abort()]);
-    if (this.#deps.comparison.mayLoseResults) await this.saveDivergedState();
+    if (this.#deps.comparison.mayLoseResults && !(await this.saveDivergedState())) {
+      // The fetched snapshot is dropped, and the leader offers it again.
+      this.#receiver.cancel();
+      this.#deps.step({ type: 'snapshotFailed', now: this.#deps.clock.now() });
+    }
     await reads.idle(Infinity);
   }
 

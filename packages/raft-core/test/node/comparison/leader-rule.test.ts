@@ -37,6 +37,13 @@ async function keep(target: SnapshotNode): Promise<string> {
   return ending;
 }
 
+/** Returns the function that ends the fault. */
+function refuseSnapshots(node: SnapshotNode): () => void {
+  node.group.tuneCompaction({ retryMin: 60_000, retryMax: 60_000 });
+  appOf(node).snapshot = () => expect.fail('no snapshot');
+  return () => void Reflect.deleteProperty(appOf(node), 'snapshot');
+}
+
 /** Both followers run changed code, and wait. */
 async function contested(): Promise<[SnapshotNode, SnapshotNode, SnapshotNode]> {
   const [leader, first, second] = await three(SAME);
@@ -100,6 +107,16 @@ describe("rule 23: the leader's results are the reference", () => {
         false,
       ]);
     });
+
+  it('takes the snapshot at a shutdown although the last attempt has failed', async () => {
+    const [leader, ...others] = await three(SAME);
+    for (const node of others) await restart(node, CHANGED);
+    const allow = refuseSnapshots(leader);
+    await write(leader);
+    allow();
+    await restart(leader, CHANGED);
+    expect([await readLocally(leader), appOf(leader).sum]).to.deep.equal(['done', 1]);
+  });
 
   it('does not replace the saved state of a waiting replica at its restart', async () => {
     const [, waiting] = await contested();
@@ -212,7 +229,7 @@ describe("rule 23: the leader's results are the reference", () => {
     });
   });
 
-  describe('unless no two voters agree', () => {
+  describe('unless the app is not deterministic', () => {
     it('keeps all nodes serving their own state over restarts, also if two agree later', async () => {
       const nodes = await disputed();
       appOf(nodes[2]).sum = 11;
@@ -238,14 +255,18 @@ describe("rule 23: the leader's results are the reference", () => {
       cluster.cut(late.id);
       await write(leader);
       await end(leader.group.compact());
+      const allow = refuseSnapshots(late);
       cluster.heal();
+      await cluster.clock.advance(8000);
+      expect(appOf(late).sum).to.equal(11);
+      allow();
       await cluster.until('the snapshot', () => appOf(late).sum === 2);
       expect(savedBy(late)).to.have.length(1);
     });
 
     it('needs only two results of an app that is known to read the clock', async () => {
       const nodes = await three(SAME);
-      Object.assign(appOf(nodes[0]).comparison, { isRandom: () => true });
+      Object.assign(appOf(nodes[0]).comparison, { isRandom: async () => true });
       appOf(nodes[0]).sum = 50;
       await write(nodes[0]);
       expect([nodes.some(isHealthy), nodes.some(hasStopped)]).to.deep.equal([false, false]);
