@@ -171,12 +171,15 @@ export class Scheduler {
 
   /** Raises the cluster version of a new cluster. Returns whether the timers wait for that. */
   #raisesVersion(now: number): boolean {
-    const { host, machine } = this.#leader;
+    const { host, machine, log } = this.#leader;
     if (machine.meta.mayRaise !== true || host.raiseClusterVersion === undefined || this.#derivesIds) return false;
     if (now >= this.#raiseAt) {
+      const isFirst = this.#raiseAt === -Infinity;
       this.#raiseAt = now + MAX_SLEEP;
-      // If a member is absent or has an older build, timers fire as in that build until a later attempt succeeds.
-      this.#track(RAISE, '', Promise.allSettled([host.raiseClusterVersion(DERIVED_IDS_SINCE)]));
+      const raising = host.raiseClusterVersion(DERIVED_IDS_SINCE).catch((error: unknown) => {
+        if (isFirst) log(`for now, a restore would give the effects of timers new keys: ${errorMessage(error)}`);
+      });
+      this.#track(RAISE, '', raising);
     }
     return this.#runningIn(RAISE).size > 0;
   }

@@ -3,6 +3,7 @@ const CAUSES =
   'state or deep recursion.';
 const REPLAY_ADVICE =
   'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
+  'Commands must use no clock or random numbers. ' +
   'After a stack overflow, start node with a larger --stack-size. During development, delete the data folder instead.';
 
 export const DECIDE = 'If the alarm stays, run "raftctl keep" for the leader. See docs/comparison.md.';
