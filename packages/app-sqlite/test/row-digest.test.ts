@@ -1,4 +1,6 @@
 import { expect } from 'chai';
+import { defineApp } from 'lolraft';
+import type { Database } from '../src/index.js';
 import { ROWS, sqlApp } from './support/app.js';
 import { TestReplica } from './support/test-replica.js';
 
@@ -12,13 +14,13 @@ async function digestOf(replica: TestReplica, input: unknown, command = 'exec'):
 describe('the digest of the rows that a command changes', () => {
   it('depends on each value and its type, and never changes', async () => {
     await using replica = new TestReplica(sqlApp(`${ROWS}; ${WIDE}`));
-    const texts = ["''", "'1'", "'ü'", "CAST(x'ff' AS TEXT)", "'2' || char(0, 1)", "x''"];
+    const texts = ["''", "'1'", "'ü'", "CAST(x'ff' AS TEXT)", "'2' || char(0, 1)", "x''", "hex(zeroblob(99)) || 'ü'"];
     const values = ['NULL', '0', '1', '1.0', '0.1', '9007199254740993', '9007199254740992', "x'00'", ...texts];
     const digests = [];
     for (const target of ['t (id, v)', 'w (rowid, c1499)'])
       for (const value of values) digests.push(await digestOf(replica, `REPLACE INTO ${target} VALUES (1, ${value})`));
     expect(new Set(digests).size).to.equal(2 * values.length);
-    expect(digests.reduce((sum, each) => sum! ^ each!)).to.equal(-1344785159);
+    expect(digests.reduce((sum, each) => sum! ^ each!)).to.equal(-110724473);
   });
 
   it('covers updates and deletes, and nothing that was undone', async () => {
@@ -28,6 +30,14 @@ describe('the digest of the rows that a command changes', () => {
     expect(await digestOf(replica, 'INSERT INTO t VALUES (1, 1); UPDATE t SET v = 2')).to.equal(direct);
     const failing = 'INSERT INTO t VALUES (2, 0); INSERT INTO t VALUES (3, 0), (1, 0)';
     expect([await digestOf(replica, failing), await digestOf(replica, [failing], 'attempt')]).to.deep.equal([0, 0]);
+  });
+
+  it('leaves out a failed statement whose error the command catches', async () => {
+    const insert = (db: Database) =>
+      void expect(() => db.exec('INSERT INTO t VALUES (1, 0), (1, 0)')).to.throw('UNIQUE');
+    await using replica = new TestReplica(defineApp({ ...sqlApp(ROWS), commands: { insert } }));
+    expect(await replica.batch(['insert', undefined])).to.deep.equal([undefined]);
+    expect(await digestOf(replica, undefined, 'insert')).to.equal(0);
   });
 
   it('is stored with the response', async () => {

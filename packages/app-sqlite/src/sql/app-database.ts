@@ -38,6 +38,8 @@ let running: { readonly database: AppDatabase; readonly call: Call } | undefined
 
 /** What the app's code gets. It enforces the rules of the running call. */
 export class AppDatabase implements Database {
+  /** The digest of the rows that the call has changed. A failed statement or `transaction` does not count. */
+  rowDigest = 0;
   readonly #connection: Connection;
   readonly #functions: Functions;
   readonly #readInWorker: WorkerRead | undefined;
@@ -51,6 +53,7 @@ export class AppDatabase implements Database {
 
   enter(call: Call): Call {
     running = { database: this, call };
+    this.rowDigest = 0;
     return call;
   }
 
@@ -77,11 +80,13 @@ export class AppDatabase implements Database {
     const control = (sql: string): void => this.#attempt(() => this.#current.#connection.run(sql));
     const run = (...parameters: P): R => {
       control('SAVEPOINT _lol_part');
+      const { rowDigest } = this.#current;
       const undoTasks = running?.call.environment.savepoint?.();
       try {
         return synchronous(work(...parameters), 'the function', 'of a transaction');
       } catch (error) {
         undoTasks?.();
+        this.#current.rowDigest = rowDigest;
         control('ROLLBACK TO _lol_part');
         throw error;
       } finally {
@@ -190,11 +195,13 @@ export class AppDatabase implements Database {
         new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'),
       );
     if (call.failure !== undefined) throw call.failure;
+    const { rowDigest } = this.#current;
     try {
       if (call.hasFailedStatement === true) checkStack();
       return run(call);
     } catch (thrown) {
       call.hasFailedStatement = true;
+      this.#current.rowDigest = rowDigest;
       const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
       if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;

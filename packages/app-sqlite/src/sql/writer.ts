@@ -2,14 +2,14 @@ import type { DeclaredApp } from '@lolraft/app';
 import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
-import { Connection, type NativeStatement } from './binding.js';
+import { Connection } from './binding.js';
 import { checkCopyable } from './check-copyable.js';
 import { checkRunnable } from './check-runnable.js';
 import { asAppError, refused } from './errors.js';
 import { checkFullTextOptions } from './full-text-options.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
-import { hashRow } from './row-digest.js';
+import { defineDigest } from './row-digest.js';
 import {
   watchRows,
   hasVirtualValues,
@@ -50,7 +50,6 @@ export class Writer {
   readonly #file: SharedFile | undefined;
   readonly #functions: Functions;
   readonly #database: AppDatabase;
-  readonly #readDigest: NativeStatement;
   readonly #states = new Map<DeclaredApp, object>();
   /** Shadow tables that have the rowids of a virtual table, which cannot have a trigger. */
   #virtualRows: readonly TableInfo[] = [];
@@ -65,9 +64,8 @@ export class Writer {
     this.connection = connection;
     this.#functions = new Functions(module, connection, refused);
     this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
-    connection.define('_lol_hash', true, hashRow);
-    connection.exec('CREATE TEMP TABLE _lol_command (id INTEGER PRIMARY KEY, digest INTEGER)');
-    this.#readDigest = connection.prepare('SELECT digest FROM _lol_command');
+    defineDigest(connection, (change) => (this.#database.rowDigest = (this.#database.rowDigest + change) | 0));
+    connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
     this.#adoptSchema();
   }
 
@@ -99,7 +97,7 @@ export class Writer {
 
   /** The digest of the rows that the last command has changed. */
   get rowDigest(): number {
-    return Number(this.#readDigest.get()?.[0]);
+    return this.#database.rowDigest >>> 0;
   }
 
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {
@@ -126,7 +124,10 @@ export class Writer {
         if (call.failure !== undefined)
           throw call.failure instanceof AppError ? new TransactionLost(call.failure) : call.failure;
         if (mode === 'read') return;
-        if (!isKept) connection.run('ROLLBACK TO _lol_command');
+        if (!isKept) {
+          connection.run('ROLLBACK TO _lol_command');
+          this.#database.rowDigest = 0;
+        }
         connection.run('RELEASE _lol_command');
       },
     };
@@ -179,7 +180,7 @@ export class Writer {
 
   #enter(mode: Call['mode'], environment: Environment): Call {
     // This gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands.
-    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_command VALUES (0, 0)');
+    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_reset VALUES (0)');
     this.#functions.use(environment);
     return this.#database.enter({ mode, environment });
   }
