@@ -56,6 +56,7 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.deploy(second(edited)))).to.match(/buy\(1\).*no column named note.*Drizzle/s);
     const upgraded = await cluster.deploy(second(first()));
     await upgraded.commands.buy(7);
+    await upgraded.deploy(defineApp({ ...second(first()) }));
   });
 
   it('may keep a statement in a variable, while its database is replaced', async () => {

@@ -77,7 +77,8 @@ export function missingFrom(other: readonly string[], list: readonly string[]): 
 
 /** The fields that only one of the two has. */
 export function changedFields(a: Manifest, b: Manifest): string[] {
-  return [...missingFrom(a.fields, b.fields), ...missingFrom(b.fields, a.fields)];
+  const changed = [...missingFrom(a.fields, b.fields), ...missingFrom(b.fields, a.fields)];
+  return [...new Set(changed.map((field) => (field.startsWith(SCHEMA_FIELD) ? SCHEMA_FIELD.trim() : field)))];
 }
 
 /** Whether two manifests describe the same version, apart from the source text. */

@@ -7,7 +7,7 @@ export class Violation extends Error {
 }
 
 /** A result that a client has received from the leader of `term`. The price is undefined if the command has failed. */
-export interface Result {
+interface Result {
   readonly id: number;
   readonly price: number | undefined;
   readonly index: number;
@@ -17,7 +17,7 @@ export interface Result {
 /** The results that clients have of one cluster, and the reports that make them binding. */
 export class Ledger {
   readonly results: Result[] = [];
-  /** The index of the first report since `keep` that has a dispute. */
+  /** The index of the report that began a dispute. That ends when a majority agrees after `keep`. */
   disputedAt: number | undefined;
   keptAt = 0;
   /** By term and index: the check entries that any node has stored. */
@@ -36,9 +36,14 @@ export class Ledger {
       const index = ++this.#commitIndex;
       const term = termAt(index) ?? 0;
       const check = this.#stored.get(`${term} ${index}`);
-      if (check?.type === 'keep') [this.keptAt, this.disputedAt] = [index, undefined];
+      if (check?.type === 'keep') this.keptAt = index;
       if (check?.type !== 'report') continue;
       if (check.digests.some(({ support }) => support === 'disputed')) this.disputedAt ??= index;
+      else if (
+        this.keptAt > (this.disputedAt ?? Infinity) &&
+        check.digests.some(({ kind, support }) => kind === 'state' && support === 'majority')
+      )
+        [this.keptAt, this.disputedAt] = [check.mark, undefined];
       const after = check.digests.find(({ kind }) => kind === 'results')?.after;
       if (after !== undefined) this.#reports.push({ after, mark: check.mark, index, term });
     }

@@ -140,6 +140,29 @@ describe('raftctl and a declared app', function () {
     }
   });
 
+  it('recover leaves the data of a class readable after a start with declared code that lacks it', async () => {
+    class Counter {
+      state = { count: 0 };
+      apply() {
+        return ++this.state.count;
+      }
+    }
+    const options = { id: 'n1', cluster: 'count', members: { n1: address }, endOnSignals: false, log: () => undefined };
+    const [old, recovered] = [path.join(folder, 'old'), path.join(folder, 'recovered')];
+    const first = await start({ ...options, app: new Counter(), folder: old });
+    await first.write(null as never);
+    await first.close();
+    const { stdout } = await raftctl('recover', old, '--into', recovered, '--yes-i-know');
+    const again = { ...options, folder: recovered, clusterId: /is now cluster ([0-9a-f]+),/.exec(stdout)![1]! };
+    const wrongStart = async () => {
+      await using wrong = await start({ ...again, app });
+      throw new Error(await until(() => wrong.raft.status().failure, 'the failure'));
+    };
+    expect(await wrongStart().catch(String)).to.include('written by a class app');
+    await using node = await start({ ...again, app: new Counter() });
+    expect(await node.write(null as never)).to.equal(2);
+  });
+
   it('compact lets the code drop its previous version', async () => {
     const open = (code: typeof app) =>
       start({ id: 'n1', members: { n1: address }, app: code, folder, endOnSignals: false, log: () => undefined });

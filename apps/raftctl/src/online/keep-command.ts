@@ -21,7 +21,7 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
   // Another decision would replace the states that the last one has saved.
   if (statuses.every((status) => status.divergence === undefined)) {
     call.show(
-      () => 'no node reports a difference, so nothing was changed',
+      () => `none of ${statuses.map((each) => each.id).join(', ')} reports a difference, so nothing was changed`,
       () => ({ kept: null, absent: [] }),
     );
     return EXIT.ok;

@@ -48,14 +48,14 @@ export function defineDigest(connection: Connection, add: (change: number) => vo
   define('INSERT', (values) => hashRow(values));
   define('DELETE', (values) => -hashRow(values));
   define('UPDATE', (values) => hashRow(values, 0, values.length / 2) - hashRow(values, values.length / 2));
-  connection.define('_lol_part', true, (...values) => hashRow(values));
+  connection.define('_lol_hash', true, (...values) => hashRow(values));
 }
 
 /** The statement of a trigger that digests the changed row, in one call for all but wide rows. */
 export function digestChange({ columns }: TableInfo, position: number, event: Event): string {
   const cellsOf = (row: string): string[] => {
     const cells = [`${position}.0`, ...columns.map((column) => `${row}.${column}`)];
-    while (cells.length > MAX_COLUMNS) cells.push(`_lol_part(${cells.splice(0, MAX_COLUMNS).join()})`);
+    while (cells.length > MAX_COLUMNS) cells.push(`_lol_hash(${cells.splice(0, MAX_COLUMNS).join()})`);
     return cells;
   };
   return `SELECT _lol_${event}(${ROWS[event].flatMap(cellsOf).join()});`;

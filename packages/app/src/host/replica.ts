@@ -124,7 +124,11 @@ export class Replica {
       describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had.
-      commandAfterRestore: () => ({ payload: requests.entry({ type: 'init' }), clusterVersion: DERIVED_IDS_SINCE }),
+      commandAfterRestore: () => ({
+        payload: new Uint8Array(),
+        isVersionOnly: true,
+        clusterVersion: DERIVED_IDS_SINCE,
+      }),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [watches.service],
       comparison: {

@@ -120,7 +120,7 @@ export class Cluster {
       }
       await this.#settle();
       await this.#verify();
-      if (failure === undefined) await this.nodes.history.restartAt(this.nodes.leader as Instance);
+      if (failure === undefined) await this.nodes.compact();
     });
     if (failure !== undefined) throw failure;
   }

@@ -115,6 +115,12 @@ export class Nodes {
     for (const member of this.#members.toSorted((a, b) => rank(a) - rank(b))) await this.#restart(member, how);
   }
 
+  /** Drops the logs, so that the next deploy needs no older version. */
+  async compact(): Promise<void> {
+    await this.run(Promise.all([...this.#nodes.values()].map(({ group }) => group.compact())));
+    await this.history.restartAt(this.leader as Instance);
+  }
+
   /** Lets the Raft clock run until the promise is settled. */
   async run<T>(promise: Promise<T>): Promise<T> {
     let isSettled = false;

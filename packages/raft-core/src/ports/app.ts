@@ -63,8 +63,8 @@ export interface AppComparison {
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**
-   * @internal Whether all members run the same code, which is known not to be deterministic. Two results then make a
-   * dispute. Called at the leader for each report. Never rejects.
+   * @internal Whether all members that respond run the same code, which is known not to be deterministic. Two results
+   * then make a dispute. Called at the leader for each report. Never rejects.
    */
   readonly isRandom?: () => false | Promise<boolean>;
 }
@@ -191,6 +191,8 @@ export interface RaftApp {
 /** See `RaftApp.commandAfterRestore`. */
 export interface RestoreCommand {
   readonly payload: Uint8Array;
+  /** @internal Appends no command. */
+  readonly isVersionOnly?: boolean;
   /** The group is raised to this version first. Members with builds that do not support it stop. */
   readonly clusterVersion: number;
 }

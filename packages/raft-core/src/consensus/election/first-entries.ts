@@ -23,7 +23,7 @@ export function firstEntries(s: ConsensusState): Proposal[] {
   const base = record ?? s.configuration;
   // The voters stay the same, so this change needs no commit before it.
   const configuration = base.clusterVersion < clusterVersion ? { ...base, clusterVersion } : record;
-  const entries = [{ ...NOOP, kind: EntryKind.Command, payload }, NOOP];
+  const entries = first.isVersionOnly === true ? [NOOP] : [{ ...NOOP, kind: EntryKind.Command, payload }, NOOP];
   return configuration === undefined ? entries : [configurationEntry(configuration), ...entries];
 }
 

@@ -117,7 +117,7 @@ export class CheckWriter {
     );
   }
 
-  /** Returns false if the disk is full, or consensus has refused the entry. */
+  /** Returns whether the entry was appended. With a full disk, only a transfer tries. */
   append(check: Check): boolean {
     const { consensus, host } = this.#deps;
     const { log, term, leadership } = consensus.state;

@@ -57,11 +57,8 @@ export class Tally {
    * @param limit the strongest support that it may get.
    */
   byLeader(own: Digest, limit: 'unconfirmed' | 'inherited' | 'majority'): Digest[] {
-    if (
-      !this.hasMajority(own) &&
-      ((this.isRandom && countValues(this.#votesFor(own)) > 1) || this.#hasThreeValues(own))
-    )
-      return [{ ...own, support: 'disputed' }];
+    const isDisputed = (this.isRandom && countValues(this.#votesFor(own)) > 1) || this.#hasThreeValues(own);
+    if (isDisputed && !this.hasMajority(own)) return [{ ...own, support: 'disputed' }];
     const support = limit === 'majority' && !this.hasMajority(own) ? 'leader' : limit;
     // Older builds skip the two newer supports, and warn if they differ from the first digest.
     return [...(support === 'leader' || support === 'inherited' ? [own] : []), { ...own, support }];
