@@ -14,9 +14,7 @@ done`;
 
 describe('three nodes on full disks', function () {
   this.timeout(600_000);
-  const { run, fillAndFreeKvs, folderOf } = useSmallDisks();
-
-  it('kvs serves reads after a restart, and the runbook frees its space', () => fillAndFreeKvs());
+  const { run, folderOf } = useSmallDisks();
 
   it('a follower that lacks entries helps to elect a leader with less than half of the reserve', async () => {
     const lag = ['stop n3', 'head -c 1000000 /dev/zero | kvs put missed', 'stop n1', 'stop n2'];

@@ -21,7 +21,7 @@ function commandsOf(name: string): string {
 
 /** The runbook of the lock service, which has its own cluster. */
 const LOCK = 'lock.md';
-/** It needs small disks, so `full-disk.system.ts` runs it. */
+/** It needs small disks, so `full-disk.release.ts` runs it. */
 const FULL_DISK = 'full-disk.md';
 
 const mark = (name: string): string => `== ${name}`;

@@ -47,7 +47,7 @@ function appVersionLines(responses: readonly NodeResponse[]): string[] {
   let needed = `the code must keep the versions from ${oldest} on`;
   if (versions.length < responses.length) needed = 'drop no version, because some nodes run other code or are down';
   else if (oldest < inForce) needed += ', until "raftctl compact"';
-  return [`version ${inForce} of the app is in force: ${needed}`];
+  return [`version ${inForce} of the app is in force in this group: ${needed}`];
 }
 
 function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
