@@ -141,6 +141,8 @@ export class CheckWriter {
     if (!followsLeader(this.#deps)) return this.append({ type: 'report', mark, digests: tally.byMajority() });
     // The leader of an earlier term may have acknowledged other results, so no majority may overwrite it.
     const isInherited = firstCommand < (this.#deps.consensus.state.leadership?.termStart ?? 0);
+    // That scan confirms no copy and ends no alarm, so another one follows.
+    if (isInherited && own.some(({ kind }) => kind === 'state')) this.isScanWanted = true;
     // After `keep` or a new version, the rule applies again only once a majority agrees.
     const { isDisputed, results, divergence } = this.#replica;
     const onlyWarns = isDisputed || (results.disputedIn !== undefined && open.length > 0);

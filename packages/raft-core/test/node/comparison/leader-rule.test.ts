@@ -148,6 +148,19 @@ describe("rule 23: the leader's results are the reference", () => {
     expect([hasStopped(former), appOf(former).sum, repairs]).to.deep.equal([true, 51, []]);
   });
 
+  it('confirms a copy in an idle group whose scan after a restart has inherited commands', async () => {
+    const nodes = await three(SAME);
+    const [leader, copy] = nodes;
+    appOf(copy).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the repair', () => repairs.length === 1);
+    await cluster.write(leader, '1');
+    for (const { id } of nodes) await cluster.stop(id);
+    for (const { id } of nodes) await start(id, SAME);
+    expect(copy.group.consensusState.copiedAt).to.be.a('number');
+    await cluster.until('the confirmation', () => copy.group.consensusState.copiedAt === undefined);
+  });
+
   it('reports the acknowledged results before a transfer', async () => {
     const [leader, next] = await three(SAME);
     await restart(next, CHANGED);
