@@ -46,7 +46,9 @@ export class Handover {
     }
     if (this.#wouldLoseTime) await this.#storeTime();
     await this.#transfer();
-    if (!isFinal || snapshots === undefined || !comparison.divergence.warns('unique')) return;
+    // After `keep` or a new version, a dispute lasts until a majority agrees.
+    const isDisputed = followsLeader(this.#deps) && comparison.results.disputedIn !== undefined;
+    if (!isFinal || snapshots === undefined || !(isDisputed || comparison.divergence.warns('unique'))) return;
     let isSettled = false;
     void snapshots.storeState().then(() => {
       isSettled = true;

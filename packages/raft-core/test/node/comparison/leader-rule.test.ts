@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import type { SnapshotNode } from '../../support/snapshot-cluster.js';
-import { bytes } from '../../support/sum-app.js';
+import { bytes, SumApp } from '../../support/sum-app.js';
 import {
   alarmed,
   alarms,
@@ -290,6 +290,18 @@ describe("rule 23: the leader's results are the reference", () => {
       for (const [i, node] of nodes.entries()) Object.assign(appOf(node), { version: 2, sum: Math.min(i, 1) });
       await write(nodes[0]);
       expect([nodes.some(isHealthy), nodes.some(hasStopped)]).to.deep.equal([false, false]);
+    });
+
+    it('takes a snapshot at each shutdown in a new version before a majority has agreed', async () => {
+      const nodes = await disputed();
+      const [leader, follower] = nodes;
+      const next = (): SumApp => Object.assign(new SumApp(SAME), { version: 2 });
+      await restart(follower, next());
+      await cluster.until('the start', () => appOf(follower).sum === 11);
+      for (const [i, node] of nodes.entries()) Object.assign(appOf(node), { version: 2, sum: Math.min(i, 1) });
+      await write(leader);
+      await restart(follower, next());
+      expect([await readLocally(follower), appOf(follower).sum]).to.deep.equal(['done', 2]);
     });
 
     for (const how of ['keep', 'a new version'])
