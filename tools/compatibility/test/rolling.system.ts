@@ -48,6 +48,7 @@ const calls = defineApp({
         await using app = connect(calls, cluster.addresses, { timeout: 120_000 });
         let [writes, isOver] = [0, false];
         const write = async () => {
+          // The delay limits the write rate, so that a restarted node can catch up on a busy machine.
           while (!isOver) await Promise.all([app.commands.add(writes++), setTimeout(20)]);
         };
         const progress = async (id: string) => {

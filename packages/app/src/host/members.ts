@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { AppHost } from '@lolraft/raft-core';
 import { textOf } from '../machine/messages.js';
-import type { Manifest } from '../manifest.js';
+import { isSameCode, type Manifest } from '../manifest.js';
 
 /** The description of its code that a member reports to the leader. */
 export interface Description extends Manifest {
@@ -30,14 +30,13 @@ export async function describeMembers(host: AppHost): Promise<Member[]> {
 /** Whether no member that responds has other code. */
 export async function runSameCode(host: AppHost | undefined, own: Manifest): Promise<boolean> {
   const members = host === undefined ? [] : await describeMembers(host);
-  return members.every(
-    ([, code = own]) => String(code.sources) === String(own.sources) && code.version === own.version,
-  );
+  return members.every(([, code = own]) => isSameCode(code, own));
 }
 
 function parseDescription(bytes: Uint8Array): Description | undefined {
   try {
-    return (JSON.parse(textOf(bytes)) as Description | null) ?? undefined;
+    const code = JSON.parse(textOf(bytes)) as Description | null;
+    return Array.isArray(code?.sources) ? code : undefined;
   } catch {
     // Another kind of app describes itself in a format of its own.
     return undefined;

@@ -3,7 +3,7 @@ import { AppError, type AppHost, type MaybePromise, type RaftApp } from '@lolraf
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, migrating, versionPending } from '../errors.js';
-import { encodeInitialState } from '../machine/initial-state.js';
+import { encodeInitialState, type InitialState } from '../machine/initial-state.js';
 import type { Machine } from '../machine/machine.js';
 import {
   decodeRequest,
@@ -39,6 +39,7 @@ export class Requests {
   readonly #seed: string;
   /** Entries that this node has made itself. No client can write one. */
   readonly #ownEntries = new WeakSet<Uint8Array>();
+  #initialState: InitialState | null | undefined;
 
   /** @param date returns milliseconds since 1970. */
   constructor(machine: Machine, runner: Runner, date: () => number, seed = randomBytes(16).toString('base64url')) {
@@ -130,7 +131,8 @@ export class Requests {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
     if (init !== undefined) this.#machine.engine?.checkFirstEntry(this.#date());
-    const state = init && encodeInitialState(latest.app);
+    if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
+    const state = init && this.#initialState;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init, state }), input);
   }

@@ -68,9 +68,12 @@ export class Comparison {
     );
   }
 
-  /** Whether this replica may have acknowledged results that a peer's snapshot lacks. */
+  /** Whether this replica may have acknowledged results that a peer's snapshot or a replay lacks. */
   get mayLoseResults(): boolean {
-    return this.isDisputed || (this.divergence.finding?.support ?? 'majority') !== 'majority';
+    const { divergence, results } = this;
+    if (divergence.finding !== undefined) return divergence.finding.support !== 'majority';
+    // After `keep` or a new version, a dispute lasts until a majority agrees.
+    return divergence.warns('unique') || (results.disputedIn !== undefined && followsLeader(this.#deps));
   }
 
   get blocksApply(): boolean {

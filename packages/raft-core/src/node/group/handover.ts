@@ -46,9 +46,7 @@ export class Handover {
     }
     if (this.#wouldLoseTime) await this.#storeTime();
     await this.#transfer();
-    // After `keep` or a new version, a dispute lasts until a majority agrees.
-    const isDisputed = followsLeader(this.#deps) && comparison.results.disputedIn !== undefined;
-    if (!isFinal || snapshots === undefined || !(isDisputed || comparison.divergence.warns('unique'))) return;
+    if (!isFinal || snapshots === undefined || !comparison.mayLoseResults || comparison.refusal !== undefined) return;
     let isSettled = false;
     void snapshots.storeState().then(() => {
       isSettled = true;

@@ -10,6 +10,7 @@ import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
 import { divergedOwnerOf, dropDivergedState, saveDivergedState } from './diverged-state.js';
+import type { Job } from './job.js';
 import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { WriteThrottle } from './durable/write-throttle.js';
@@ -45,7 +46,7 @@ export class GroupSnapshots {
   /** The size of the durable state in each snapshot. The state may shrink before the snapshot is offered. */
   readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
-  #savingDiverged: { readonly stop: AbortController; readonly done: Promise<unknown> } | undefined;
+  #savingDiverged: Job<boolean> | undefined;
   #stopped = false;
 
   constructor(deps: SnapshotDeps, slots: Semaphore, overrides: Partial<CompactionOptions>) {

@@ -1,6 +1,6 @@
 /** Background work that can be aborted and awaited. */
-export interface Job {
+export interface Job<T = void> {
   readonly stop: AbortController;
   /** Never rejects. */
-  readonly done: Promise<void>;
+  readonly done: Promise<T>;
 }

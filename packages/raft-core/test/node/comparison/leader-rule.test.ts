@@ -263,19 +263,22 @@ describe("rule 23: the leader's results are the reference", () => {
       expect([await readLocally(first), await readLocally(late), appOf(first).sum]).to.deep.equal(['done', 'done', 51]);
     });
 
-    it('saves the state of a replica before it catches up from a snapshot', async () => {
-      const [leader, late] = await disputed();
-      cluster.cut(late.id);
-      await write(leader);
-      await end(leader.group.compact());
-      const allow = refuseSnapshots(late);
-      cluster.heal();
-      await cluster.clock.advance(8000);
-      expect(appOf(late).sum).to.equal(11);
-      allow();
-      await cluster.until('the snapshot', () => appOf(late).sum === 2);
-      expect(savedBy(late)).to.have.length(1);
-    });
+    for (const version of [undefined, 2])
+      it(`saves the state of a replica before it catches up from a snapshot${version ? ' in a new version' : ''}`, async () => {
+        const nodes = await disputed();
+        const [leader, late] = nodes;
+        if (version) for (const node of nodes) Object.assign(appOf(node), { version });
+        cluster.cut(late.id);
+        await write(leader);
+        await end(leader.group.compact());
+        const allow = refuseSnapshots(late);
+        cluster.heal();
+        await cluster.clock.advance(8000);
+        expect(appOf(late).sum).to.equal(11);
+        allow();
+        await cluster.until('the snapshot', () => appOf(late).sum === 2);
+        expect(savedBy(late)).to.have.length(1);
+      });
 
     it('needs only two results of an app that is known to read the clock', async () => {
       const nodes = await three(SAME);
