@@ -54,7 +54,7 @@ const consensusSyntax = [
 const globals = (names) => ['error', { globals: names, checkGlobalObject: true }];
 
 const forAllCode = `
-  no-var prefer-const prefer-rest-params prefer-spread no-array-constructor no-unused-expressions no-unused-vars
+  no-var prefer-const prefer-rest-params prefer-spread no-array-constructor no-unused-expressions
   typescript/ban-ts-comment typescript/no-this-alias typescript/triple-slash-reference`;
 // typescript-eslint's strict set. It lacks require-await: a port's method may have nothing to await.
 const forTypeScript = `
@@ -79,7 +79,7 @@ export default {
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['**/dist/', '**/reports/', '**/coverage/', '**/generated/', '.nx/', '**/fixtures/', '**/*.d.ts'],
-  rules: enable('', forAllCode),
+  rules: { ...enable('', forAllCode), 'no-unused-vars': ['error', { vars: 'all' }] },
   overrides: [
     {
       files: ['**/*.ts'],

@@ -15,7 +15,7 @@ if (built !== 0) process.exit(built);
 const folder = path.join(root, 'coverage');
 rmSync(folder, { recursive: true, force: true });
 const env = { ...process.env, NODE_V8_COVERAGE: path.join(folder, 'tmp') };
-const args = ['tools/bootstrap/test.mjs', '--tiers=test,system', 'packages', 'apps', 'examples'];
+const args = ['tools/bootstrap/test.mjs', '--tiers=test,system,release', 'packages', 'apps', 'examples'];
 const failed = spawnSync(process.execPath, args, { cwd: root, env, stdio: 'inherit' }).status !== 0;
 const c8 = createRequire(import.meta.url).resolve('c8/bin/c8.js');
 const { status } = spawnSync(process.execPath, [c8, 'report'], { cwd: root, stdio: 'inherit' });

@@ -92,7 +92,9 @@ function importVisitor(report) {
 }
 
 function projectOf(filename) {
-  const match = /^(.*[\\/](packages|apps|tools)[\\/]([^\\/]+))[\\/](.+)$/.exec(filename);
+  const match =
+    /^(.*[\\/](packages|apps|tools)[\\/]([^\\/]+))[\\/](.+)$/.exec(filename) ??
+    /^(.*[\\/]((examples)))[\\/](.+)$/.exec(filename);
   if (match === null) return undefined;
   const [, folder, group, name, file] = match;
   return { folder, group, name, isSource: /^src[\\/]/.test(file), file: file.replaceAll('\\', '/') };
@@ -150,6 +152,7 @@ const layering = {
         const target = packageName.slice(scope.length);
         if (target === name) return;
         if (/^[^/]+\/[^/]+\/(dist|src)(\/|$)/.test(specifier)) report('deep');
+        if (group === 'apps' && isSource && target === 'raft-testkit') return report('layer');
         if (group === 'packages') {
           const isAllowed = allowedFor(name).includes(target) || nodeOnly[`${name}/${project.file}`] === target;
           if (isSource && !isAllowed) return report('layer');

@@ -27,7 +27,9 @@ export function rowsOf(text) {
 /** `scale` is the fraction of each step that was run. `when` names the date and the machine. */
 function rowOf({ name, what, code, seconds, figures }, scale, when) {
   // A failure keeps its output, which may have the seed that reproduces it.
-  const result = code === 0 ? 'passed' : ['**failed**', ...figures].join('; ');
+  // A test is skipped if its outside program is missing.
+  const skipped = figures.join().match(/, [1-9]\d* skipped/)?.[0] ?? '';
+  const result = code === 0 ? `passed${skipped}` : ['**failed**', ...figures].join('; ');
   const cells = [`\`${name}\``, what, result, scale, seconds, when];
   return `| ${cells.map((cell) => String(cell).replaceAll('|', '\\|')).join(' | ')} |`;
 }

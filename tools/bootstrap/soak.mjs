@@ -247,7 +247,7 @@ function steps(scale) {
       resultLines: /sessions|waiters|keep-alives|\d+ seeds|passed,|FAILED/,
     },
     {
-      name: 'installs',
+      name: 'release',
       what: 'the release checks, and also every package manager with tarballs, and every npm with the git URL',
       command: npm('--tiers=release'),
       env: { LOL_ALL_INSTALLS: '1' },

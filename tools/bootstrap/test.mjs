@@ -77,6 +77,8 @@ if (jobs.some(needsSqlite)) await import('./build-sqlite.mjs');
 
 // One seed for the complete run, so that the summary can name it.
 if (process.env.LOL_SEED === 'fresh') process.env.LOL_SEED = String(randomInt(2 ** 31));
+// Some system tests and release checks try new cases in each run.
+if (jobs.some(({ files }) => tierOf(files[0]) !== 'test')) process.env.LOL_FRESH_SEED ??= String(randomInt(2 ** 30));
 const interrupt = new AbortController();
 setMaxListeners(0, interrupt.signal);
 for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'exit']) process.on(event, () => interrupt.abort());

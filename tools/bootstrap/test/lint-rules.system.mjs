@@ -55,6 +55,7 @@ describe('lint rules', () => {
 
   const cases = {
     layers: [
+      ['examples/test', `import '../../packages/raft-core/src/index.js';`, layering],
       ['raft-core/src', `import * as long from 'long';\nexport { long };`, layering],
       ['raft-core/src', `export * from '@lolraft/raft-wire';`, layering],
       ['raft-core/src', `export const wire = import('@lolraft/raft-wire');`, layering],
@@ -191,7 +192,7 @@ describe('lint rules', () => {
   for (const [title, list] of Object.entries(cases)) {
     describe(title, () => {
       for (const [where, code, rule] of list) {
-        const target = where.startsWith('apps/') ? where : `packages/${where}`;
+        const target = /^(apps|examples)\//.test(where) ? where : `packages/${where}`;
         const stem = target.endsWith('.ts') ? target.slice(0, -3) : `${target}/probe`;
         const file = `${stem}-${Object.keys(files).length}.ts`;
         files[file] = code;

@@ -24,6 +24,11 @@ describe('the report of a soak', () => {
     expect(report(names, [], 1, 'Wednesday', two)).to.equal(two);
   });
 
+  it('counts the tests that a step has skipped', () => {
+    const page = report(names, [result('first', 0, ['3 passed, 0 failed, 2 skipped'])], 1, 'Monday', '');
+    expect(rowsOf(page).get('first')).to.include('| passed, 2 skipped |');
+  });
+
   it('keeps the output of a failed step in one cell', () => {
     const page = report(names, [result('first', 1, ['seed 6', 'a | b'])], 1, 'Monday', '');
     expect(rowsOf(page).get('first')).to.include('| **failed**; seed 6; a \\| b |');

@@ -5,7 +5,7 @@ import { runExpensive } from '../src/expensive/run.js';
 
 describe('real processes under kills, pauses and cuts', () => {
   it('respond in full to the most expensive requests of each API, under a small heap', async () => {
-    const options = { seed: Math.floor(Date.now() / 1_000), seconds: 0, size: SMALL_SIZE, serve: [] };
+    const options = { seed: Number(process.env['LOL_FRESH_SEED'] ?? 1), seconds: 0, size: SMALL_SIZE, serve: [] };
     const log = (line: string): void => console.log(`      ${line}`);
     const [overWs, overGrpc] = await Promise.all([
       runExpensive({ ...options, nodes: 3, scheme: 'ws' }, log),

@@ -22,7 +22,7 @@ async function runLogged(options: RunOptions): ReturnType<typeof run> {
 
 describe('real processes under kills, pauses and cuts', () => {
   it('keep the guarantees of every call', async () => {
-    const seed = Math.floor(Date.now() / 1_000);
+    const seed = Number(process.env['LOL_FRESH_SEED'] ?? 1);
     const result = await runLogged({ ...DEFAULTS, seed, seconds: SECONDS });
     expect(result.faults).to.be.above(0);
     expect(result.checked).to.be.above(0);
@@ -32,7 +32,7 @@ describe('real processes under kills, pauses and cuts', () => {
   }).timeout((SECONDS + 120) * 1_000);
 
   it('keep the guarantees while shards are moved, split and merged', async () => {
-    const seed = Math.floor(Date.now() / 1_000);
+    const seed = Number(process.env['LOL_FRESH_SEED'] ?? 1);
     const result = await runLogged({
       ...SHARDED_DEFAULTS,
       seed,
