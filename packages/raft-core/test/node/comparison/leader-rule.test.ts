@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
+import { StorageFullError } from '../../../src/model/errors.js';
 import type { SnapshotNode } from '../../support/snapshot-cluster.js';
 import { bytes, SumApp } from '../../support/sum-app.js';
 import {
@@ -68,6 +69,16 @@ describe("rule 23: the leader's results are the reference", () => {
     appOf(odd).sum = 50;
     await write(leader);
     expect([alarmed(), sums()]).to.deep.equal([[`${odd.id} repairs`], [1, 1, 1]]);
+  });
+
+  it('deletes the saved state if the repair needs its space', async () => {
+    const [leader, odd] = await three(SAME);
+    odd.snapshots.before = (call) =>
+      call === 'create' && savedBy(odd).length > 0 ? Promise.reject(new StorageFullError('full')) : undefined;
+    appOf(odd).sum = 50;
+    await write(leader);
+    await cluster.until('the repair', () => repairs.length === 1);
+    expect([savedBy(odd), sums()]).to.deep.equal([[], [1, 1, 1]]);
   });
 
   it('stops two followers that agree against the leader, and overwrites nothing', async () => {
