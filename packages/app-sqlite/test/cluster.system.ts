@@ -104,7 +104,7 @@ describe('nodes with SQLite', function () {
 
   it('recover from the file of a killed node, also with a damaged index', async () => {
     await using old = await Cluster.of(1);
-    old.spawn('n1');
+    await old.spawn('n1');
     await using client = connect(sqlApp(ROWS), Object.values(old.members), { timeout: 60_000 });
     await client.commands.later({ now: ADD, then: 'SELECT 1' });
     await client.close();
@@ -145,7 +145,7 @@ describe('nodes with SQLite', function () {
     // The restart records a checkpoint, which refers to the file.
     await (await old.start('n1')).commands.sql(ADD);
     rmSync(old.path('n1', FILE));
-    await old.prints(/was deleted.*restore a backup.*still has the file open/);
+    await old.logged(/was deleted.*restore a backup.*still has the file open/);
     const links = readdirSync('/proc/self/fd').map((name) => `/proc/self/fd/${name}`);
     const targets = await Promise.all(links.map((link) => readlink(link).catch(() => 'closed')));
     for (const [name, suffix] of [
@@ -154,7 +154,7 @@ describe('nodes with SQLite', function () {
     ] as const)
       writeFileSync(old.path(name), readFileSync(links[targets.indexOf(old.path('n1', FILE) + suffix)]!));
     await old.start('n1');
-    await old.prints(/it is missing.*restore a backup/);
+    await old.logged(/it is missing.*restore a backup/);
     await backUpDatabase({ database: old.path('app.db'), to: old.path('backup'), sqlite: BINDING });
     await using cluster = await Cluster.of(1);
     const restored = await cluster.start('n1', { restore: old.path('backup') });
@@ -168,7 +168,7 @@ describe('nodes with SQLite', function () {
     expect(await failure(cluster.start('n1', {}, twice('0')))).to.match(/correct the schema.*UNIQUE/);
     const dated = await cluster.start('n1', {}, twice('CURRENT_DATE'));
     expect(await failure(dated.commands.sql(ADD))).to.match(/correct the schema.*UNIQUE/);
-    await cluster.prints(/correct the schema/);
+    await cluster.logged(/correct the schema/);
     expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[1]]);
   });
 
@@ -216,7 +216,7 @@ describe('nodes with SQLite', function () {
 
   it('apply each command once across kills', async () => {
     await using cluster = await Cluster.of(1);
-    cluster.spawn('n1');
+    await cluster.spawn('n1');
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     const ids: unknown[] = [];
     let isDone = false;
@@ -227,7 +227,7 @@ describe('nodes with SQLite', function () {
       const goal = ids.length + 500;
       await until(() => ids.length > goal, 'more writes');
       await cluster.stop('n1');
-      cluster.spawn('n1');
+      await cluster.spawn('n1');
     }
     isDone = true;
     await Promise.all(writers);
@@ -238,13 +238,13 @@ describe('nodes with SQLite', function () {
   it('stop at a write error that the command catches, and apply it after a restart', async function () {
     if (process.platform !== 'linux') this.skip();
     await using cluster = await Cluster.of(1);
-    cluster.spawn('n1', BINDING, ['prlimit', '--fsize=70000000', process.execPath]);
+    await cluster.spawn('n1', BINDING, ['prlimit', '--fsize=70000000', process.execPath]);
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     const write = Promise.allSettled([
       client.commands.attempt([`${numbers(500)} INSERT INTO t SELECT i, zeroblob(1e5) FROM n`]),
     ]);
-    await cluster.prints(/disk I\/O error/);
-    await cluster.prints(/not live/);
+    await cluster.logged(/disk I\/O error/);
+    await cluster.logged(/not live/);
     expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[500]]);
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
   });
@@ -270,7 +270,7 @@ describe('nodes with SQLite', function () {
     try {
       other.exec('BEGIN IMMEDIATE');
       expect(await client.commands.sql(ADD)).to.deep.equal([[2]]);
-      await cluster.prints(/holds the write lock.*close that program/);
+      await cluster.logged(/holds the write lock.*close that program/);
       expect(await failure(locked.raft.transferLeadership(locked.raft.id))).to.not.equal('no failure');
       // The majority now needs the locked node.
       await cluster.stop((leader() ?? nodes.find((node) => node !== locked))!.id);
@@ -278,7 +278,7 @@ describe('nodes with SQLite', function () {
     } finally {
       other.close();
     }
-    await cluster.prints(/is free again/);
+    await cluster.logged(/is free again/);
     expect(await locked.queries.read(COUNT)).to.deep.equal([[3]]);
   });
 
@@ -290,7 +290,7 @@ describe('nodes with SQLite', function () {
     try {
       other.exec('BEGIN IMMEDIATE');
       const write = failure(node.commands.sql(ADD));
-      await cluster.prints(/holds the write lock/);
+      await cluster.logged(/holds the write lock/);
       await cluster.stop('n1');
       await write;
     } finally {
@@ -302,12 +302,12 @@ describe('nodes with SQLite', function () {
 
   it('name an endless command, which raftctl then skips', async () => {
     await using cluster = await Cluster.of(1);
-    cluster.spawn('n1');
+    await cluster.spawn('n1');
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);
     const endless = failure(client.commands.sql(`${numbers(1e18)} INSERT INTO t (v) SELECT count(*) FROM n`));
     const blocked = /the entry at index (\d+) has blocked/;
-    await cluster.prints(blocked);
+    await cluster.logged(blocked);
     await cluster.stop('n1');
     await client.close();
     await endless;

@@ -34,10 +34,10 @@ describe('node:sqlite', function () {
 
   it('beside better-sqlite3 is reported as a mix', async () => {
     await using cluster = await Cluster.of(2);
-    cluster.spawn('n2', 'node:sqlite', [await nodeOf(24)]);
+    await cluster.spawn('n2', 'node:sqlite', [await nodeOf(24)]);
     const node = await cluster.start('n1');
     await node.commands.sql('INSERT INTO t (v) VALUES (random())');
-    await cluster.prints(/(different builds of SQLite[^]*){2}/);
+    await cluster.logged(/(different builds of SQLite[^]*){2}/);
     const { sqlite } = await node.status();
     expect(sqlite?.['n1']).to.match(/^better-sqlite3, SQLite 3\.\S+, options \w+$/);
     expect(sqlite?.['n2']).to.match(/^node:sqlite/);

@@ -1,4 +1,3 @@
-import path from 'node:path';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { defineApp, start } from '../src/index.js';
@@ -16,12 +15,7 @@ describe('a node whose replay differs', () => {
   const nodes = testNodes();
   async function run(fee: number, repair = true) {
     nodes.lines = [];
-    const node = await start({
-      ...{ id: 'n1', members: { n1: 'ws://127.0.0.1:0' }, app: bankWith(fee), folder: path.join(nodes.folder, 'n1') },
-      ...{ consensus: { repair }, endOnSignals: false, log: (line: string) => void nodes.lines.push(line) },
-    });
-    nodes.started.push(node);
-    return node;
+    return nodes.adopt(await start({ ...nodes.options('n1'), app: bankWith(fee), consensus: { repair } }));
   }
 
   it('keeps the new results for good by a snapshot without repair', async () => {

@@ -44,11 +44,7 @@ describe('replay', () => {
 
   /** A running node that has applied four commands. */
   async function used(options: object = {}): Promise<DeclaredNode<typeof bank>> {
-    const node = await start({
-      ...{ id: 'n1', members: { n1: 'ws://127.0.0.1:0' }, app: bank, folder: folder() },
-      ...{ endOnSignals: false, log: () => undefined, ...options },
-    });
-    nodes.started.push(node);
+    const node = nodes.adopt(await start({ ...nodes.options('n1'), app: bank, ...options }));
     await node.commands.add(10);
     await node.commands.note('hello');
     await node.commands.add(20);

@@ -2,6 +2,7 @@ export { numberIn, parseOptionsOnly, type Range, UsageError } from './arguments.
 export { blockLoop } from './block-loop.js';
 export { diskWarning, makeDataFolder } from './data-folder.js';
 export { compileGo } from './go-program.js';
+export { LocalCluster } from './local-cluster.js';
 export { freePort, freePortRange, freePorts, isListening, privateLoopback } from './ports.js';
 export { type Command, ProcessCluster, type ProcessNode } from './process-cluster.js';
 export { quickModules } from './quick-modules.js';

@@ -1,11 +1,7 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
+import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { freePorts, until } from '@lolraft/tool-process-kit';
+import { type Command, LocalCluster, ProcessCluster } from '@lolraft/tool-process-kit';
 import { type DeclaredApp, type DeclaredNode, type NodeOptions, start } from 'lolraft';
 import { ROWS, type SqlApp, sqlApp } from './app.js';
 import { BINDING, ROOT } from './binding.js';
@@ -21,20 +17,18 @@ export function failure(promise: Promise<unknown>): Promise<string> {
 }
 
 /** Nodes with real sockets and files, in this process or in their own. */
-export class Cluster implements AsyncDisposable {
-  readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
-  readonly members: Record<string, string> = {};
-  output = '';
-  readonly #stops = new Map<string, () => Promise<unknown>>();
+export class Cluster extends LocalCluster {
+  readonly #servers = new ProcessCluster();
 
   static async of(count: number): Promise<Cluster> {
     const cluster = new Cluster();
-    for (const [i, port] of (await freePorts(count)).entries()) cluster.members[`n${i + 1}`] = `ws://127.0.0.1:${port}`;
+    const { nodes } = await cluster.#servers.add(...Array.from({ length: count }, (_, i) => `n${i + 1}`));
+    cluster.members = Object.fromEntries(nodes.map(({ id, address }) => [id, address]));
     return cluster;
   }
 
-  path(id: string, ...names: string[]): string {
-    return path.join(this.folder, id, ...names);
+  override get output(): string {
+    return [super.output, ...this.#servers.nodes.map(({ id }) => this.#servers.log(id))].join('\n');
   }
 
   async start(
@@ -43,43 +37,19 @@ export class Cluster implements AsyncDisposable {
     app: DeclaredApp = sqlApp(ROWS),
   ): Promise<DeclaredNode<SqlApp>> {
     await this.stop(id);
-    const log = (line: string): void => void (this.output += `${line}\n`);
-    const node = await start({ ...this.#options(id), log, endOnSignals: false, app: app as SqlApp, ...options });
-    this.#stops.set(id, () => node.close());
-    return node;
+    return this.adopt(await start({ ...this.options(id), sqlite: BINDING, app: app as SqlApp, ...options }));
   }
 
   /** `stop` kills such a node. @param command ends with the path of Node. */
-  spawn(id: string, sqlite = BINDING, [program = '', ...args]: readonly string[] = [process.execPath]): ChildProcess {
+  async spawn(id: string, sqlite = BINDING, command: Command = [process.execPath]): Promise<void> {
     const server = fileURLToPath(new URL('server.js', import.meta.url));
-    const child = spawn(program, [...args, server, JSON.stringify({ ...this.#options(id), sqlite })]);
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (this.output += String(chunk)));
-    const exit = once(child, 'exit');
-    this.#stops.set(id, () => {
-      child.kill('SIGKILL');
-      return exit;
-    });
-    return child;
+    const options = { id, members: this.members, folder: this.path(id), sqlite };
+    const child = await this.#servers.launch(id, [...command, server, JSON.stringify(options)]);
+    this.adopt({ id, close: () => child.stop('SIGKILL') });
   }
 
-  async stop(id: string): Promise<void> {
-    await this.#stops.get(id)?.();
-    this.#stops.delete(id);
-  }
-
-  async prints(pattern: RegExp): Promise<void> {
-    await until(
-      () => pattern.test(this.output),
-      () => `${String(pattern)} is in: ${this.output}`,
-    );
-  }
-
-  #options(id: string): Omit<NodeOptions, 'cluster'> {
-    return { id, members: this.members, folder: this.path(id), sqlite: BINDING };
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#stops.keys()].map((id) => this.stop(id)));
-    rmSync(this.folder, { recursive: true });
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await super[Symbol.asyncDispose]();
+    await this.#servers[Symbol.asyncDispose]();
   }
 }

@@ -1,4 +1,3 @@
-import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { classApp, connect, defineApp, start, Table } from '../../src/index.js';
@@ -190,11 +189,8 @@ describe('the second deploy', function () {
 describe('a class app becomes a declared app', () => {
   async function startClass(service: Service<typeof afterClass>, id: string) {
     await service.stop(id);
-    const { members } = service;
-    const folder = path.join(service.folder, id);
-    const log = (line: string) => void service.lines.push(line);
-    const node = await start({ id, cluster: 'bank', members, folder, log, app: new Bank(), endOnSignals: false });
-    service.nodes.set(id, node as never);
+    const node = await start({ ...service.options(id), cluster: 'bank', app: new Bank() });
+    service.adopt(node as never);
   }
 
   it('node by node, with rollback possible until the last node', async () => {
