@@ -2,11 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { AppFailedError, jsonCodec, RaftError, RaftNode } from '@lolraft/raft-core';
 import { MemoryNetwork, refusal } from '@lolraft/raft-testkit';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { RocksStorage } from '@lolraft/storage-rocksdb';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { AppBridge, keepNode, type BridgedApp, type KeptNode } from '../src/index.js';
@@ -27,10 +29,8 @@ interface CounterRequest {
 const codec = jsonCodec<Add, number, CounterRequest, number>();
 type Counters = RaftNode<Add, number, CounterRequest, number>;
 
-/** The interval for retrying unapplied calls and polling conditions, in milliseconds. */
+/** The interval for retrying unapplied calls, in milliseconds. */
 const PAUSE = 10;
-
-const pause = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, PAUSE));
 
 /** A node, its bridge and its app. */
 class Member {
@@ -100,13 +100,7 @@ describe('an app in Python', function () {
     if (folder !== undefined) await rm(folder, { recursive: true, force: true });
   });
 
-  async function until(what: string, condition: () => boolean): Promise<void> {
-    for (const end = performance.now() + 120_000; !condition(); await pause()) {
-      if (performance.now() <= end) continue;
-      throw new Error([`timed out: ${what}`, ...members.map((member) => member.describe())].join('\n'));
-    }
-  }
-
+  const withHistory = (what: string) => () => [what, ...members.map((member) => member.describe())].join('\n');
   const add = (index: number, name: string, by = 1) => command(index, JSON.stringify({ name, add: by }));
   const query = (app: BridgedApp, name: string) =>
     Promise.resolve(app.query(Buffer.from(JSON.stringify({ name })))).then(text);
@@ -223,7 +217,7 @@ describe('an app in Python', function () {
     let lastIndex = 0;
     async function write(name: string): Promise<void> {
       for (;;) {
-        await until('there is a leader', () => leader() !== undefined);
+        await until(() => leader() !== undefined, withHistory('there is a leader'));
         try {
           const { index } = await leader()!.node!.write({ name, add: 1 }, { timeout: 20_000 });
           acknowledged++;
@@ -235,7 +229,7 @@ describe('an app in Python', function () {
             unknown++;
             return;
           }
-          await pause();
+          await setTimeout(PAUSE);
         }
       }
     }
@@ -265,7 +259,10 @@ describe('an app in Python', function () {
     process.kill(first.pid, 'SIGKILL');
     await first.app!.ended;
     await writing;
-    await until('the node is started again', () => first.kept!.starts > starts && first.node !== undefined);
+    await until(
+      () => first.kept!.starts > starts && first.node !== undefined,
+      withHistory('the node is started again'),
+    );
     await agree();
 
     // A hung app is detected, killed and replaced.
@@ -273,7 +270,10 @@ describe('an app in Python', function () {
     const before = second.kept!.starts;
     process.kill(second.pid, 'SIGSTOP');
     await writeAll();
-    await until('the node is started again', () => second.kept!.starts > before && second.node !== undefined);
+    await until(
+      () => second.kept!.starts > before && second.node !== undefined,
+      withHistory('the node is started again'),
+    );
     await agree();
 
     // Every acknowledged write is applied exactly once, and one with an unknown outcome at most once.

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { runTests } from '../src/test-run.js';
@@ -16,10 +16,6 @@ const run = async (...names: string[]) =>
     // Only a hanging test reaches this timeout.
     10_000,
   );
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await pause(20);
-}
 
 function isAlive(pid: number): boolean {
   try {
@@ -66,11 +62,11 @@ describe('a run of tests', () => {
       stdio: 'ignore',
     });
     try {
-      await until(() => existsSync(file));
+      await until(() => existsSync(file), 'the test has started');
       const pid = Number(readFileSync(file, 'utf8'));
       expect(isAlive(pid)).to.equal(true);
       runner.kill('SIGKILL');
-      await until(() => !isAlive(pid));
+      await until(() => !isAlive(pid), 'the test has ended');
     } finally {
       runner.kill('SIGKILL');
       rmSync(folder, { recursive: true });
