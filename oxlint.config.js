@@ -63,14 +63,14 @@ const forTypeScript = `
   no-extraneous-class no-floating-promises no-for-in-array no-generated-empty-object-type no-implied-eval
   no-invalid-void-type no-meaningless-void-operator no-misused-new no-misused-promises no-misused-spread
   no-mixed-enums no-namespace no-non-null-asserted-nullish-coalescing no-non-null-asserted-optional-chain
-  no-non-null-assertion no-redundant-type-constituents no-require-imports no-this-alias
+  no-non-null-assertion no-redundant-type-constituents no-require-imports
   no-unnecessary-boolean-literal-compare no-unnecessary-template-expression no-unnecessary-type-arguments
   no-unnecessary-type-assertion no-unnecessary-type-constraint no-unnecessary-type-conversion no-unsafe-argument
   no-unsafe-assignment no-unsafe-call no-unsafe-class-instance-assignment no-unsafe-declaration-merging
   no-unsafe-enum-assignment no-unsafe-enum-comparison no-unsafe-function-type no-unsafe-member-access no-unsafe-return
   no-unsafe-unary-minus no-useless-default-assignment no-wrapper-object-types only-throw-error prefer-as-const
   prefer-literal-enum-member prefer-namespace-keyword prefer-promise-reject-errors prefer-reduce-type-parameter
-  prefer-return-this-type related-getter-setter-pairs triple-slash-reference unbound-method unified-signatures
+  prefer-return-this-type related-getter-setter-pairs unbound-method unified-signatures
   use-unknown-in-catch-callback-variable consistent-type-exports`;
 
 export default {
