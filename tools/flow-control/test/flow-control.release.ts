@@ -75,7 +75,7 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     const before = await cluster.report(leader, true);
     const [stopped, other] = cluster.ids.filter((id) => id !== leader) as [string, string];
     // Its sockets stay open, and nobody reads them.
-    cluster.signal(stopped, 'SIGSTOP');
+    cluster.node(stopped).process!.pause();
     await fill(cluster, leader, STALLED_MIB, MIB);
     await allApplied(cluster, [leader, other]);
     let after = await cluster.report(leader, true);
@@ -90,7 +90,7 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     console.log(
       `      ${STALLED_MIB} MiB were written past it: the leader grew by ${((after.memory - before.memory) / MIB).toFixed(0)} MiB`,
     );
-    cluster.signal(stopped, 'SIGCONT');
+    cluster.node(stopped).process!.resume();
     await allApplied(cluster);
     expect((await cluster.report(leader)).term).to.equal(before.term);
   });
@@ -100,13 +100,14 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
     await cluster.leader();
     await fill(cluster, 'n1', 1, MIB);
     await cluster.stop('n1');
-    cluster.start('n1');
+    await cluster.start('n1');
     await cluster.leader();
     await allApplied(cluster);
     const small = await cluster.report('n1');
     await fill(cluster, 'n1', LOG_MIB, MIB);
     await cluster.stop('n1');
-    cluster.start('n1', ['--max-old-space-size=64']);
+    const [program, ...args] = cluster.node('n1').command!;
+    await cluster.start('n1', [program, '--max-old-space-size=64', ...args]);
     await cluster.leader();
     await allApplied(cluster);
     const large = await cluster.report('n1');

@@ -1,93 +1,47 @@
 import type { ClientConnection, ConsensusOptions, GroupId, HostLimits } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import type { FlowNodeOptions, FlowReport, FlowReportRequest } from './flow-node.js';
-import { ends, freePort, quickProgram, until } from '@lolraft/tool-process-kit';
+import type { FlowNodeOptions, FlowReport } from './flow-node.js';
+import { ends, ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
 
 const PROGRAM = await quickProgram(new URL('flow-node.js', import.meta.url));
 const GROUP = 'main' as GroupId;
 
 /** Nodes in separate processes, with client calls to them. */
-export class FlowCluster {
-  readonly ids: readonly string[];
-  readonly #root: string;
-  readonly #limits: Partial<HostLimits>;
-  readonly #consensus: Partial<ConsensusOptions>;
-  readonly #members: readonly { readonly id: string; readonly address: string }[];
-  readonly #processes = new Map<string, ChildProcess>();
+export class FlowCluster extends ProcessCluster {
   readonly #clients = new Map<string, ClientConnection>();
-
-  private constructor(
-    root: string,
-    members: readonly { readonly id: string; readonly address: string }[],
-    limits: Partial<HostLimits>,
-    consensus: Partial<ConsensusOptions>,
-  ) {
-    this.#root = root;
-    this.#members = members;
-    this.#limits = limits;
-    this.#consensus = consensus;
-    this.ids = members.map(({ id }) => id);
-  }
 
   static async start(
     ids: readonly string[],
     limits: Partial<HostLimits> = {},
     consensus: Partial<ConsensusOptions> = {},
   ): Promise<FlowCluster> {
-    const members: { id: string; address: string }[] = [];
-    for (const id of ids) members.push({ id, address: `ws://127.0.0.1:${await freePort()}` });
-    const cluster = new FlowCluster(await mkdtemp(path.join(tmpdir(), 'lol-flow-')), members, limits, consensus);
-    for (const id of ids) cluster.start(id);
-    return cluster;
+    const cluster = await new FlowCluster().add(...ids);
+    const members = cluster.nodes.map(({ id, address }) => ({ id, address }));
+    return cluster.startAll(({ id, dataDir: folder, httpPort }) => {
+      const options: FlowNodeOptions = { id, folder, httpPort, members, limits, consensus };
+      return [process.execPath, '--expose-gc', PROGRAM, JSON.stringify(options)];
+    });
   }
 
-  start(id: string, execArgv: readonly string[] = []): void {
-    const options: FlowNodeOptions = {
-      id,
-      folder: path.join(this.#root, id),
-      members: this.#members,
-      limits: this.#limits,
-      consensus: this.#consensus,
-    };
-    this.#processes.set(
-      id,
-      fork(PROGRAM, [JSON.stringify(options)], { execArgv: ['--expose-gc', ...execArgv], serialization: 'advanced' }),
-    );
+  get ids(): string[] {
+    return this.nodes.map(({ id }) => id);
   }
 
-  #process(id: string): ChildProcess {
-    const process = this.#processes.get(id);
-    if (process === undefined) throw new Error(`${id} does not run`);
-    return process;
-  }
-
-  signal(id: string, signal: NodeJS.Signals): void {
-    this.#process(id).kill(signal);
-  }
-
+  /** Unlike `terminate`, fails if the process does not end by itself once its host has closed. */
   async stop(id: string): Promise<void> {
-    const process = this.#process(id);
     await this.#clients.get(id)?.close();
     this.#clients.delete(id);
-    this.#processes.delete(id);
-    const gone = once(process, 'exit');
-    process.kill('SIGCONT');
-    if (process.connected) process.disconnect();
-    await ends(gone, `${id} ends`, 30_000);
+    const server = this.node(id).process!;
+    server.check();
+    server.resume();
+    server.kill('SIGTERM');
+    await ends(server.exited, `${id} ends`, 30_000);
   }
 
   /** @param collected Whether to run a garbage collection first, which is slow. */
   async report(id: string, collected = false): Promise<FlowReport> {
-    const process = this.#process(id);
-    const response = once(process, 'message');
-    process.send({ type: 'report', collected } satisfies FlowReportRequest);
-    const [report] = (await ends(response, `${id} reports`, 60_000)) as [FlowReport];
-    return report;
+    const url = `http://127.0.0.1:${this.node(id).httpPort}/${collected ? 'collected' : ''}`;
+    return (await (await ends(fetch(url), `${id} reports`, 60_000)).json()) as FlowReport;
   }
 
   reports(ids = this.ids): Promise<FlowReport[]> {
@@ -95,25 +49,18 @@ export class FlowCluster {
   }
 
   /** The leader that all of `ids` follow. */
-  async leader(ids = this.ids): Promise<string> {
-    let leader: string | undefined;
-    await until(
-      async () => {
-        const [first, ...rest] = await this.reports(ids);
-        leader = first?.leader;
-        return leader !== undefined && rest.every((each) => each.leader === leader && each.term === first?.term);
-      },
-      'a leader that all follow',
-      60_000,
-    );
-    return leader as string;
+  leader(ids = this.ids): Promise<string> {
+    const agreed = async () => {
+      const [first, ...rest] = await this.reports(ids);
+      return rest.every(({ leader, term }) => leader === first?.leader && term === first?.term) && first?.leader;
+    };
+    return until(agreed, 'a leader that all follow', 60_000);
   }
 
   async #client(id: string): Promise<ClientConnection> {
     const known = this.#clients.get(id);
     if (known !== undefined) return known;
-    const address = this.#members.find((member) => member.id === id)?.address ?? '';
-    const client = await new WsClientTransport().connect(address);
+    const client = await new WsClientTransport().connect(this.node(id).address);
     this.#clients.set(id, client);
     void client.closed.then(() => this.#clients.delete(id));
     return client;
@@ -124,8 +71,7 @@ export class FlowCluster {
     await client.call({ type: 'write', group: GROUP, session: 0, sequence: 0, window: 0, payload }, { timeout });
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#processes.keys()].map((id) => this.stop(id)));
-    await rm(this.#root, { recursive: true, force: true });
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.ids.map((id) => this.stop(id))).finally(() => super[Symbol.asyncDispose]());
   }
 }

@@ -1,4 +1,5 @@
-// A node in a process of its own, over WebSockets and RocksDB; see flow-control.release.ts. Ends with its parent.
+// A node in a process of its own, over WebSockets and RocksDB; see flow-control.release.ts.
+import { createServer } from 'node:http';
 import {
   type AppliedCommand,
   type ConsensusOptions,
@@ -13,15 +14,11 @@ import { WsTransport } from '@lolraft/transport-ws';
 export interface FlowNodeOptions {
   readonly id: string;
   readonly folder: string;
+  /** Serves reports. For the path `/collected`, the node runs a garbage collection first. */
+  readonly httpPort: number;
   readonly members: readonly { readonly id: string; readonly address: string }[];
   readonly limits: Partial<HostLimits>;
   readonly consensus: Partial<ConsensusOptions>;
-}
-
-/** Requests a report. With `collected`, the node runs a garbage collection first. */
-export interface FlowReportRequest {
-  readonly type: 'report';
-  readonly collected: boolean;
 }
 
 export interface FlowReport {
@@ -60,7 +57,7 @@ class Slow implements RaftApp {
   }
 }
 
-const { id, folder, members, limits, consensus } = JSON.parse(process.argv[2] ?? '') as FlowNodeOptions;
+const { id, folder, httpPort, members, limits, consensus } = JSON.parse(process.argv[2] ?? '') as FlowNodeOptions;
 const own = members.find((member) => member.id === id);
 const host = await RaftHost.start({
   id,
@@ -99,7 +96,10 @@ function report(collected: boolean): FlowReport {
   };
 }
 
-process.on('message', ({ collected }: FlowReportRequest) => {
-  if (process.connected) process.send?.(report(collected));
-});
-process.on('disconnect', () => void host.close());
+// Without keep-alive, because an idle connection may time out while the process is paused.
+createServer(({ url }, response) => {
+  response.setHeader('connection', 'close').end(JSON.stringify(report(url === '/collected')));
+})
+  .listen(httpPort, '127.0.0.1', () => console.log('{"msg":"ready"}'))
+  .unref();
+process.once('SIGTERM', () => void host.close());
