@@ -20,9 +20,9 @@ function someBuild({ release, fault, random }: Run): Build {
 export async function restart(run: Run, node: Node, build: Build): Promise<void> {
   const { id, group, host } = node;
   const { cluster } = run;
-  const isDisputed = group.consensusState.appliedIndex >= (cluster.ledger.disputedAt ?? Infinity) && !run.hasKept;
+  const { appliedIndex } = group.status();
+  const isDisputed = appliedIndex >= (cluster.ledger.disputedAt ?? Infinity) && !run.hasKept;
   const rows = isDisputed && group.status().divergence !== undefined ? await run.read(node) : undefined;
-  const { copiedAt } = group.consensusState;
   run.log(`${id} restarts with ${JSON.stringify(build)}`);
   await host.shutdown();
   await cluster.restart(id, build);
@@ -30,7 +30,9 @@ export async function restart(run: Run, node: Node, build: Build): Promise<void>
   await waitFor(run.clock, 10);
   const next = cluster.node(id);
   const prices = new Map(((await run.read(next)) ?? rows).map(([booking, price]) => [booking, price]));
-  if (next.group.consensusState.copiedAt === copiedAt && rows.some(([booking, price]) => prices.get(booking) !== price))
+  // The node may have caught up from a peer's snapshot, which it can record before the first read.
+  const isCopy = (next.group.consensusState.copiedAt ?? 0) > appliedIndex;
+  if (!isCopy && rows.some(([booking, price]) => prices.get(booking) !== price))
     throw new Violation(`lost state: the restart of ${id} in a dispute has changed its rows`);
 }
 

@@ -8,6 +8,10 @@ describe('the simulator of apps', () => {
       expect((await simulate({ seed, inSqlite: false })).failure, `seed ${seed}`).to.equal(undefined);
   });
 
+  it('passes a restart in a dispute during the install of a snapshot', async () => {
+    expect((await simulate({ seed: 10_478, inSqlite: false })).failure).to.equal(undefined);
+  });
+
   it('repeats a seed exactly', async () => {
     const options = { seed: 7, inSqlite: false, fault: 'price' } as const;
     expect(await simulate(options)).to.deep.equal(await simulate(options));
