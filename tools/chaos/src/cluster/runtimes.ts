@@ -79,6 +79,9 @@ async function fetchEngine(major: number): Promise<Executable> {
   return { name: `Node ${version}`, file };
 }
 
+/** What tests use of an older commit, which may lack the last two. */
+const PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'packages/lolraft', 'packages/app-sqlite'];
+
 /** The build takes minutes, so it stays in the folder for temporary files. */
 async function buildCommit(commit: string): Promise<Executable> {
   const { stdout } = await exec('git', ['rev-parse', '--verify', `${commit}^{commit}`], { cwd: REPO });
@@ -94,6 +97,7 @@ async function buildCommit(commit: string): Promise<Executable> {
     writeFileSync(installed, '');
   }
   // The compiler skips what it has built before.
-  await exec('npm', ['exec', '--', 'tsc', '-b', 'apps/kvs', 'apps/lock', 'apps/raftctl'], { cwd });
+  const projects = PROJECTS.filter((project) => existsSync(path.join(cwd, project)));
+  await exec('npm', ['exec', '--', 'tsc', '-b', ...projects], { cwd });
   return { name: `build ${hash.slice(0, 7)}`, file: path.join(cwd, KVS) };
 }
