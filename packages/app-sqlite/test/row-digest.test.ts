@@ -23,6 +23,20 @@ describe('the digest of the rows that a command changes', () => {
     expect(digests.reduce((sum, each) => sum! ^ each!)).to.equal(-110724473);
   });
 
+  it('is the same if a failed write makes its batch repeat, and so are rows and tasks', async () => {
+    const calls = Array.from({ length: 40 }, (_, i) => {
+      const insert = `INSERT INTO t VALUES (${i}, random());`;
+      return ['later', { now: insert.repeat(i % 7 === 6 ? 2 : 1), then: 'SELECT 1' }] as const;
+    });
+    await using single = new TestReplica(sqlApp(ROWS));
+    await using batched = new TestReplica(sqlApp(ROWS));
+    const digests = [];
+    for (const [name, input] of calls) digests.push(await digestOf(single, input, name));
+    expect(await batched.batch(...calls)).to.include('SQLITE_CONSTRAINT');
+    expect(calls.map((_, i) => batched.replica.app.comparison!.changesOf!(i + 1))).to.deep.equal(digests);
+    expect([batched.responses, await batched.state()]).to.deep.equal([single.responses, await single.state()]);
+  });
+
   it('covers updates and deletes, and nothing that was undone', async () => {
     await using replica = new TestReplica(sqlApp(ROWS));
     const direct = await digestOf(replica, 'INSERT INTO t VALUES (1, 2)');

@@ -34,6 +34,11 @@ export class TransactionLost extends Error {
   }
 }
 
+/** A command without a savepoint has written and failed, so its transaction must be repeated. */
+export class SavepointNeeded extends Error {
+  readonly code = 'SAVEPOINT_NEEDED';
+}
+
 /** What a file needs that other connections use too. */
 interface SharedFile {
   readonly reads: { readonly add: WorkerRead };
@@ -41,7 +46,7 @@ interface SharedFile {
   begin(): void;
 }
 
-/** Runs the app's functions on the connection that writes. Commands share a transaction, each in a savepoint. */
+/** Runs the app's functions on the connection that writes. Commands share a transaction. */
 export class Writer {
   readonly connection: Connection;
   /** Such keys are checked only by COMMIT, so each command needs a transaction of its own. */
@@ -100,12 +105,14 @@ export class Writer {
     return this.#database.rowDigest >>> 0;
   }
 
-  begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {
+  /** @param mayRepeat whether the caller handles `SavepointNeeded`. */
+  begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment, mayRepeat = false): StateTransaction {
     const { connection } = this;
     const state = this.#stateOf(app);
     if (mode === 'write') this.open();
     const call = this.#enter(mode, environment);
-    if (mode === 'write') connection.run('SAVEPOINT _lol_command');
+    const hasSavepoint = mode === 'write' && (!mayRepeat || this.#hasVirtualTables);
+    if (hasSavepoint) connection.run('SAVEPOINT _lol_command');
     let isKept = false;
     return {
       state,
@@ -123,7 +130,8 @@ export class Writer {
         if (mode === 'read') this.rollBack();
         if (call.failure !== undefined)
           throw call.failure instanceof AppError ? new TransactionLost(call.failure) : call.failure;
-        if (mode === 'read') return;
+        if (!hasSavepoint && !isKept && call.hasWritten === true) throw new SavepointNeeded();
+        if (!hasSavepoint) return;
         if (!isKept) {
           connection.run('ROLLBACK TO _lol_command');
           this.#database.rowDigest = 0;

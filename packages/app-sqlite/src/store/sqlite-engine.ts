@@ -27,7 +27,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection } from '../sql/binding.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
-import { TransactionLost, Writer } from '../sql/writer.js';
+import { SavepointNeeded, TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
@@ -43,6 +43,8 @@ const SLOW_CALL = 100;
 const SLOW_LOG_INTERVAL = 10_000;
 /** Milliseconds for which a transaction waits for a free descriptor. */
 const DESCRIPTOR_TIMEOUT = 10_000;
+/** A savepoint takes an eighth of a simple command's time. Only this many entries after a failed write get one. */
+const SAVEPOINT_ENTRIES = 10_000;
 
 interface Batch {
   readonly commands: readonly AppliedCommand[];
@@ -73,6 +75,10 @@ export class SqliteEngine implements Engine {
   #recordedIndex: number | undefined;
   /** Set while a command that has lost its own transaction is applied again, to fail without running. */
   #knownFailure: AppError | undefined;
+  /** The index up to which commands get savepoints. */
+  #savepointsUntil = 0;
+  /** Whether the running command needs no savepoint, because its transaction can be repeated. */
+  #mayRepeat = false;
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
@@ -252,6 +258,7 @@ export class SqliteEngine implements Engine {
         commands.push(command);
         store.file?.applying.fill(command.index);
         this.#changes.set(command.index, 0);
+        this.#mayRepeat = !isAlone && commands.length > 1 && command.index > this.#savepointsUntil;
         responses.push(machine.apply(command));
         // A migration may follow a pause, and must begin its own transaction.
         if (isAlone || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
@@ -265,7 +272,9 @@ export class SqliteEngine implements Engine {
     } catch (error) {
       const cause = error instanceof AppFailedError ? error.cause : error;
       const isLost = cause instanceof TransactionLost && this.#knownFailure === undefined;
-      if (!isLost && !(mayWait && waitsForDescriptor(batch, cause)))
+      const needsSavepoint = cause instanceof SavepointNeeded;
+      if (needsSavepoint) this.#savepointsUntil = (commands.at(-1)?.index ?? 0) + SAVEPOINT_ENTRIES;
+      else if (!isLost && !(mayWait && waitsForDescriptor(batch, cause)))
         throw new AppFailedError(commands.at(-1)?.index ?? 0, store.fail(cause));
       store.writer.rollBack();
       for (const [id, old] of journal) {
@@ -275,7 +284,7 @@ export class SqliteEngine implements Engine {
       }
       // If this entry has created the database, that is committed already.
       machine.resume({ ...meta, manifest: meta.manifest ?? machine.meta.manifest }, tasks);
-      if (!isLost) return false;
+      if (!isLost) return needsSavepoint;
       batch.isOneByOne = true;
       if (commands.length === 1) this.#knownFailure = cause.response;
     } finally {
@@ -310,7 +319,7 @@ export class SqliteEngine implements Engine {
   begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction {
     if (mode === 'write' && this.#knownFailure !== undefined) return failing(this.#knownFailure);
     if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
-    const transaction = this.#store.writer.begin(app, mode, environment);
+    const transaction = this.#store.writer.begin(app, mode, environment, this.#mayRepeat);
     const startedAt = performance.now();
     return {
       state: transaction.state,

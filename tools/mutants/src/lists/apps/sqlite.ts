@@ -12,6 +12,13 @@ export const SQLITE: readonly Mutant[] = [
     'let isKept = true;',
   ),
   one(
+    'sqlite-a-failure-without-a-savepoint-stays',
+    'a command is atomic',
+    'sql/writer',
+    'throw new SavepointNeeded()',
+    'return',
+  ),
+  one(
     'sqlite-deferred-keys-share-a-transaction',
     'replicas apply alike',
     'sql/writer',

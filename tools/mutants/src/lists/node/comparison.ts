@@ -164,7 +164,7 @@ export const COMPARISON: readonly Mutant[] = [
     "if (warning === 'unique') void this.#deps.snapshots?.storeState();",
     '',
   ),
-  core('a-shutdown-loses-a-unique-state', RULE, 'node/group/handover', "warns('unique')", "warns('outvoted')"),
+  core('a-shutdown-loses-a-unique-state', RULE, 'node/comparison/comparison', "warns('unique')", "warns('outvoted')"),
   core(
     'a-replay-replaces-the-saved-state',
     RULE,
