@@ -4,7 +4,7 @@ import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
 import { hasDatabase } from './state/database.js';
-import { storeState } from './state/transaction.js';
+import { storeState } from './state/stored-state.js';
 
 /** One version of an app, with the link to the version before it. */
 export interface Version {

@@ -12,7 +12,8 @@ export type {
   QueryContext,
   StateOf,
 } from './declaration.js';
-export { Table, type Range } from './state/table.js';
+export type { Range } from './state/cursor.js';
+export { Table } from './state/table.js';
 export type { Key } from './state/keys.js';
 export { AppError } from '@lolraft/raft-core';
 

@@ -15,7 +15,8 @@ export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
-export { digestOf } from './state/transaction.js';
+export { digestOf } from './state/stored-state.js';
+export { Transaction } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/app-sqlite.
 export type {
@@ -29,7 +30,7 @@ export type {
   RunningQuery,
   StateTransaction,
 } from './machine/engine.js';
-export { NO_STATE } from './machine/machine.js';
+export { NO_STATE } from './state/stored-state.js';
 export { DATABASE, type Meta, writeSnapshot } from './machine/snapshot.js';
 export { type Task, Tasks } from './machine/tasks.js';
 export { hasDatabase } from './state/database.js';

@@ -41,6 +41,10 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
   return fields.sort();
 }
 
+export function isTablePath(path: string): boolean {
+  return path.endsWith(' (Table)');
+}
+
 export function manifestOf(app: DeclaredApp, migrate: unknown): Manifest {
   const { name, version, state, commands } = app;
   const names = Object.keys(commands).sort();

@@ -3,7 +3,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { type Key, Table } from '../src/index.js';
 import { decodeKey, encodeKey } from '../src/state/keys.js';
-import { cloneState, type StoredState, storeState, Transaction } from '../src/state/transaction.js';
+import { cloneState, type StoredState, storeState } from '../src/state/stored-state.js';
+import { Transaction } from '../src/state/transaction.js';
 import { thrown } from './support/log.js';
 
 const string = fc.string({ unit: fc.constantFrom('\0', '\x01', 'a', 'n', 't', '\ud800', '\uffff'), maxLength: 4 });

@@ -1,6 +1,6 @@
 // What operators and machines do to a cluster. A new feature of apps adds its action here.
 import type { AppStatus } from '@lolraft/app';
-import { decodeResult } from '@lolraft/app/internal';
+import { decodeResult, Transaction } from '@lolraft/app/internal';
 import { changeSnapshot, nodeId, waitFor } from '@lolraft/raft-core';
 import { nodeIds } from '@lolraft/tool-cluster-kit';
 import type { Build } from './app.js';
@@ -145,6 +145,8 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
 
 export function flipBit({ random }: Run, node: Node): void {
   const { machine } = node.replica;
-  const fields = machine.state.fields.replace(/"spare":\d+/, `"spare":${random.below(1e9)}`);
-  if (!hasStopped(node)) machine.state = { ...machine.state, fields };
+  const transaction = new Transaction(machine.state, 'write');
+  const spare = random.below(1e9);
+  if ('spare' in transaction.state) transaction.state['spare'] = spare;
+  if (!hasStopped(node)) machine.state = transaction.commit();
 }

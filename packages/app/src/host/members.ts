@@ -11,16 +11,21 @@ export interface Description extends Manifest {
   readonly sqlite?: string | undefined;
   /** See `AppVersions`. Older builds do not report it. */
   readonly oldestNeeded?: number;
+  /** See `Upgrader.migratedFor`. Older builds do not report it. */
+  readonly migratedFor?: number | undefined;
 }
 
 /** The description is undefined if the member does not respond, or runs another kind of app. */
 export type Member = readonly [id: string, code: Description | undefined];
 
 /** See `RaftApp.describeCode`. Call it once for each start. */
-export function newDescription(manifest: Manifest, sqlite?: string): (oldestNeeded: number) => Uint8Array {
+export function newDescription(
+  manifest: Manifest,
+  sqlite?: string,
+): (oldestNeeded: number, migratedFor?: number) => Uint8Array {
   const start = randomUUID();
-  return (oldestNeeded) =>
-    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded } satisfies Description));
+  return (oldestNeeded, migratedFor) =>
+    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded, migratedFor } satisfies Description));
 }
 
 export async function describeMembers(host: AppHost): Promise<Member[]> {

@@ -1,12 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import {
-  type AppHost,
-  type AppliedCommand,
-  bytesCodec,
-  type CodedApp,
-  type Steps,
-  systemClock,
-} from '@lolraft/raft-core';
+import { type AppHost, type AppliedCommand, bytesCodec, type CodedApp, systemClock } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
@@ -17,7 +10,8 @@ import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
-import { keyOrderOf } from '../state/transaction.js';
+import { keyOrderOf } from '../state/stored-state.js';
+import { finish, type Work } from '../steps.js';
 import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
@@ -102,10 +96,7 @@ export class Replica {
     const description = newDescription(machine.latest.manifest, machine.engine?.build);
     return {
       codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
-      apply: (commands) => {
-        const steps = this.#apply(commands);
-        for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
-      },
+      apply: (commands) => finish(this.#apply(commands)),
       applyInSteps: (commands) => this.#apply(commands),
       query: (request) => requests.query(request),
       install: async (snapshot) => {
@@ -121,7 +112,7 @@ export class Replica {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
       prepareEntry: (payload) => requests.prepare(payload),
-      describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded),
+      describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded, this.#upgrader.migratedFor),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had.
       commandAfterRestore: () => ({
@@ -144,12 +135,13 @@ export class Replica {
     };
   }
 
-  *#apply(commands: readonly AppliedCommand[]): Steps<Uint8Array[]> {
+  *#apply(commands: readonly AppliedCommand[]): Work<Uint8Array[]> {
     const { machine } = this;
     const notify = this.#beginBatch();
     const responses: Uint8Array[] = [];
     for (const command of commands) {
       if (responses.length > 0) yield;
+      if (machine.meta.pausedFor !== undefined) yield* machine.prepare(command);
       responses.push(machine.apply(command));
     }
     return notify(responses);
@@ -162,8 +154,9 @@ export class Replica {
     const { manifest, pausedFor } = machine.meta;
     return (responses) => {
       const { tasks, meta } = machine;
-      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor)
+      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || machine.wantsSplit)
         this.scheduler?.wake();
+      if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
       this.watches.changed();
       this.#warnOfOtherSource();
       return responses;

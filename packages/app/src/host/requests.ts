@@ -17,7 +17,7 @@ import type { Runner } from '../machine/runner.js';
 import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
-import { storeState } from '../state/transaction.js';
+import { storeState } from '../state/stored-state.js';
 import type { AppStatus, EncodedFailure } from '../status.js';
 import { oldestVersionNeeded } from './needed-versions.js';
 

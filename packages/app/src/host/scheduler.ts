@@ -56,6 +56,8 @@ export class Scheduler {
   readonly #attempts = new Set<AbortController>();
   #timer: Timer | undefined;
   #isAwake = false;
+  /** The version of the app whose fields this leader has tried to split. */
+  #splitIn: Version | undefined;
   /** The date of the next attempt to raise the cluster version. */
   #raiseAt = -Infinity;
   /** The start date of the running suspect, if any. */
@@ -98,6 +100,7 @@ export class Scheduler {
     // The end of a pause wakes the scheduler.
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
     const now = clock.date();
+    if (machine.wantsSplit && !this.#raisesVersion(now)) this.#splitFields();
     this.#scheduleCronJobs(now);
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
     const startsOf = (queue: string): number => {
@@ -108,6 +111,15 @@ export class Scheduler {
     const next = Math.min(...queues.map((queue) => this.#startQueue(queue, now)));
     const sleep = Math.min(next - now, clock.maxSleep ?? MAX_SLEEP);
     if (next !== Infinity) this.#timer = clock.setTimer(sleep, () => this.wake());
+  }
+
+  #splitFields(): void {
+    const { machine, log } = this.#leader;
+    if (!this.#derivesIds || this.#splitIn === machine.rules) return;
+    this.#splitIn = machine.rules;
+    writeEntry(this.#leader, { type: 'splitFields' }).catch((error: unknown) =>
+      log(`the fields of the state cannot be stored apart: ${errorMessage(error)}`),
+    );
   }
 
   #scheduleCronJobs(now: number): void {
@@ -177,7 +189,8 @@ export class Scheduler {
       const isFirst = this.#raiseAt === -Infinity;
       this.#raiseAt = now + MAX_SLEEP;
       const raising = host.raiseClusterVersion(DERIVED_IDS_SINCE).catch((error: unknown) => {
-        if (isFirst) log(`for now, a restore would give the effects of timers new keys: ${errorMessage(error)}`);
+        const cost = 'a restore would give the effects of timers new keys, and a call copies all fields';
+        if (isFirst) log(`for now, ${cost}: ${errorMessage(error)}`);
       });
       this.#track(RAISE, '', raising);
     }

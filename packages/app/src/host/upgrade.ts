@@ -1,9 +1,9 @@
-import { waitFor } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { type AppHost, waitFor } from '@lolraft/raft-core';
+import { backoff, TimeSlicer } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
-import { TaskDraft } from '../machine/task-draft.js';
 import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
+import { finish, type Work } from '../steps.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
 
@@ -15,10 +15,14 @@ const SLOW_POLL_INTERVAL = 5_000;
 const BACKOFF = { min: 60_000, max: 3_600_000 };
 /** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
 const MEMBER_GRACE = 2_000;
+/** Milliseconds of a trial from which the members migrate ahead of the `upgrade` entry, so that reads continue. */
+const LONG_TRIAL = 100;
 /** The maximum number of trials in one pause. Each member needs at most one, unless its process crashes. */
 const MAX_TRIALS = 9;
 /** The maximum number of log lines per term about members that the upgrade waits for. */
 const MAX_LINES = 100;
+
+type TrialDeps = Pick<Leader, 'machine' | 'log'> & Partial<Pick<Leader, 'workers'>>;
 
 interface MigrationError {
   readonly message: string;
@@ -37,10 +41,13 @@ interface Trial {
  * Puts the version of the leader's code in force, once all members run it. One instance serves all terms of a node.
  *
  * An `upgrade` entry must never fail: a later release with a corrected `migrate` would replay it with another result.
- * So the leader first pauses commands by an entry, and tries the migration on a copy. A long trial may cost the leader
- * its term. The pause is in the log, and each node remembers its trial, so some later leader can end the pause at once.
+ * So the leader first pauses commands by an entry, and tries the migration on a copy. A `migrate` that blocks may cost
+ * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it at once.
  */
 export class Upgrader {
+  /** The index of the last pause for which `migrateAhead` has ended. */
+  migratedFor = 0;
+  #migratingFor: number | undefined;
   #trial: Trial | undefined;
   /** The code of a class app cannot read a pause in the log. So its migration is tried before the pause too. */
   #hasClassPassed = false;
@@ -49,6 +56,17 @@ export class Upgrader {
   /** Why the last migration of a class app has failed on this node. */
   get classError(): string | undefined {
     return this.#classFailure?.error;
+  }
+
+  /** Call after each batch. A node begins only after a leader's trial, because a migration may crash its process. */
+  migrateAhead({ machine, log }: TrialDeps, host: AppHost): void {
+    const { passedPause: pause, meta, latest } = machine;
+    if (pause === undefined || pause === this.#migratingFor || pause !== meta.pause?.index) return;
+    if (machine.engine !== undefined || meta.pausedFor?.version !== latest.manifest.version) return;
+    this.#migratingFor = pause;
+    void inSlices({ machine, host }, machine.migrate(latest, false), true)
+      .catch((error: unknown) => log(`migrate has succeeded at the leader, and fails here: ${errorStack(error)}`))
+      .then(() => (this.migratedFor = pause));
   }
 
   /** Resolves when the leader's code is in force, or the term has ended. */
@@ -102,15 +120,19 @@ export class Upgrader {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
     const trial = await this.#runTrial(leader);
-    if (trial === undefined) return;
+    if (trial === undefined || signal.aborted) return;
+    const isLong = trial.error === undefined && trial.milliseconds >= LONG_TRIAL && machine.engine === undefined;
+    if (isLong) await writeEntry(leader, { type: 'trial', hasPassed: true });
+    const isBusy = ([, code]: Member): boolean =>
+      code === undefined || (isLong && (code.migratedFor ?? trial.pause) !== trial.pause);
     // Members may have rolled back since the pause began, or may be busy with their own trial.
-    const deadline = host.clock.now() + MEMBER_GRACE + 2 * trial.milliseconds;
+    const deadline = host.clock.now() + MEMBER_GRACE + 3 * trial.milliseconds;
     let members = await describeMembers(host);
-    while (members.some(([, code]) => code === undefined) && host.clock.now() < deadline && !signal.aborted) {
+    while (members.some(isBusy) && host.clock.now() < deadline && !leader.signal.aborted) {
       await waitFor(host.clock, POLL_INTERVAL, signal);
       members = await describeMembers(host);
     }
-    if (signal.aborted || machine.meta.pausedFor === undefined) return;
+    if (leader.signal.aborted || machine.meta.pausedFor === undefined) return;
     if (trial.error !== undefined) {
       this.#hasClassPassed = false;
       const failure = newFailure(leader, trial.error, members, machine.meta.upgradeFailure ?? this.#classFailure);
@@ -122,7 +144,7 @@ export class Upgrader {
       log(`version ${target.version} of ${target.name} is in force`);
   }
 
-  /** Undefined if the term has ended before the trial began. */
+  /** Undefined if the term has ended before the trial began, or the pause before its end. */
   async #runTrial(leader: Leader): Promise<Trial | undefined> {
     const { machine, host } = leader;
     if (this.#trial !== undefined && this.#trial.pause === machine.meta.pause?.index) return this.#trial;
@@ -133,7 +155,8 @@ export class Upgrader {
     const isOutOfTrials = (pause?.trials ?? 0) > MAX_TRIALS;
     const error = isOutOfTrials
       ? { message: `${MAX_TRIALS} attempts of migrate have ended their process` }
-      : findMigrationError(leader);
+      : await inSlices(leader, trialOf(leader));
+    if (host.signal.aborted || machine.meta.pause?.index !== pause?.index) return undefined;
     if (isOutOfTrials) leader.log(`the old version stays in force: ${error?.message ?? ''}`);
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
     return this.#trial;
@@ -191,17 +214,36 @@ async function amend(leader: Leader, inForce: Manifest): Promise<void> {
     );
 }
 
+/**
+ * Resolves with undefined as soon as the pause has ended, or the group has stopped.
+ * @param isDeferred whether even the first slice waits for the next turn.
+ */
+async function inSlices<T>(
+  { machine, host }: Pick<Leader, 'machine' | 'host'>,
+  work: Work<T>,
+  isDeferred = false,
+): Promise<T | undefined> {
+  const pause = machine.meta.pause?.index;
+  const slicer = new TimeSlicer(host.clock);
+  if (isDeferred) await slicer.yield();
+  while (!host.signal.aborted && machine.meta.pause?.index === pause) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+    if (slicer.isDue()) await slicer.yield();
+  }
+  return undefined;
+}
+
 /** Tries the migration, and checks the waiting timers and effects. Logs a failure, and returns it. */
-export function findMigrationError({
-  machine,
-  log,
-  workers,
-}: Pick<Leader, 'machine' | 'log'> & Partial<Pick<Leader, 'workers'>>): MigrationError | undefined {
-  const { latest, rules, tasks } = machine;
-  const draft = new TaskDraft(tasks);
+export function findMigrationError(deps: TrialDeps): MigrationError | undefined {
+  return finish(trialOf(deps));
+}
+
+function* trialOf({ machine, log, workers }: TrialDeps): Work<MigrationError | undefined> {
+  const { latest, rules } = machine;
   let isOfTasks = false;
   try {
-    machine.tryMigration(latest, draft);
+    const { draft } = yield* machine.migrate(latest, true);
     isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);
     return undefined;

@@ -8,7 +8,7 @@ import type {
   StoredSnapshot,
 } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
-import type { StoredState } from '../state/transaction.js';
+import type { StoredState } from '../state/stored-state.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
 

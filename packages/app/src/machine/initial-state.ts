@@ -1,10 +1,14 @@
 // The first entry has the initial state, so that a replay does not depend on the `state()` of later code.
 import type { DeclaredApp } from '../declaration.js';
 import { hasDatabase } from '../state/database.js';
-import { type StoredState, storeState } from '../state/transaction.js';
+import { type EncodedFields, Fields } from '../state/fields.js';
+import { type StoredState, storeState } from '../state/stored-state.js';
 import { newRowTree } from '../state/tree.js';
 
-export type InitialState = readonly [fields: string, tables: readonly [name: string, rows: [string, string][]][]];
+export type InitialState = readonly [
+  fields: EncodedFields,
+  tables: readonly [name: string, rows: [string, string][]][],
+];
 
 /** In characters. Each call before the first applied entry carries the state. A larger one gets a snapshot instead. */
 const MAX_LENGTH = 64 * 1024;
@@ -12,12 +16,12 @@ const MAX_LENGTH = 64 * 1024;
 export function encodeInitialState(app: DeclaredApp): InitialState | null {
   if (hasDatabase(app)) return null;
   const { fields, tables } = storeState(app.state());
-  const state: InitialState = [fields, [...tables].map(([name, tree]) => [name, tree.toArray()])];
+  const state: InitialState = [fields.encoded, [...tables].map(([name, tree]) => [name, tree.toArray()])];
   return JSON.stringify(state).length > MAX_LENGTH ? null : state;
 }
 
 export function decodeInitialState([fields, rows]: InitialState): StoredState {
   const tables = new Map(rows.map(([name]) => [name, newRowTree()]));
   for (const [name, pairs] of rows) tables.get(name)?.setPairs(pairs);
-  return { fields, tables };
+  return { fields: Fields.from(fields), tables };
 }

@@ -14,9 +14,10 @@ import {
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
-import { isSameVersion, type Manifest, missingFrom } from '../manifest.js';
+import { isSameVersion, isTablePath, type Manifest, missingFrom } from '../manifest.js';
 import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
-import { digestOf, type StoredState, storeState } from '../state/transaction.js';
+import { digestOf, NO_STATE, splitFields, type StoredState, storeState } from '../state/stored-state.js';
+import { finish, type Work } from '../steps.js';
 import type { CommandInfo } from './context.js';
 import type {
   DatabaseDeclaration,
@@ -37,11 +38,24 @@ import { Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
-export const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
 const NO_RESPONSE = new Uint8Array();
 
 /** Milliseconds. A leader whose clock is further behind sets the date back: the former leader's clock was wrong. */
 const MAX_CLOCK_SKEW = 60_000;
+
+/** Characters from which fields are worth splitting. Smaller ones leave the way back to an older build open. */
+const SPLIT_LENGTH = 200;
+
+/** The entries that change no task during a pause. */
+const KEEP_TASKS: readonly Entry['type'][] = ['command', 'fire', 'pause', 'trial', 'upgrade'];
+
+/** A migration of the state `from`. */
+interface Migration {
+  readonly from: StoredState;
+  readonly draft: TaskDraft;
+  readonly next: () => IteratorResult<undefined, StoredState>;
+  result?: StoredState | undefined;
+}
 
 const CLASS_DATA =
   'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate';
@@ -64,12 +78,14 @@ export class Machine implements Contents, EngineMachine {
   readonly usedUntil = new Map<number, number>();
   /** The version of the first entry, if this run has applied it. */
   firstVersion: number | undefined;
+  /** The index of the last pause whose migration has succeeded at a leader, if this run knows of it. */
+  passedPause: number | undefined;
   readonly #runner: Runner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
   /** `#classHost` while the class app is in force; otherwise undefined. */
   #class: ReturnType<ClassVersion['host']> | undefined;
-  /** The result of `tryMigration` during a pause. */
-  #migrated: { readonly from: StoredState; readonly state: StoredState } | undefined;
+  /** The migration in memory of the present pause, which the trial and the `upgrade` entry share. */
+  #migration: Migration | undefined;
 
   constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
     this.latest = latest;
@@ -126,7 +142,7 @@ export class Machine implements Contents, EngineMachine {
     this.hasClassData = classData !== undefined;
     ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
     this.rules = meta.manifest && rulesFor(this.latest, meta.manifest, meta.unused);
-    this.#migrated = undefined;
+    this.#migration = undefined;
     if (this.engine !== undefined && !this.usesEngine) await this.engine.clear();
   }
 
@@ -210,6 +226,7 @@ export class Machine implements Contents, EngineMachine {
 
   #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
     const { tasks, meta } = this;
+    if (this.#migration !== undefined && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
     switch (entry.type) {
       case 'command':
         return this.#pendingError(entry.name, entry.version) ?? this.#run(entry.name, input, info);
@@ -236,7 +253,10 @@ export class Machine implements Contents, EngineMachine {
         return undefined;
       case 'trial':
         if (meta.pause !== undefined) this.meta = { ...meta, pause: { ...meta.pause, trials: meta.pause.trials + 1 } };
+        if (entry.hasPassed === true) this.passedPause = meta.pause?.index;
         return undefined;
+      case 'splitFields':
+        return this.#splitFields();
       case 'resume':
         this.#endPause(entry.failure ?? meta.upgradeFailure);
         return undefined;
@@ -308,6 +328,23 @@ export class Machine implements Contents, EngineMachine {
     return result;
   }
 
+  /** A state without declared fields is a dictionary or has only tables, and would gain nothing. */
+  get wantsSplit(): boolean {
+    const { isSplit, length } = this.state.fields;
+    return !isSplit && length > SPLIT_LENGTH && this.meta.manifest?.fields.every(isTablePath) === false;
+  }
+
+  #splitFields(): AppError | undefined {
+    try {
+      // The trial of a migration must have seen the very state.
+      if (this.meta.pausedFor === undefined && !this.usesEngine) this.state = splitFields(this.state);
+      return undefined;
+    } catch (error) {
+      if (error instanceof AppError) return error;
+      throw error;
+    }
+  }
+
   // ---- versions ----
 
   /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
@@ -332,7 +369,7 @@ export class Machine implements Contents, EngineMachine {
 
   #endPause(upgradeFailure: UpgradeFailure | undefined): void {
     this.meta = { ...this.meta, pausedFor: undefined, pause: undefined, upgradeFailure };
-    this.#migrated = undefined;
+    this.#migration = undefined;
   }
 
   /** A late or repeated entry has no effect. */
@@ -348,17 +385,7 @@ export class Machine implements Contents, EngineMachine {
 
   /** Migrates the state at the entry `index`, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
   upgradeTo(target: Manifest, index: number): void {
-    const rules = rulesFor(this.latest, target);
-    const draft = new TaskDraft(this.tasks);
-    let state: StoredState;
-    try {
-      state = this.#migrate(rules, draft, false);
-    } catch (error) {
-      if (error instanceof StorageFailedError || error instanceof CorruptionError) throw error;
-      throw wrongCode(
-        `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
-      );
-    }
+    const { state, draft } = finish(this.#migrateAtEntry(target));
     draft.commit();
     this.usedUntil.set(this.meta.manifest?.version ?? 0, index);
     this.meta = { ...this.meta, unused: undefined };
@@ -367,32 +394,68 @@ export class Machine implements Contents, EngineMachine {
     this.wantsSnapshot = true;
   }
 
-  /** The state after a migration to `target`. The present state does not change. @throws whatever `migrate` throws. */
-  tryMigration(target: Version, draft = new TaskDraft(this.tasks)): StoredState {
-    return this.#migrate(target, draft, true);
+  /** During a pause: does the long part of an `upgrade` entry ahead of `apply`. @throws {AppFailedError} */
+  *prepare({ payload, index }: AppliedCommand): Work {
+    const { pausedFor } = this.meta;
+    try {
+      const entry = isMessage(payload) ? decodeMessage<Entry>(payload).header : undefined;
+      if (pausedFor !== undefined && entry?.type === 'upgrade' && isSameVersion(entry.target, pausedFor))
+        yield* this.#migrateAtEntry(pausedFor);
+    } catch (error) {
+      throw new AppFailedError(index, error);
+    }
   }
 
-  #migrate(target: Version, draft: TaskDraft, isTrial: boolean): StoredState {
-    const { manifest, pausedFor, pause, now } = this.meta;
-    const isPaused = pausedFor?.version === target.manifest.version;
-    if (isPaused && this.#migrated?.from === this.state) return this.#migrated.state;
-    const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
-    const engine = this.engineOf(target.app);
-    if (engine !== undefined) {
-      const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ app, run }) => ({
-        app,
-        run: (database: unknown) => this.#runner.withoutPromises(isTrial, () => run(database)),
-      }));
-      const environment = { now, seed: '', index: pause?.index ?? 0, ...pause?.stamp };
-      this.#runner.guard(() => engine.migrate(steps, environment, isTrial));
-      return NO_STATE;
+  *#migrateAtEntry(target: Manifest): ReturnType<Machine['migrate']> {
+    const rules = rulesFor(this.latest, target);
+    try {
+      return yield* this.migrate(rules, false);
+    } catch (error) {
+      if (error instanceof StorageFailedError || error instanceof CorruptionError) throw error;
+      throw wrongCode(
+        `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
+      );
     }
-    const state = this.#runner.withoutPromises(isTrial, () =>
-      this.#runner.migrate(target, manifest?.version ?? 0, old, draft),
-    );
-    // Effects may end during the pause.
-    if (isPaused && !draft.wasRead) this.#migrated = { from: this.state, state };
-    return state;
+  }
+
+  /**
+   * The state and the tasks after a migration to `target`. The present ones do not change, except for a database
+   * outside of a trial. It begins again if an entry changes them between two steps.
+   * @throws whatever `migrate` throws.
+   */
+  *migrate(target: Version, isTrial: boolean): Work<{ readonly state: StoredState; readonly draft: TaskDraft }> {
+    const isShared = this.meta.pausedFor?.version === target.manifest.version && !hasDatabase(target.app);
+    for (let migration: Migration | undefined; ; yield) {
+      // A step that throws leaves nothing to share.
+      if (isShared) [migration, this.#migration] = [this.#migration, undefined];
+      if (migration?.from !== this.state) migration = this.#newMigration(target, isTrial);
+      migration.result ??= migration.next().value;
+      if (isShared) this.#migration = migration;
+      if (migration.result !== undefined) return { state: migration.result, draft: migration.draft };
+    }
+  }
+
+  #newMigration(target: Version, isTrial: boolean): Migration {
+    const { manifest, pause, now } = this.meta;
+    const [runner, from, draft] = [this.#runner, this.state, new TaskDraft(this.tasks)];
+    const old = this.#class === undefined ? from : { classState: this.#class.state() };
+    const engine = this.engineOf(target.app);
+    if (engine === undefined) {
+      const work = runner.migrate(target, manifest?.version ?? 0, old, draft);
+      return { from, draft, next: () => runner.withoutPromises(isTrial, () => runner.guard(() => work.next())) };
+    }
+    const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ app, run }) => ({
+      app,
+      run: (database: unknown) => runner.withoutPromises(isTrial, () => run(database)),
+    }));
+    const environment = { now, seed: '', index: pause?.index ?? 0, ...pause?.stamp };
+    runner.guard(() => engine.migrate(steps, environment, isTrial));
+    return { from, draft, next: () => ({ done: true, value: NO_STATE }) };
+  }
+
+  /** A trial of `migrate`, at once. */
+  tryMigration(target: Version): StoredState {
+    return finish(this.migrate(target, true)).state;
   }
 }
 

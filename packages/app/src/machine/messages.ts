@@ -13,7 +13,10 @@ const HEAD_BYTES = 3;
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
 export const UNCHECKED = 0;
 
-/** The cluster version from which the command of a timer takes the ids of its tasks from the timer's id. */
+/**
+ * The cluster version from which the command of a timer takes the ids of its tasks from the timer's id, and from which
+ * fields may be split.
+ */
 export const DERIVED_IDS_SINCE = 7;
 
 export interface Message<H> {
@@ -83,8 +86,10 @@ export type Operation = { readonly key?: string | undefined } & (
   | { readonly type: 'init' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
   | { readonly type: 'pause'; readonly target: Manifest }
-  /** The leader begins to try the migration. */
-  | { readonly type: 'trial' }
+  /** The leader begins to try the migration. `hasPassed`: it has succeeded, and the others begin theirs. */
+  | { readonly type: 'trial'; readonly hasPassed?: true | undefined }
+  /** See `Fields`. */
+  | { readonly type: 'splitFields' }
   | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
   /** `removes`: the version in force loses unused commands, which all members lack. */
   | { readonly type: 'upgrade'; readonly target: Manifest; readonly removes?: true | undefined }
@@ -113,11 +118,11 @@ export function isMessage(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && bytes[1] === MARK[1];
 }
 
-export function encodeMessage(header: object, input = ''): Uint8Array {
+export function encodeMessage(header: object, input = '', format = FORMAT): Uint8Array {
   const bytes = Buffer.from(`...${JSON.stringify(header)}\n${input}`);
   bytes[0] = MARK[0];
   bytes[1] = MARK[1];
-  bytes[2] = FORMAT;
+  bytes[2] = format;
   return bytes;
 }
 
@@ -125,8 +130,8 @@ export function encodeMessage(header: object, input = ''): Uint8Array {
 let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
-export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
-  if (bytes[2] !== FORMAT)
+export function decodeMessage<H>(bytes: Uint8Array, otherFormat = FORMAT): Message<H> {
+  if (bytes[2] !== FORMAT && bytes[2] !== otherFormat)
     throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
   const message = textOf(bytes, HEAD_BYTES);
   const end = message.indexOf('\n');

@@ -1,11 +1,14 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
-import type { DeclaredApp } from '../declaration.js';
+import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
-import { type StoredState, Transaction } from '../state/transaction.js';
+import type { ReadObserver } from '../state/reads.js';
+import type { StoredState } from '../state/stored-state.js';
+import { Transaction } from '../state/transaction.js';
+import type { Work } from '../steps.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { PendingQuery } from './pending-query.js';
@@ -13,7 +16,7 @@ import type { Contents } from './snapshot.js';
 import type { TaskDraft } from './task-draft.js';
 import { migrate } from './versions.js';
 
-/** Each command decodes and encodes all non-table fields, which is slow above this many bytes. */
+/** A command decodes and encodes each field that it uses, which is slow above this many bytes. */
 const LARGE_FIELDS = 64 * 1024;
 /** Milliseconds between two log lines about bugs in one function. */
 const BUG_LOG_INTERVAL = 10_000;
@@ -41,6 +44,7 @@ interface QueryCall {
   readonly now: number;
   /** See `RunningQuery.timeLeft`. */
   readonly timeLeft?: (() => number) | undefined;
+  readonly reads?: ReadObserver | undefined;
   readonly engine?: Engine | undefined;
 }
 
@@ -66,7 +70,8 @@ export class Runner {
   }
 
   /** Returns the error for the caller if the command fails. Then nothing has changed. */
-  command(call: CommandCall, { state: stored, tasks }: Contents): CommandResult | AppError {
+  command(call: CommandCall, contents: Contents): CommandResult | AppError {
+    const { state: stored, tasks } = contents;
     const { app, commands, name, info } = call;
     const run = commands.includes(name) ? own(app.commands, name) : undefined;
     if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
@@ -83,7 +88,7 @@ export class Runner {
         (error) => this.#logRejection(`the command ${name}`, error),
       );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
-      done = { state: transaction.commit() ?? stored, response, scope };
+      done = { state: this.commit(transaction, contents, scope, info.key), response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
       return callerError(call.engine === undefined ? error : statementError(error), 'COMMAND_FAILED');
@@ -96,13 +101,23 @@ export class Runner {
     return done;
   }
 
+  /** A throw fails the command, and must leave the state unchanged. */
+  protected commit(
+    transaction: StateTransaction,
+    { state }: Contents,
+    _scope: CommandScope,
+    _key?: string,
+  ): StoredState {
+    return transaction.commit() ?? state;
+  }
+
   /** Returns the encoded result. @throws {RaftError} */
   query(app: DeclaredApp, stored: StoredState, call: QueryCall): MaybePromise<string> {
-    const { name, key, now, timeLeft, engine } = call;
+    const { name, key, now, timeLeft, engine, reads } = call;
     const query = new PendingQuery(name, timeLeft);
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
     const transaction: StateTransaction =
-      engine?.begin(app, 'read', name, { now, query }) ?? new Transaction(stored, 'read', key);
+      engine?.begin(app, 'read', name, { now, query }) ?? new Transaction(stored, 'read', key, reads);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (error: unknown): never => {
       this.#logBug(name, `the query ${name}`, error);
@@ -112,7 +127,7 @@ export class Runner {
     try {
       const input = checkInput(app.input, name, decode(call.input));
       result = this.#handlePromises(
-        () => run(transaction.state, input, { now: new Date(now) }),
+        () => run(transaction.state, input, queryContext(new Date(now), reads)),
         (error) => {
           // A query that returns a promise may await the others, and its caller then gets their errors.
           if (!(result instanceof Promise)) this.#logRejection(`the query ${name}`, error);
@@ -130,8 +145,8 @@ export class Runner {
   }
 
   /** See the function `migrate`. */
-  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): StoredState {
-    return this.guard(() => migrate(target, from, old, draft.context()));
+  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): Work<StoredState> {
+    return migrate(target, from, old, draft.context());
   }
 
   /**
@@ -166,10 +181,20 @@ export class Runner {
     if (fields.length <= this.#warnAboveLength) return;
     this.#warnAboveLength = 2 * fields.length;
     this.log(
-      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. Each call copies all of that, ` +
-        'and commands fail above 4 MiB: move large collections into a Table',
+      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. A call copies each field that it uses ` +
+        '(all of them below cluster version 7), and commands fail above 4 MiB: move large collections into a Table',
     );
   }
+}
+
+function queryContext(now: Date, reads: ReadObserver | undefined): QueryContext {
+  if (reads === undefined) return { now };
+  return {
+    get now(): Date {
+      reads.now();
+      return now;
+    },
+  };
 }
 
 /** Drizzle wraps the error of a statement in one that has neither its code nor its reason. */

@@ -1,7 +1,8 @@
 import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
+import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
-import { cloneState, type StoredState } from '../state/transaction.js';
+import { cloneState, type StoredState } from '../state/stored-state.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { type Task, Tasks } from './tasks.js';
 
@@ -26,7 +27,7 @@ export interface Meta {
    * Older builds drop this field and the next, so neither is compared or affects a result.
    */
   readonly unused?: readonly string[] | undefined;
-  /** The cluster began on a build with `DERIVED_IDS_SINCE`, so its first timer raises the cluster version. */
+  /** The cluster began on a build with `DERIVED_IDS_SINCE`, so its first timer or large field raises the version. */
   readonly mayRaise?: true | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
@@ -42,9 +43,12 @@ export interface Contents {
 }
 
 interface Header extends Meta {
-  readonly fields: string;
+  readonly fields: EncodedFields;
   readonly tables: readonly string[];
 }
+
+/** The format of a header with split fields. */
+const SPLIT_FORMAT = 2;
 
 /** The first item of a line: the position of a table in the header, or one of these. */
 const TASKS = 'tasks';
@@ -79,13 +83,13 @@ export function writeSnapshot(
     mayRaise,
     now,
     sequence,
-    fields,
+    fields: fields.encoded,
     tables: [...tables.keys()],
   };
   const taskView = tasks.byId.clone();
   return {
     async *read() {
-      yield encodeMessage(header);
+      yield encodeMessage(header, '', fields.isSplit ? SPLIT_FORMAT : undefined);
       for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, tree.entries());
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);
@@ -153,7 +157,7 @@ export async function readSnapshot(
   let isComplete = false;
   for await (const bytes of splitLines(pieces)) {
     if (header === undefined) {
-      header = decodeMessage<Header>(bytes).header;
+      header = decodeMessage<Header>(bytes, SPLIT_FORMAT).header;
       await check(header);
       trees = header.tables.map(newRowTree);
       continue;
@@ -171,6 +175,9 @@ export async function readSnapshot(
   }
   if (header === undefined || !isComplete) throw new CorruptionError('the snapshot of the app is incomplete');
   const { fields, tables, ...meta } = header;
-  const state = { fields, tables: new Map(tables.map((name, position) => [name, trees[position] as RowTree])) };
+  const state = {
+    fields: Fields.from(fields),
+    tables: new Map(tables.map((name, position) => [name, trees[position] as RowTree])),
+  };
   return { meta, state, tasks, classSnapshot };
 }

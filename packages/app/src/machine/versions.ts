@@ -5,7 +5,9 @@ import { synchronous } from '../errors.js';
 import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
 import { hasDatabase } from '../state/database.js';
-import { cloneState, type StoredState, storeState, Transaction } from '../state/transaction.js';
+import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
+import { Transaction } from '../state/transaction.js';
+import { finish, type Work } from '../steps.js';
 import type { MigrationStep } from './engine.js';
 
 /** The declared versions that the code has, the oldest first. */
@@ -68,24 +70,27 @@ export function rulesFor(latest: Version, inForce: Manifest, unused: readonly st
  * @param old the stored state of version `from`, or for version 0 a copy of the state of the class app.
  * @throws whatever a migration throws.
  */
-export function migrate(
+export function* migrate(
   target: Version,
   from: number,
   old: StoredState | { readonly classState: unknown },
   context: MigrationContext,
-): StoredState {
+): Work<StoredState> {
   let stored = 'classState' in old ? undefined : cloneState(old);
   for (const step of historyOf(target)) {
     if (step.manifest.version <= from || step.migrate === undefined) continue;
-    const transaction = stored === undefined ? undefined : new Transaction(stored, 'write');
+    const transaction = new Transaction(stored ?? NO_STATE, 'write');
+    const classData = stored === undefined && 'classState' in old ? old : undefined;
     try {
-      const input = 'classState' in old && transaction === undefined ? old.classState : transaction?.state;
-      const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
-      const state = synchronous(step.migrate(input as never, context as never), 'migrate of', step.manifest.name);
-      checkMigrated(step, before, state);
-      stored = transaction === undefined ? storeState(state) : transaction.commit(state);
+      stored = yield* transaction.migrate((own) => {
+        const input = classData === undefined ? own : classData.classState;
+        const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
+        const state = synchronous(step.migrate?.(input as never, context as never), 'migrate of', step.manifest.name);
+        checkMigrated(step, before, state);
+        return state;
+      });
     } finally {
-      transaction?.end();
+      transaction.end();
     }
   }
   return stored as StoredState;
@@ -101,7 +106,7 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
     else if (hasDatabase(previous.app)) call(database);
     else {
-      const transaction = new Transaction(migrate(previous, from, old, context), 'write');
+      const transaction = new Transaction(finish(migrate(previous, from, old, context)), 'write');
       try {
         call(transaction.state);
       } finally {

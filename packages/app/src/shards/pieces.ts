@@ -3,8 +3,9 @@ import { decodeMessage, encodeMessage, isMessage, type Message } from '../machin
 import type { Contents, Meta } from '../machine/snapshot.js';
 import type { Task } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
+import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
-import type { StoredState } from '../state/transaction.js';
+import type { StoredState } from '../state/stored-state.js';
 import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
 
 /*
@@ -38,7 +39,7 @@ export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise'> {
   /** See `Meta`. Neither `now` nor `sequence` may decrease for a key that moves. */
   readonly now: number;
   readonly sequence: number;
-  readonly fields: string;
+  readonly fields: EncodedFields;
   readonly tables: readonly string[];
   /** The move also stores the range, but measures it in characters. This copy makes the move account for its bytes. */
   readonly range: ShardKeyRange;
@@ -84,7 +85,16 @@ export function writePiece(
   range: ShardKeyRange,
   maxBytes: number,
 ): { readonly bytes: Uint8Array; readonly next?: string | undefined } {
-  const header: PieceHeader = { manifest, unused, mayRaise, now, sequence, fields, tables: [...tables.keys()], range };
+  const header: PieceHeader = {
+    manifest,
+    unused,
+    mayRaise,
+    now,
+    sequence,
+    fields: fields.encoded,
+    tables: [...tables.keys()],
+    range,
+  };
   const trees = [...tables.values()];
   const texts: string[] = [];
   let bytes = 0;
@@ -134,7 +144,7 @@ export function readPiece(bytes: Uint8Array): Piece {
     else tasks.push({ ...head, input: value });
   }
   const tables = new Map(header.tables.map((name, position) => [name, trees[position] as RowTree]));
-  return { header, state: { fields: header.fields, tables }, tasks };
+  return { header, state: { fields: Fields.from(header.fields), tables }, tasks };
 }
 
 function decodePiece(bytes: Uint8Array): Message<PieceHeader> {

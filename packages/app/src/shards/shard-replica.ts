@@ -9,7 +9,8 @@ import { TaskDraft } from '../machine/task-draft.js';
 import { Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
-import type { StoredState } from '../state/transaction.js';
+import type { StoredState } from '../state/stored-state.js';
+import { finish } from '../steps.js';
 import { ImportGate } from './import-gate.js';
 import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
 import { REPORTS, rangeOfReport, report } from './range-reports.js';
@@ -159,7 +160,7 @@ export class ShardReplica {
     }
     if (bytes !== undefined) this.#add(readPiece(bytes));
     // The trees were changed in place. Derived values are cached by the identity of this object, so replace it.
-    machine.state = { ...machine.state };
+    machine.state = { ...machine.state, tablesDigest: undefined };
   }
 
   #add(piece: Piece): void {
@@ -198,7 +199,7 @@ export class ShardReplica {
     const draft = new TaskDraft(new Tasks());
     for (const task of piece.tasks) draft.tasks.put(task);
     const state = this.#runner.withoutPromises(isTrial, () =>
-      this.#runner.migrate(rules, old.version, piece.state, draft),
+      this.#runner.guard(() => finish(this.#runner.migrate(rules, old.version, piece.state, draft))),
     );
     if (isTrial) draft.check(rules.app, old, this.#options.workers.handles);
     draft.commit();

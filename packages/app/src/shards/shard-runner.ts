@@ -2,20 +2,25 @@ import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
-import { type CommandCall, type CommandResult, Runner } from '../machine/runner.js';
+import type { CommandScope } from '../machine/context.js';
+import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
 import type { TaskDraft } from '../machine/task-draft.js';
 import { classVersionOf, historyOf, migrate } from '../machine/versions.js';
-import { decode } from '../state/codec.js';
 import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
-import { diffTrees, newRowTree, type RowTree } from '../state/tree.js';
-import { cloneState, type StoredState, storeState } from '../state/transaction.js';
+import { newRowTree, type RowTree } from '../state/tree.js';
+import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
+import type { Transaction } from '../state/transaction.js';
+import type { Work } from '../steps.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
 
 /** The size of a shard key is cached if it is at least this large. Smaller keys are quick to measure. */
 const MIN_CACHED_BYTES = 4 * 1024;
+
+/** A stored tree, and its copy from before the command. */
+type Copy = readonly [RowTree, RowTree];
 
 /** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
 export function checkShardable(app: DeclaredApp): void {
@@ -50,7 +55,7 @@ export function hasDataWithoutKey({ meta, state, tasks }: Contents): boolean {
 }
 
 function otherFields({ fields, tables }: StoredState): string[] {
-  return Object.keys(decode(fields) as object).filter((name) => !tables.has(name));
+  return fields.names.filter((name) => !tables.has(name));
 }
 
 /** Runs the functions of an app on a shard. It keeps the data of each shard key apart, and small enough to move. */
@@ -59,34 +64,32 @@ export class ShardRunner extends Runner {
   readonly #sizes = new Map<string, number>();
   #sizesOf: StoredState | undefined;
 
-  /** The command runs on a copy of the state, which is dropped if the result breaks a rule. */
-  override command(call: CommandCall, contents: Contents): CommandResult | AppError {
-    const { meta, state, tasks } = contents;
-    const key = call.info.key ?? '';
-    const copy = cloneState(state);
-    const result = super.command(call, { meta, state: copy, tasks });
-    if (result instanceof AppError) return result;
-    return (
-      findChangedField(copy, result.state) ??
-      findTaskExcess(contents, key, result) ??
-      this.#countRows(state, result.state, key) ??
-      result
-    );
+  /** Undoes the commit if its result breaks a rule. */
+  protected override commit(transaction: Transaction, contents: Contents, scope: CommandScope, key = ''): StoredState {
+    const { state: before } = contents;
+    const copies = transaction.usedTrees.map((tree): Copy => [tree, tree.clone()]);
+    const after = transaction.commit();
+    const error =
+      findChangedField(before, after) ??
+      findTaskExcess(contents, key, scope) ??
+      this.#countRows(before, after, copies, key);
+    if (error === undefined) return after;
+    for (const [tree, copy] of copies) tree.adopt(copy);
+    throw error;
   }
 
-  /** The cost is proportional to the changed rows, because `diffTrees` skips shared nodes. */
-  #countRows(before: StoredState, after: StoredState, key: string): AppError | undefined {
+  #countRows(before: StoredState, after: StoredState, copies: readonly Copy[], key: string): AppError | undefined {
     if (this.#sizesOf !== before) this.#sizes.clear();
+    const bytesOf = (row: string, text: string | undefined): number => (text === undefined ? 0 : rowBytes(row, text));
     let growth = 0;
-    for (const [name, tree] of before.tables)
-      diffTrees(
-        tree,
-        after.tables.get(name) as RowTree,
-        (row, text) => void (growth -= rowBytes(row, text)),
-        (row, text) => void (growth += rowBytes(row, text)),
-        (row, old, text) => void (growth += rowBytes(row, text) - rowBytes(row, old)),
-      );
-    const size = (this.#sizes.get(key) ?? rowBytesOf(before, key)) + growth;
+    for (const [tree, copy] of copies)
+      tree.diff(copy, (row, old, text) => {
+        growth += bytesOf(row, text) - bytesOf(row, old);
+        return true;
+      });
+    const known = this.#sizes.get(key);
+    // Only a key that grows can break the limit, so no other is measured.
+    const size = known === undefined ? (growth > 0 ? rowBytesOf(after, key) : 0) : known + growth;
     if (size > MAX_ROW_BYTES && growth > 0) return tooManyRows(key, size);
     if (size >= MIN_CACHED_BYTES) this.#sizes.set(key, size);
     else this.#sizes.delete(key);
@@ -95,12 +98,12 @@ export class ShardRunner extends Runner {
   }
 
   /** Migrates the rows of each shard key on their own, so the result does not depend on which keys a group has. */
-  override migrate(
+  override *migrate(
     target: Version,
     from: number,
     old: StoredState | { readonly classState: unknown },
     draft: TaskDraft,
-  ): StoredState {
+  ): Work<StoredState> {
     const state = old as StoredState;
     const steps = historyOf(target).flatMap((step) => (step.app.version > from && step.migrate) || []);
     if (steps.length === 0) return cloneState(state);
@@ -112,7 +115,7 @@ export class ShardRunner extends Runner {
       // Cron jobs have the empty key.
       if (key === '') continue;
       const tasks = entriesOf(draft.tasks.byId, key).map(([, task]) => task);
-      const part = this.guard(() => migrate(target, from, partOf(state, key), draft.context(tasks)));
+      const part = yield* migrate(target, from, partOf(state, key), draft.context(tasks));
       const taskSize = tasks
         .flatMap((task) => draft.resultOf(task) ?? [])
         .reduce((sum, task) => sum + taskBytes(task), 0);
@@ -128,6 +131,7 @@ export class ShardRunner extends Runner {
           migrated.tables.get(name)?.set(row, text);
         }
       if (size > MAX_ROW_BYTES) throw tooManyRows(key, size);
+      yield;
     }
     return migrated;
   }
@@ -146,15 +150,14 @@ function partOf({ fields, tables }: StoredState, key: string): StoredState {
 
 /** A command that replaced a table would delete the rows of all other keys. */
 function findChangedField(before: StoredState, after: StoredState): AppError | undefined {
+  if (before.tables === after.tables) return undefined;
   const names = [...before.tables.keys(), ...after.tables.keys()];
-  const field =
-    names.find((name) => before.tables.get(name) !== after.tables.get(name)) ??
-    (before.fields === after.fields ? undefined : otherFields(after)[0]);
+  const field = names.find((name) => before.tables.get(name) !== after.tables.get(name)) ?? otherFields(after)[0];
   if (field === undefined) return undefined;
   return invalidValue(`a command has set or deleted state.${field}: on shards, it can only change the rows of tables`);
 }
 
-function findTaskExcess({ tasks }: Contents, key: string, { scope: { changes } }: CommandResult): AppError | undefined {
+function findTaskExcess({ tasks }: Contents, key: string, { changes }: CommandScope): AppError | undefined {
   const added = [...(changes?.values() ?? [])].filter((task) => task !== undefined);
   if (added.length === 0) return undefined;
   let size = added.reduce((sum, task) => sum + taskBytes(task), 0);

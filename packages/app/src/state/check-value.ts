@@ -15,6 +15,13 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
   return prototype !== null && Object.getPrototypeOf(prototype) === null && Object.hasOwn(prototype, 'isPrototypeOf');
 }
 
+export const INSPECT = Symbol.for('nodejs.util.inspect.custom');
+
+/** The hidden method `INSPECT` of a state whose getters decode its fields. It also marks such a state. */
+export function showLazyState(this: object): object {
+  return Object.fromEntries(Object.entries(this));
+}
+
 /** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
 export class ValueCheck {
   /** Whether JSON restores the value. Valid after `visit`. */
@@ -99,7 +106,12 @@ export class ValueCheck {
   }
 
   #visitProperties(object: object): void {
-    for (const key of Reflect.ownKeys(object)) {
+    const keys = Reflect.ownKeys(object);
+    if (keys.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
+      this.#visitProperties({ ...object });
+      return;
+    }
+    for (const key of keys) {
       if (typeof key === 'symbol') this.#refuse('has a symbol as a key, which cannot be stored');
       const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
       this.#path.push(key);

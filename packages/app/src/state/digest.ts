@@ -17,10 +17,11 @@ export function hashText(text: string, seed = 0): number {
 /**
  * Adds an encoded value to a hash. The order of the properties of an object does not count: code that only lists them
  * in another order behaves the same.
+ * @param value what `text` was encoded from, if the caller has it.
  */
-export function hashEncoded(text: string, seed = 0): number {
+export function hashEncoded(text: string, seed = 0, value?: unknown): number {
   if (!mayHaveKeys(text)) return hashText(text, seed);
-  return mix(mix(seed, (isJson(text) ? hashJson : hashGraph)(decode(text))), 0);
+  return mix(mix(seed, (isJson(text) ? hashJson : hashGraph)(value ?? decode(text))), 0);
 }
 
 /** A hash of an encoded value in which the order of properties counts. It is 0 for a value that has none. */
@@ -75,8 +76,8 @@ function hashGraph(root: unknown): number {
   };
   let hash = hashPart(root);
   for (const object of queue) {
-    if (object instanceof Map || object instanceof Set) {
-      hash = mix(mix(hash, object instanceof Map ? 10 : 11), object.size);
+    if (types.isMap(object) || types.isSet(object)) {
+      hash = mix(mix(hash, types.isMap(object) ? 10 : 11), object.size);
       for (const [key, value] of object.entries()) hash = mix(mix(hash, hashPart(key)), hashPart(value));
       continue;
     }

@@ -3,6 +3,9 @@ import { newRowTree, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
+import type { KeyRange, ReadObserver } from './reads.js';
+import { invalidValue, synchronous } from '../errors.js';
+import { finish, type Work } from '../steps.js';
 import { warnIfUnhandled } from '../unhandled.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -10,7 +13,14 @@ export interface Access {
   mode: 'read' | 'write' | 'ended';
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
+  readonly reads: ReadObserver | undefined;
+  /** In a migration: gets the results of `Rows.map`, which the migration fills later. */
+  deferred: Rows[] | undefined;
 }
+
+const ROWS_PER_STEP = 32;
+
+const rowName = (table: string, key: string): string => `state.${table}.get(${JSON.stringify(decodeKey(key))})`;
 
 /**
  * The rows of one table during one command or query.
@@ -20,6 +30,10 @@ export interface Access {
  * interrupt any change.
  */
 export class Rows {
+  /** Increases whenever the keys may change. */
+  version = 0;
+  /** The field of a stored table. */
+  readonly #name: string;
   readonly #stored: RowTree;
   /** The stored tree, or the command's copy of it. */
   #tree: RowTree;
@@ -28,8 +42,11 @@ export class Rows {
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
+  /** For a result of `map`: the steps that add the missing rows. They return true unless one has failed before. */
+  #filling: Work<true | undefined> | undefined;
 
-  constructor(tree: RowTree = newRowTree(), access?: Access) {
+  constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
+    this.#name = name;
     this.#stored = tree;
     this.#tree = tree;
     this.#access = access;
@@ -45,6 +62,7 @@ export class Rows {
   }
 
   #ownTree(): RowTree {
+    this.version++;
     if (this.#tree === this.#stored) this.#tree = this.#stored.clone();
     return this.#tree;
   }
@@ -59,6 +77,7 @@ export class Rows {
       throw warnIfUnhandled(
         new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
+    if (this.#filling !== undefined) finish(this.fill());
     return this.#tree;
   }
 
@@ -73,11 +92,28 @@ export class Rows {
     );
   }
 
+  /** For a watched query: records a copy of the range, and returns it. */
+  readsRange({ low, high }: KeyRange): KeyRange | undefined {
+    const reads = this.#access?.reads;
+    if (reads === undefined) return undefined;
+    const range = { low, high };
+    reads.range(this.#name, range);
+    return range;
+  }
+
+  has(key: string): boolean {
+    this.#access?.reads?.row(this.#name, key);
+    return this.#readable().has(key) || this.#decoded.has(key);
+  }
+
   get(key: string): unknown {
-    const tree = this.#readable();
+    this.#access?.reads?.row(this.#name, key);
+    return this.decode(key, this.#readable().get(key));
+  }
+
+  /** The value of a row that has `text` in the tree. */
+  decode(key: string, text = ''): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
-    const text = tree.get(key);
-    if (text === undefined) return undefined;
     const value = decode(text);
     // A command may change the object in place, and any call may compare it by identity.
     if (typeof value === 'object') this.#decoded.set(key, value);
@@ -99,6 +135,7 @@ export class Rows {
 
   clear(): void {
     this.#checkWritable();
+    this.version++;
     this.#tree = newRowTree();
     this.#pendingKeys = [];
     this.#decoded.clear();
@@ -115,16 +152,77 @@ export class Rows {
    * @throws {AppError} `INVALID_VALUE`
    */
   prepare(field: string, owners: Owners): () => RowTree {
-    const own = this.#readable();
-    const texts: [string, string][] = [];
-    for (const [key, value] of this.#decoded)
-      texts.push([key, encode(value, () => `state.${field}.get(${JSON.stringify(decodeKey(key))})`, owners)]);
+    this.#readable();
+    const rows: [string, string, unknown][] = [];
+    for (const [key, value] of this.#decoded) rows.push([key, encode(value, () => rowName(field, key), owners), value]);
     return () => {
-      // The app may keep a table that it has created, so the state gets a copy.
-      const tree = this.#access === undefined ? own.clone() : this.#stored;
-      if (this.#access !== undefined && own !== tree) tree.adopt(own);
-      for (const [key, text] of texts) tree.set(key, text);
+      const tree = this.#target();
+      for (const [key, text, value] of rows) tree.put(key, text, value);
       return tree;
     };
+  }
+
+  /** Like `prepare` and its result, but a failure leaves the tree half changed. */
+  *storeInSteps(field: string, owners: Owners): Work<RowTree> {
+    this.#readable();
+    const tree = this.#target();
+    let count = 0;
+    for (const [key, value] of this.#decoded) {
+      tree.put(
+        key,
+        encode(value, () => rowName(field, key), owners),
+        value,
+      );
+      if (++count % ROWS_PER_STEP === 0) yield;
+    }
+    return tree;
+  }
+
+  /** The tree that the state gets. The app may keep a table that it has created, so that is copied. */
+  #target(): RowTree {
+    if (this.#access === undefined) return this.#tree.clone();
+    if (this.#tree !== this.#stored) this.#stored.adopt(this.#tree);
+    return this.#stored;
+  }
+
+  /** See `Table.mapRows`. */
+  map(change: (value: unknown, key: Key) => unknown): Rows {
+    this.readsRange({ low: '', high: undefined });
+    const source = this.#readable().clone();
+    for (const [key, value] of this.#decoded)
+      source.put(
+        key,
+        encode(value, () => rowName(this.#name, key)),
+        value,
+      );
+    const mapped = new Rows(undefined, this.#access, this.#name);
+    mapped.#filling = mapped.#addAll(source, change);
+    if (this.#access?.deferred === undefined) finish(mapped.fill());
+    else this.#access.deferred.push(mapped);
+    return mapped;
+  }
+
+  /** Completes a result of `map`. @throws whatever its function throws. */
+  *fill(): Work {
+    if (this.#filling !== undefined && (yield* this.#filling) !== true)
+      throw invalidValue(`the function of state.${this.#name}.mapRows has failed, so its table is incomplete`);
+    this.#filling = undefined;
+  }
+
+  *#addAll(source: RowTree, change: (value: unknown, key: Key) => unknown): Work<true> {
+    let count = 0;
+    for (const [key, text] of source.entries()) {
+      const value = synchronous(change(decode(text), decodeKey(key)), 'the function', 'of mapRows');
+      // A function that changes its row in place and lacks `return` would erase the table.
+      if (value === undefined && text !== '')
+        throw invalidValue(`the function of mapRows returned nothing for ${rowName(this.#name, key)}: return the row`);
+      this.#tree.put(
+        key,
+        encode(value, () => rowName(this.#name, key)),
+        value,
+      );
+      if (++count % ROWS_PER_STEP === 0) yield;
+    }
+    return true;
   }
 }

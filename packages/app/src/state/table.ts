@@ -1,27 +1,7 @@
 import { inspect, type InspectOptions } from 'node:util';
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
-import { decodeKey, encodeKey, type Key, prefixEnd } from './keys.js';
+import { Cursor, type Range } from './cursor.js';
+import { decodeKey, encodeKey, type Key } from './keys.js';
 import { Rows } from './rows.js';
-
-/** The beginning of a string key, or the first parts of a tuple key. */
-export type KeyPrefix<K extends Key> = K extends string ? string : K extends number ? never : Readonly<Partial<K>>;
-
-/** Selects rows of a table. All bounds that are given apply. */
-export interface Range<K extends Key> {
-  /** The lower bound, inclusive. */
-  readonly from?: K | KeyPrefix<K> | undefined;
-  /** The upper bound, exclusive. */
-  readonly to?: K | KeyPrefix<K> | undefined;
-  /** Only keys that come after this one in the direction of the scan: the last key of the previous page. */
-  readonly after?: K | undefined;
-  readonly prefix?: KeyPrefix<K> | undefined;
-  /** Begins at the largest key. */
-  readonly reverse?: boolean | undefined;
-  /** The maximum number of rows. */
-  readonly limit?: number | undefined;
-}
-
-const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, prefix: true, reverse: true, limit: true };
 
 const SHOWN_ROWS = 100;
 
@@ -93,11 +73,12 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   get size(): number {
     this.#rows.checkShard(undefined);
+    this.#rows.readsRange({ low: '', high: undefined });
     return this.#rows.tree.size;
   }
 
   has(key: K): boolean {
-    return this.#rows.tree.has(this.#encode(key));
+    return this.#rows.has(this.#encode(key));
   }
 
   get(key: K): V | undefined {
@@ -121,17 +102,31 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   /** The keys in order. Rows may be added and deleted meanwhile. */
   *keys(range?: Range<K>): Generator<K, void, undefined> {
-    for (const key of this.#scan(range)) yield decodeKey(key) as K;
+    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); )
+      yield decodeKey(cursor.key) as K;
   }
 
   /** The values in the order of their keys. */
   *values(range?: Range<K>): Generator<V, void, undefined> {
-    for (const key of this.#scan(range)) yield this.#rows.get(key) as V;
+    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); ) yield cursor.value as V;
   }
 
   /** The rows in the order of their keys. */
   *entries(range?: Range<K>): Generator<[K, V], void, undefined> {
-    for (const key of this.#scan(range)) yield [decodeKey(key) as K, this.#rows.get(key) as V];
+    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); )
+      yield [decodeKey(cursor.key) as K, cursor.value as V];
+  }
+
+  /**
+   * A new table with the same keys, whose rows are the results of `change`. That gets a copy of each row.
+   *
+   * On a table of the old state in `migrate`, the calls follow after `migrate` has returned, in time slices. An
+   * earlier use of the new table makes all of them at once.
+   */
+  mapRows<W>(change: (value: V, key: K) => W): Table<K, W> {
+    if (typeof change !== 'function') throw new TypeError('mapRows needs a function from the old row to the new one');
+    this.#rows.checkShard(undefined);
+    return tableOver(this.#rows.map(change as (value: unknown, key: Key) => unknown)) as Table<K, W>;
   }
 
   forEach(visit: (value: V, key: K) => void): void {
@@ -155,33 +150,6 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
     this.#rows.checkShard(key);
     return encoded;
   }
-
-  /** Searches the tree again for each key, because the caller may change it between two keys. */
-  *#scan(range: Range<K> = {}): Generator<string, void, undefined> {
-    const rows = this.#rows;
-    const { low, high, reverse, limit } = boundsOf(range);
-    rows.checkShard(typeof range.prefix === 'object' ? (range.prefix as Key) : undefined);
-    let key = reverse ? rows.tree.nextLowerKey(high) : rows.tree.getPairOrNextHigher(low)?.[0];
-    for (let left = limit; left > 0 && key !== undefined; left--) {
-      if (key < low || (high !== undefined && key >= high)) return;
-      yield key;
-      key = reverse ? rows.tree.nextLowerKey(key) : rows.tree.nextHigherKey(key);
-    }
-  }
-}
-
-/** Encoded bounds: `low` is included, `high` is excluded. */
-function boundsOf(range: Range<Key>): { low: string; high: string | undefined; reverse: boolean; limit: number } {
-  checkOptionNames('a range', range, RANGE, { only: true });
-  const { reverse = false, limit = Infinity } = range;
-  if (!(limit === Infinity || (Number.isInteger(limit) && limit >= 0)))
-    throw new InvalidArgumentError(`limit must be an integer from 0 on, not ${limit}`);
-  const [from, to, after, prefix] = [range.from, range.to, range.after, range.prefix].map((key) =>
-    key === undefined ? undefined : encodeKey(key as Key),
-  );
-  const lows = [from ?? '', after === undefined || reverse ? '' : `${after}\0`, prefix ?? ''];
-  const highs = [to, reverse ? after : undefined, prefixEnd(prefix ?? '')].filter((bound) => bound !== undefined);
-  return { low: lows.sort().at(-1) as string, high: highs.sort()[0], reverse, limit };
 }
 
 export function rowsOf(table: Table<Key>): Rows {

@@ -1,143 +1,179 @@
-import { invalidValue } from '../errors.js';
-import { isPlainObject, type Owners } from './check-value.js';
-import { decode, encode } from './codec.js';
-import { hashEncoded, hashText } from './digest.js';
+import type { Work } from '../steps.js';
+import { INSPECT, type Owners, showLazyState } from './check-value.js';
+import type { FieldValues, Part } from './fields.js';
 import type { Key } from './keys.js';
+import type { ReadObserver } from './reads.js';
 import { type Access, Rows } from './rows.js';
+import { Draft, type StoredState, tableDigest } from './stored-state.js';
 import { rowsOf, Table, tableOver } from './table.js';
 import type { RowTree } from './tree.js';
 
 /**
- * The state of an app between two commands. It exists only in encoded form, so nothing outside of a command can change
- * it, and a node that has loaded a snapshot has exactly the state of one that has not.
+ * One command, query or migration on a stored state. It must end with `end`.
+ *
+ * The app gets an object whose getters decode each field, and create each table, at its first use. If the state has
+ * tables, a proxy even delays these getters until the app lists, adds or removes properties. A state without tables is
+ * no proxy, because `structuredClone` would refuse it.
  */
-export interface StoredState {
-  /** The state object, with `null` for each table. */
-  readonly fields: string;
-  readonly tables: ReadonlyMap<string, RowTree>;
-}
-
-/** A copy that later commands do not change. It takes constant time for each table. */
-export function cloneState({ fields, tables }: StoredState): StoredState {
-  return { fields, tables: new Map([...tables].map(([name, tree]) => [name, tree.clone()])) };
-}
-
-/** The last fields that were hashed. Most commands change only rows, and reuse this hash. */
-let lastFields = { text: '', hash: 0 };
-
-/** The digest of a state. Its cost does not depend on the number of rows: each table keeps its own digest. */
-export function digestOf({ fields, tables }: StoredState): number {
-  if (fields !== lastFields.text) lastFields = { text: fields, hash: hashEncoded(fields) };
-  let digest = lastFields.hash;
-  for (const [name, tree] of tables) digest = (digest + hashText(name, tree.digest)) | 0;
-  return digest;
-}
-
-/** A digest in which the order of keys counts: that of the fields, and within all values. */
-export function keyOrderOf({ fields, tables }: StoredState): number {
-  let digest = hashText(fields);
-  for (const [name, tree] of tables) digest = (digest + hashText(name, tree.keyOrder)) | 0;
-  return digest;
-}
-
-const stateName = (): string => 'state';
-
-/**
- * Encodes a state. The trees of its stored tables change only if all of it can be encoded.
- * @throws {AppError} `INVALID_VALUE`
- */
-export function storeState(state: unknown): StoredState {
-  if (!isPlainObject(state)) throw invalidValue('the state must be a plain object, such as { count: 0 }');
-  const owners: Owners = new Map();
-  const names = new Map<Table<Key>, string>();
-  // The copy keeps getters and hidden properties, so that the codec refuses them.
-  const fields: Record<string | symbol, unknown> = {};
-  for (const name of Reflect.ownKeys(state)) {
-    const property = Object.getOwnPropertyDescriptor(state, name) as PropertyDescriptor;
-    const value: unknown = property.value;
-    if (typeof name === 'symbol' || name === '__proto__' || !('value' in property) || property.enumerable !== true) {
-      Object.defineProperty(fields, name, property);
-    } else if (value instanceof Table) {
-      const table = value as Table<Key>;
-      if (names.has(table)) throw invalidValue(`state.${name} and state.${names.get(table) ?? ''} are the same Table`);
-      names.set(table, name);
-      fields[name] = null;
-    } else fields[name] = value;
-  }
-  const text = encode(fields, stateName, owners);
-  const tables = [...names].map(([table, name]): [string, Rows] => [name, rowsOf(table)]);
-  return { fields: text, tables: storeTables(tables, owners, state) };
-}
-
-/** Encodes the changed rows of all tables, and only then stores them. @throws {AppError} `INVALID_VALUE` */
-function storeTables(tables: readonly [string, Rows][], owners: Owners, state: object): Map<string, RowTree> {
-  const commits = tables.map(([name, rows]) => [name, rows.prepare(name, owners)] as const);
-  if (owners.has(state)) throw invalidValue('the state contains itself, which cannot be stored');
-  const trees = new Map<string, RowTree>();
-  for (const [name, commit] of commits) trees.set(name, commit());
-  return trees;
-}
-
-type Fields = Readonly<Record<string, unknown>>;
-
-/**
- * The last fields that were decoded, if none of them is an object. Most commands change only rows, and neither decode
- * nor encode the fields then. That saves about 7% of their time: see `npm run bench -- --app`.
- */
-let lastFlat: { readonly text: string; readonly fields: Fields } | undefined;
-
-function isFlat(fields: Fields): boolean {
-  return Object.values(fields).every((value) => typeof value !== 'object' || value === null);
-}
-
-/** One command, query or migration on a stored state. It must end with `end`. */
 export class Transaction {
-  /** A decoded copy, for the app. */
-  readonly state: Record<string, unknown>;
+  readonly state: FieldValues;
   readonly #stored: StoredState;
   readonly #access: Access;
-  readonly #rows: [name: string, rows: Rows][] = [];
-  /** The state as the app got it, if it has no objects but tables. */
-  readonly #flat: Fields | undefined;
+  readonly #values = new Map<Part, FieldValues>();
+  readonly #tables = new Map<string, Table<Key>>();
+  /** Defined once the object has its properties: the getters among them, each with its part unless it is a table. */
+  #getters: Map<unknown, Part | undefined> | undefined;
 
-  constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string) {
-    const text = stored.fields;
+  constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadObserver) {
+    const { fields, tables } = stored;
     this.#stored = stored;
-    this.#access = { mode, shardKey };
-    this.state = text === lastFlat?.text ? { ...lastFlat.fields } : (decode(text) as Record<string, unknown>);
-    if (text !== lastFlat?.text && isFlat(this.state)) lastFlat = { text, fields: { ...this.state } };
-    for (const [name, tree] of stored.tables) {
-      const rows = new Rows(tree, this.#access);
-      this.#rows.push([name, rows]);
-      this.state[name] = tableOver(rows);
+    this.#access = { mode, shardKey, reads, deferred: undefined };
+    if (tables.size > 0) this.state = new Proxy<FieldValues>({ [INSPECT]: showLazyState }, new Traps(this));
+    else if (fields.isSplit) this.state = this.expand({});
+    else {
+      this.#getters = new Map();
+      this.state = (fields.parts[0] as Part).decode();
+      reads?.field(undefined);
     }
-    if (text === lastFlat?.text && mode === 'write') this.#flat = { ...this.state };
+  }
+
+  /** The stored trees that the app has used. */
+  get usedTrees(): RowTree[] {
+    return [...this.#tables.keys()].map((name) => this.#stored.tables.get(name) as RowTree);
+  }
+
+  /** Reads a property of the proxy. */
+  get(target: object, name: string | symbol): unknown {
+    if (this.#getters !== undefined || typeof name === 'symbol') return Reflect.get(target, name);
+    if (this.#stored.tables.has(name)) return this.#table(name);
+    const part = this.#partOf(name);
+    return part === undefined ? Reflect.get(target, name) : this.#field(part, name);
+  }
+
+  /** Sets a property of the proxy. */
+  set(target: object, name: string | symbol, value: unknown): boolean {
+    const isField = this.#getters === undefined && typeof name === 'string' && !this.#stored.tables.has(name);
+    const part = isField && !(value instanceof Table) ? this.#partOf(name) : undefined;
+    return Reflect.set(part === undefined ? this.expand(target) : this.#valuesOf(part), name, value);
+  }
+
+  /** Gives the object a property for each field and table, unless it has them. */
+  expand<T extends object>(target: T): T {
+    if (this.#getters !== undefined) return target;
+    const { fields, tables } = this.#stored;
+    const getters = new Map<unknown, Part | undefined>();
+    const parts = new Map<string, Part>();
+    for (const part of fields.parts) for (const name of part.names) if (!tables.has(name)) parts.set(name, part);
+    for (const name of fields.names) {
+      const part = parts.get(name);
+      const get = (): unknown => (part === undefined ? this.#table(name) : this.#field(part, name));
+      const set = (value: unknown): void => {
+        if (part === undefined) Object.defineProperty(target, name, { value, writable: true });
+        else this.#valuesOf(part)[name] = value;
+      };
+      Object.defineProperty(target, name, { get, set, enumerable: true, configurable: true });
+      getters.set(get, part);
+    }
+    this.#getters = getters;
+    return Object.defineProperty(target, INSPECT, { value: showLazyState, enumerable: false });
+  }
+
+  #partOf(name: string): Part | undefined {
+    return this.#stored.fields.parts.find(({ names }) => names.includes(name));
+  }
+
+  #field(part: Part, name: string): unknown {
+    this.#access.reads?.field(name);
+    return this.#valuesOf(part)[name];
+  }
+
+  #valuesOf(part: Part): FieldValues {
+    let values = this.#values.get(part);
+    if (values === undefined) this.#values.set(part, (values = part.decode()));
+    return values;
+  }
+
+  #table(name: string): Table<Key> {
+    let table = this.#tables.get(name);
+    if (table === undefined)
+      this.#tables.set(name, (table = tableOver(new Rows(this.#stored.tables.get(name), this.#access, name))));
+    return table;
   }
 
   /**
    * Returns the new stored state, which replaces the old one: they share their trees.
-   * @throws {AppError} as `storeState`.
+   * @throws {AppError} `INVALID_VALUE`. Nothing has changed then.
    */
-  commit(state: unknown = this.state): StoredState {
-    return state === this.state && this.#hasSameFields()
-      ? { fields: this.#stored.fields, tables: storeTables(this.#rows, new Map(), this.state) }
-      : storeState(state);
+  commit(): StoredState {
+    if (this.#getters !== undefined) return this.#draft(this.state).store();
+    const { tables, tablesDigest } = this.#stored;
+    let { fields } = this.#stored;
+    const owners: Owners = new Map();
+    const changed: Part[] = [];
+    let values: FieldValues | undefined;
+    for (const [part, own] of this.#values) {
+      if (!part.mayDifferFrom(own)) continue;
+      changed.push(part);
+      values = values === undefined ? own : { ...values, ...own };
+    }
+    if (values !== undefined) fields = fields.with(changed, values, owners);
+    const used: [string, Rows][] = [];
+    let change = 0;
+    for (const [name, table] of this.#tables) {
+      used.push([name, rowsOf(table)]);
+      change -= tableDigest(name, tables.get(name) as RowTree);
+    }
+    for (const [name, tree] of new Draft(this.state, fields, used, owners).storeRows())
+      change += tableDigest(name, tree);
+    return { fields, tables, tablesDigest: tablesDigest === undefined ? undefined : (tablesDigest + change) | 0 };
   }
 
-  #hasSameFields(): boolean {
-    const flat = this.#flat;
-    if (flat === undefined) return false;
-    const names = Object.keys(flat);
-    const present = Reflect.ownKeys(this.state);
-    return (
-      names.length === present.length &&
-      Object.getPrototypeOf(this.state) === Object.prototype &&
-      names.every((name, i) => name === present[i] && Object.is(flat[name], this.state[name]))
-    );
+  /** Runs a migration, then the functions that it has passed to `mapRows`, and stores its result. */
+  *migrate(run: (state: FieldValues) => unknown): Work<StoredState> {
+    const deferred: Rows[] = [];
+    this.#access.deferred = deferred;
+    const state = run(this.state);
+    for (const rows of deferred) yield* rows.fill();
+    return yield* this.#draft(state).storeInSteps();
+  }
+
+  #draft(state: unknown): Draft {
+    const { fields } = this.#stored;
+    // eslint-disable-next-line @typescript-eslint/unbound-method -- The getter is only compared.
+    return Draft.of(state, fields, (name, { get, value, enumerable }) => {
+      if (enumerable !== true || this.#getters?.has(get) !== true) return value === showLazyState;
+      const part = this.#getters.get(get);
+      const isAlone = fields.isSplit && part?.names.length === 1 && part.names[0] === name;
+      return isAlone && !this.#values.has(part) ? part : true;
+    });
   }
 
   /** Changes that are not committed are dropped. */
   end(): void {
     this.#access.mode = 'ended';
+  }
+}
+
+class Traps implements ProxyHandler<object> {
+  readonly #transaction: Transaction;
+
+  constructor(transaction: Transaction) {
+    this.#transaction = transaction;
+  }
+
+  get(target: object, name: string | symbol): unknown {
+    return this.#transaction.get(target, name);
+  }
+
+  set(target: object, name: string | symbol, value: unknown): boolean {
+    return this.#transaction.set(target, name, value);
+  }
+
+  static {
+    const others = ['has', 'ownKeys', 'getOwnPropertyDescriptor', 'defineProperty', 'deleteProperty'] as const;
+    for (const trap of [...others, 'preventExtensions', 'setPrototypeOf'] as const)
+      Reflect.set(Traps.prototype, trap, function (this: Traps, target: object, ...rest: unknown[]): unknown {
+        return Reflect.apply(Reflect[trap], undefined, [this.#transaction.expand(target), ...rest]);
+      });
   }
 }

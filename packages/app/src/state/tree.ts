@@ -19,11 +19,10 @@ export interface Tree<K, V> {
   setPairs(pairs: [K, V][]): number;
   delete(key: K): boolean;
   getPairOrNextHigher(key: K): [K, V] | undefined;
-  nextHigherKey(key: K | undefined): K | undefined;
-  nextLowerKey(key: K | undefined): K | undefined;
   keys(from?: K): IterableIterator<K>;
   values(from?: K): IterableIterator<V>;
   entries(from?: K): IterableIterator<[K, V]>;
+  entriesReversed(from: K | undefined, reused: undefined, skipsFrom: boolean): IterableIterator<[K, V]>;
   getRange(low: K, high: K, includeHigh?: boolean): [K, V][];
   toArray(): [K, V][];
   valuesArray(): V[];
@@ -34,6 +33,8 @@ export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
   return new (interopDefault(btree))<K, V>(undefined, compare);
 }
 
+type RowChanged = (key: string, old: string | undefined, text: string | undefined) => boolean;
+
 /** Encoded rows by encoded key. */
 export interface RowTree extends Tree<string, string> {
   /** Depends only on the current rows, not on their history. */
@@ -41,6 +42,13 @@ export interface RowTree extends Tree<string, string> {
   /** Like `digest`, but sensitive to the order of properties in a row. */
   readonly keyOrder: number;
   clone(): RowTree;
+  /** Like `set`, but quicker, because the digest need not decode `text` to get `value`. */
+  put(key: string, text: string, value: unknown): boolean;
+  /**
+   * Calls back for each row that differs from that of `before`, until `changed` returns false. It skips the nodes that
+   * the trees share.
+   */
+  diff(before: RowTree, changed: RowChanged): void;
   /** Replaces the rows by those of `other`, in constant time. `other` must not be used afterwards. */
   adopt(other: RowTree): void;
 }
@@ -55,8 +63,12 @@ class DigestedTree extends interopDefault(btree)<string, string> {
   }
 
   override set(key: string, text: string): boolean {
+    return this.put(key, text, undefined);
+  }
+
+  put(key: string, text: string, value: unknown): boolean {
     const old = this.get(key);
-    return old !== text && this.#change(key, old, text);
+    return old !== text && this.#change(key, old, text, value);
   }
 
   override delete(key: string): boolean {
@@ -65,7 +77,7 @@ class DigestedTree extends interopDefault(btree)<string, string> {
   }
 
   /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
-  #change(key: string, old: string | undefined, text: string | undefined): boolean {
+  #change(key: string, old: string | undefined, text: string | undefined, value?: unknown): boolean {
     const seed = hashText(key);
     let { digest, keyOrder } = this;
     if (old !== undefined) {
@@ -73,13 +85,20 @@ class DigestedTree extends interopDefault(btree)<string, string> {
       keyOrder -= hashKeyOrder(old, seed);
     }
     if (text !== undefined) {
-      digest += hashEncoded(text, seed);
+      digest += hashEncoded(text, seed, value);
       keyOrder += hashKeyOrder(text, seed);
     }
     const result = text === undefined ? super.delete(key) : super.set(key, text);
     this.digest = digest | 0;
     this.keyOrder = keyOrder | 0;
     return result;
+  }
+
+  diff(before: RowTree, changed: RowChanged): void {
+    const visit = (key: string, old?: string, text?: string): { break: true } | undefined =>
+      changed(key, old, text) ? undefined : { break: true };
+    // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- Every RowTree has this class.
+    interopDefault(diff)(before as DigestedTree, this, visit, (key, text) => visit(key, undefined, text), visit);
   }
 
   adopt(other: RowTree): void {
@@ -93,16 +112,4 @@ class DigestedTree extends interopDefault(btree)<string, string> {
 
 export function newRowTree(): RowTree {
   return new DigestedTree();
-}
-
-/** Calls back for each key that was removed, added or changed. It skips the nodes that the trees share. */
-export function diffTrees<K, V>(
-  before: Tree<K, V>,
-  after: Tree<K, V>,
-  removed: (key: K, value: V) => undefined,
-  added: (key: K, value: V) => undefined,
-  changed: (key: K, old: V, value: V) => undefined,
-): void {
-  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- `newTree` makes every Tree.
-  interopDefault(diff)(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
 }

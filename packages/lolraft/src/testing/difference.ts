@@ -104,7 +104,9 @@ function databaseDifference(a: DatabaseRows, b: DatabaseRows): Difference | unde
 }
 
 function declaredDifference(a: Contents, b: Contents): Difference | undefined {
-  const inFields = encodedDifference(() => 'state', a.state.fields, b.state.fields);
+  const [{ fields }, { fields: otherFields }] = [a.state, b.state];
+  const inFields =
+    fields.digest === otherFields.digest ? undefined : valueDifference('state', fields.decode(), otherFields.decode());
   if (inFields !== undefined) return inFields;
   for (const [name, rows] of a.state.tables) {
     const others = b.state.tables.get(name);

@@ -33,8 +33,8 @@ export const DECLARED: readonly Mutant[] = [
     'query-may-change-a-table',
     ATOMIC,
     'machine/runner',
-    "new Transaction(stored, 'read', key)",
-    "new Transaction(stored, 'write', key)",
+    "new Transaction(stored, 'read', key, reads)",
+    "new Transaction(stored, 'write', key, reads)",
   ),
   app(
     'object-in-two-rows-is-stored',
@@ -176,8 +176,8 @@ export const DECLARED: readonly Mutant[] = [
     'shard-command-replaces-a-table',
     KEYS,
     'shards/shard-runner',
-    'findChangedField(copy, result.state) ??',
-    'findChangedField(copy, copy) ??',
+    'findChangedField(before, after) ??',
+    'findChangedField(before, before) ??',
   ),
   app(
     'shard-rows-of-a-key-have-no-limit',
