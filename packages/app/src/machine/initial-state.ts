@@ -3,7 +3,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { hasDatabase } from '../state/database.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { type StoredState, storeState } from '../state/stored-state.js';
-import { newRowTree } from '../state/tree.js';
+import { newRowTree, textsOf } from '../state/tree.js';
 
 export type InitialState = readonly [
   fields: EncodedFields,
@@ -16,12 +16,12 @@ const MAX_LENGTH = 64 * 1024;
 export function encodeInitialState(app: DeclaredApp): InitialState | null {
   if (hasDatabase(app)) return null;
   const { fields, tables } = storeState(app.state());
-  const state: InitialState = [fields.encoded, [...tables].map(([name, tree]) => [name, tree.toArray()])];
+  const state: InitialState = [fields.encoded, [...tables].map(([name, tree]) => [name, [...textsOf(tree)]])];
   return JSON.stringify(state).length > MAX_LENGTH ? null : state;
 }
 
 export function decodeInitialState([fields, rows]: InitialState): StoredState {
   const tables = new Map(rows.map(([name]) => [name, newRowTree()]));
-  for (const [name, pairs] of rows) tables.get(name)?.setPairs(pairs);
+  for (const [name, pairs] of rows) for (const pair of pairs) tables.get(name)?.put(...pair);
   return { fields: Fields.from(fields), tables };
 }

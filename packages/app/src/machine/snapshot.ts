@@ -1,7 +1,7 @@
 import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
-import { newRowTree, type RowTree } from '../state/tree.js';
+import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { type Task, Tasks } from './tasks.js';
@@ -90,7 +90,7 @@ export function writeSnapshot(
   return {
     async *read() {
       yield encodeMessage(header, '', fields.isSplit ? SPLIT_FORMAT : undefined);
-      for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, tree.entries());
+      for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, textsOf(tree));
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);
       yield* database?.read() ?? [];
@@ -170,7 +170,7 @@ export async function readSnapshot(
     else {
       const tree = trees[section as number];
       if (tree === undefined) throw new CorruptionError('the snapshot of the app has rows of an unknown table');
-      for (let i = 0; i < texts.length; i += 2) tree.set(texts[i] as string, texts[i + 1] as string);
+      for (let i = 0; i < texts.length; i += 2) tree.put(texts[i] as string, texts[i + 1] as string);
     }
   }
   if (header === undefined || !isComplete) throw new CorruptionError('the snapshot of the app is incomplete');

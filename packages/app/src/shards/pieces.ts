@@ -64,7 +64,7 @@ export function rowBytes(key: string, text: string): number {
 /** An upper bound for the size of a shard key's rows in a piece. */
 export function rowBytesOf({ tables }: StoredState, key: string): number {
   let bytes = 0;
-  for (const tree of tables.values()) for (const row of entriesOf(tree, key)) bytes += rowBytes(...row);
+  for (const tree of tables.values()) for (const [row, { text }] of entriesOf(tree, key)) bytes += rowBytes(row, text);
   return bytes;
 }
 
@@ -102,7 +102,7 @@ export function writePiece(
     if (bytes > maxBytes) return { bytes: encodeMessage(header, texts.join('')), next: key };
     let text = taskLines(entriesOf(tasks.byId, key).map(([, task]) => task));
     for (const [table, tree] of trees.entries())
-      for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value);
+      for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value.text);
     texts.push(text);
     bytes += Math.max(MIN_KEY_BYTES, Buffer.byteLength(text));
   }
@@ -140,7 +140,7 @@ export function readPiece(bytes: Uint8Array): Piece {
   for (let i = 0; i + 1 < texts.length; i += 2) {
     const head = JSON.parse(texts[i] as string) as RowHead | TaskHead;
     const value = texts[i + 1] as string;
-    if (Array.isArray(head)) (trees[head[0]] as RowTree).set(head[1], value);
+    if (Array.isArray(head)) (trees[head[0]] as RowTree).put(head[1], value);
     else tasks.push({ ...head, input: value });
   }
   const tables = new Map(header.tables.map((name, position) => [name, trees[position] as RowTree]));

@@ -125,10 +125,10 @@ export class ShardRunner extends Runner {
         throw invalidValue(`${what} returned state.${field}, which is no Table of the state of that version`);
       let size = 0;
       for (const [name, tree] of part.tables)
-        for (const [row, text] of tree.entries()) {
+        for (const [row, value] of tree.entries()) {
           if (shardKeyOf(decodeKey(row)) !== key) throw movedRow(what, key, name, row);
-          size += rowBytes(row, text);
-          migrated.tables.get(name)?.set(row, text);
+          size += rowBytes(row, value.text);
+          migrated.tables.get(name)?.set(row, value);
         }
       if (size > MAX_ROW_BYTES) throw tooManyRows(key, size);
       yield;

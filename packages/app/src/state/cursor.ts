@@ -2,6 +2,7 @@ import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolra
 import { encodeKey, type Key, prefixEnd } from './keys.js';
 import type { KeyRange } from './reads.js';
 import type { Rows } from './rows.js';
+import type { Row } from './tree.js';
 
 /** The beginning of a string key, or the first parts of a tuple key. */
 export type KeyPrefix<K extends Key> = K extends string ? string : K extends number ? never : Readonly<Partial<K>>;
@@ -32,7 +33,7 @@ export class Cursor {
   readonly #bounds: ReturnType<typeof boundsOf>;
   /** For a watched query: the keys that the scan has covered. */
   readonly #covered: KeyRange | undefined;
-  #pairs: Iterator<[string, string], undefined> | undefined;
+  #pairs: Iterator<[string, Row], undefined> | undefined;
   #version = -1;
 
   constructor(rows: Rows, range: Range<Key> = {}) {
@@ -62,7 +63,7 @@ export class Cursor {
     const isFound = pair !== undefined && (reverse ? pair[0] >= low : high === undefined || pair[0] < high);
     if (isFound) {
       this.key = pair[0];
-      this.#text = pair[1];
+      this.#text = pair[1].text;
     }
     if (this.#covered === undefined) return isFound;
     if (reverse) this.#covered.low = isFound ? this.key : low;

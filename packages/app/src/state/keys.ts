@@ -39,7 +39,7 @@ function invalidKey(problem: string): AppError {
 }
 
 function encodePart(part: unknown): string {
-  if (typeof part === 'string') return `s${part.replaceAll('\0', '\0\x01')}${STRING_END}`;
+  if (typeof part === 'string') return `s${part.includes('\0') ? part.replaceAll('\0', '\0\x01') : part}${STRING_END}`;
   if (typeof part === 'number' && !Number.isNaN(part)) return `n${encodeNumber(part)}`;
   const isNamed = part === undefined || part === null || typeof part === 'number';
   throw invalidKey(`not ${isNamed ? String(part) : `a value of type ${typeof part}`}`);
@@ -49,8 +49,12 @@ function encodePart(part: unknown): string {
 export function encodeKey(key: Key): string {
   let encoded: string;
   if (typeof key === 'string') encoded = key.startsWith('\0') ? ESCAPED + key : key;
-  else if (Array.isArray(key)) encoded = TUPLE + Array.from(key, encodePart).join('');
-  else encoded = `\0${encodePart(key)}`;
+  else if (Array.isArray(key)) {
+    // Unlike `+`, `join` gives a flat string, which the tree compares faster.
+    const parts = [TUPLE];
+    for (const part of key) parts.push(encodePart(part));
+    encoded = parts.join('');
+  } else encoded = `\0${encodePart(key)}`;
   if (encoded.length > MAX_KEY_LENGTH) throw invalidKey(`of at most ${MAX_KEY_LENGTH} characters`);
   return encoded;
 }

@@ -56,7 +56,7 @@ export class Rows {
   get tree(): RowTree {
     const tree = this.#readable();
     if (this.#pendingKeys.length === 0) return tree;
-    for (const key of this.#pendingKeys) if (!this.#tree.has(key)) this.#ownTree().set(key, '');
+    for (const key of this.#pendingKeys) if (!this.#tree.has(key)) this.#ownTree().put(key, '');
     this.#pendingKeys = [];
     return this.#tree;
   }
@@ -108,7 +108,7 @@ export class Rows {
 
   get(key: string): unknown {
     this.#access?.reads?.row(this.#name, key);
-    return this.decode(key, this.#readable().get(key));
+    return this.decode(key, this.#readable().get(key)?.text);
   }
 
   /** The value of a row that has `text` in the tree. */
@@ -211,7 +211,7 @@ export class Rows {
 
   *#addAll(source: RowTree, change: (value: unknown, key: Key) => unknown): Work<true> {
     let count = 0;
-    for (const [key, text] of source.entries()) {
+    for (const [key, { text }] of source.entries()) {
       const value = synchronous(change(decode(text), decodeKey(key)), 'the function', 'of mapRows');
       // A function that changes its row in place and lacks `return` would erase the table.
       if (value === undefined && text !== '')

@@ -33,17 +33,24 @@ export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
   return new (interopDefault(btree))<K, V>(undefined, compare);
 }
 
+/** An encoded row with its share of the two digests, so that replacing it needs no decoding. */
+export interface Row {
+  readonly text: string;
+  readonly digest: number;
+  readonly keyOrder: number;
+}
+
 type RowChanged = (key: string, old: string | undefined, text: string | undefined) => boolean;
 
 /** Encoded rows by encoded key. */
-export interface RowTree extends Tree<string, string> {
+export interface RowTree extends Tree<string, Row> {
   /** Depends only on the current rows, not on their history. */
   readonly digest: number;
   /** Like `digest`, but sensitive to the order of properties in a row. */
   readonly keyOrder: number;
   clone(): RowTree;
-  /** Like `set`, but quicker, because the digest need not decode `text` to get `value`. */
-  put(key: string, text: string, value: unknown): boolean;
+  /** Hashes and sets a row. @param value what `text` was encoded from, if the caller has it. */
+  put(key: string, text: string, value?: unknown): void;
   /**
    * Calls back for each row that differs from that of `before`, until `changed` returns false. It skips the nodes that
    * the trees share.
@@ -54,7 +61,7 @@ export interface RowTree extends Tree<string, string> {
 }
 
 /** The other methods of `Tree` that change it call `set`. */
-class DigestedTree extends interopDefault(btree)<string, string> {
+class DigestedTree extends interopDefault(btree)<string, Row> {
   digest = 0;
   keyOrder = 0;
 
@@ -62,13 +69,15 @@ class DigestedTree extends interopDefault(btree)<string, string> {
     super(undefined, compareStrings);
   }
 
-  override set(key: string, text: string): boolean {
-    return this.put(key, text, undefined);
+  put(key: string, text: string, value?: unknown): void {
+    const old = this.get(key);
+    if (old?.text === text) return;
+    const seed = hashText(key);
+    this.#change(key, old, { text, digest: hashEncoded(text, seed, value), keyOrder: hashKeyOrder(text, seed) });
   }
 
-  put(key: string, text: string, value: unknown): boolean {
-    const old = this.get(key);
-    return old !== text && this.#change(key, old, text, value);
+  override set(key: string, row: Row): boolean {
+    return this.#change(key, this.get(key), row);
   }
 
   override delete(key: string): boolean {
@@ -77,28 +86,18 @@ class DigestedTree extends interopDefault(btree)<string, string> {
   }
 
   /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
-  #change(key: string, old: string | undefined, text: string | undefined, value?: unknown): boolean {
-    const seed = hashText(key);
-    let { digest, keyOrder } = this;
-    if (old !== undefined) {
-      digest -= hashEncoded(old, seed);
-      keyOrder -= hashKeyOrder(old, seed);
-    }
-    if (text !== undefined) {
-      digest += hashEncoded(text, seed, value);
-      keyOrder += hashKeyOrder(text, seed);
-    }
-    const result = text === undefined ? super.delete(key) : super.set(key, text);
-    this.digest = digest | 0;
-    this.keyOrder = keyOrder | 0;
+  #change(key: string, old: Row | undefined, row: Row | undefined): boolean {
+    const result = row === undefined ? super.delete(key) : super.set(key, row);
+    this.digest = (this.digest + (row?.digest ?? 0) - (old?.digest ?? 0)) | 0;
+    this.keyOrder = (this.keyOrder + (row?.keyOrder ?? 0) - (old?.keyOrder ?? 0)) | 0;
     return result;
   }
 
   diff(before: RowTree, changed: RowChanged): void {
-    const visit = (key: string, old?: string, text?: string): { break: true } | undefined =>
-      changed(key, old, text) ? undefined : { break: true };
+    const visit = (key: string, old?: Row, row?: Row): { break: true } | undefined =>
+      old?.text === row?.text || changed(key, old?.text, row?.text) ? undefined : { break: true };
     // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- Every RowTree has this class.
-    interopDefault(diff)(before as DigestedTree, this, visit, (key, text) => visit(key, undefined, text), visit);
+    interopDefault(diff)(before as DigestedTree, this, visit, (key, row) => visit(key, undefined, row), visit);
   }
 
   adopt(other: RowTree): void {
@@ -112,4 +111,9 @@ class DigestedTree extends interopDefault(btree)<string, string> {
 
 export function newRowTree(): RowTree {
   return new DigestedTree();
+}
+
+/** The encoded keys and rows of a tree. */
+export function* textsOf(tree: RowTree): Generator<[key: string, text: string]> {
+  for (const [key, { text }] of tree.entries()) yield [key, text];
 }

@@ -111,7 +111,7 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
   for (const [name, rows] of a.state.tables) {
     const others = b.state.tables.get(name);
     for (const key of [...rows.keys(), ...(others?.keys() ?? [])]) {
-      const [row = '', other = ''] = [rows.get(key), others?.get(key)];
+      const [row = '', other = ''] = [rows.get(key)?.text, others?.get(key)?.text];
       const inRow = encodedDifference(() => `state.${name}.get(${show(decodeKey(key))})`, row, other);
       if (inRow !== undefined) return inRow;
     }

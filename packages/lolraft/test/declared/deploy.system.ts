@@ -1,4 +1,4 @@
-import { until } from '@lolraft/tool-process-kit';
+import { blockLoop, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { classApp, connect, defineApp, start, Table } from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
@@ -24,6 +24,52 @@ describe('the second deploy', function () {
     const waiting = bank.commands.migrated();
     await service.deploy(v2, ['n2']);
     expect(await waiting).to.equal(1);
+  });
+
+  it('serves reads while the leader, and then the follower, migrate their rows', async () => {
+    const rows = 400;
+    const first = defineApp({
+      name: 'bank',
+      state: () => ({ rows: new Table(Array.from({ length: rows }, (_, n) => [n, 1])) }),
+      commands: { touch: () => undefined },
+      queries: { row: (state) => state.rows.get(0) },
+    });
+    let calls = 0;
+    const slowly = () => {
+      calls++;
+      blockLoop(1);
+      return 2;
+    };
+    await using service = await Service.of(first, 2);
+    await service.node.commands.touch();
+    const second = defineApp({
+      ...first,
+      version: 2,
+      previous: first,
+      migrate: (old) => ({ rows: old.rows.mapRows(slowly) }),
+    });
+    await service.deploy(second);
+    const phases = new Set<number>();
+    while ((await service.node.queries.row(undefined, LONG)) === 1)
+      if (calls % rows > 0) phases.add(Math.floor(calls / rows));
+    expect([[...phases], calls]).to.deep.equal([[0, 1], 2 * rows]);
+  });
+
+  it('raises the cluster version once the fields are large, and stores them apart', async () => {
+    const notes = defineApp({
+      name: 'bank',
+      state: () => ({ notes: new Set<string>() }),
+      commands: { add: (state, note: string) => state.notes.add(note).size },
+      queries: { isLazy: (state) => 'get' in Object.getOwnPropertyDescriptor(state, 'notes')! },
+    });
+    await using service = await Service.of(notes, 2);
+    await service.node.commands.add('short');
+    expect(await service.node.queries.isLazy()).to.equal(false);
+    await service.node.commands.add('x'.repeat(300));
+    await until(() => service.node.queries.isLazy(), 'the fields are split');
+    await service.deploy(notes);
+    expect(await service.node.commands.add('last', LONG)).to.equal(3);
+    expect(service.output).to.not.include('differ');
   });
 
   it('keeps the old version if the migration throws, and allows a rollback or a corrected migration', async () => {
