@@ -42,7 +42,7 @@ interface Trial {
  *
  * An `upgrade` entry must never fail: a later release with a corrected `migrate` would replay it with another result.
  * So the leader first pauses commands by an entry, and tries the migration on a copy. A `migrate` that blocks may cost
- * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it at once.
+ * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it.
  */
 export class Upgrader {
   /** The index of the last pause for which `migrateAhead` has ended. */

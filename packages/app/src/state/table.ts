@@ -102,18 +102,17 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   /** The keys in order. Rows may be added and deleted meanwhile. */
   *keys(range?: Range<K>): Generator<K, void, undefined> {
-    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); )
-      yield decodeKey(cursor.key) as K;
+    for (const cursor = new Cursor(this.#rows, range); cursor.advance(); ) yield decodeKey(cursor.key) as K;
   }
 
   /** The values in the order of their keys. */
   *values(range?: Range<K>): Generator<V, void, undefined> {
-    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); ) yield cursor.value as V;
+    for (const cursor = new Cursor(this.#rows, range); cursor.advance(); ) yield cursor.value as V;
   }
 
   /** The rows in the order of their keys. */
   *entries(range?: Range<K>): Generator<[K, V], void, undefined> {
-    for (const cursor = new Cursor(this.#rows, range as Range<Key>); cursor.advance(); )
+    for (const cursor = new Cursor(this.#rows, range); cursor.advance(); )
       yield [decodeKey(cursor.key) as K, cursor.value as V];
   }
 

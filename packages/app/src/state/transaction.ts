@@ -173,7 +173,7 @@ class Traps implements ProxyHandler<object> {
     const others = ['has', 'ownKeys', 'getOwnPropertyDescriptor', 'defineProperty', 'deleteProperty'] as const;
     for (const trap of [...others, 'preventExtensions', 'setPrototypeOf'] as const)
       Reflect.set(Traps.prototype, trap, function (this: Traps, target: object, ...rest: unknown[]): unknown {
-        return Reflect.apply(Reflect[trap], undefined, [this.#transaction.expand(target), ...rest]);
+        return Reflect.apply(Reflect[trap], undefined, [this.#transaction.expand(target), ...rest]) as unknown;
       });
   }
 }
