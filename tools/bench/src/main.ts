@@ -7,6 +7,7 @@ import { core } from './modes/core.js';
 import { failover } from './modes/failover.js';
 import { flame } from './modes/flame.js';
 import { goClient } from './modes/go-client.js';
+import { goals } from './modes/goals.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
 import { overview } from './modes/overview.js';
@@ -51,6 +52,7 @@ async function main(): Promise<void> {
     else if (options.watchers !== undefined) await watchers(options, options.watchers);
     else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
+    else if (options.goals !== undefined) await goals(options, options.goals);
     else if (options.writes !== undefined) await writes(options, options.writes);
     else if (options.overview) await overview(available(options), options);
     else if (options.profile !== undefined) await profile(options.profile, options);

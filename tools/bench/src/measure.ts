@@ -47,7 +47,7 @@ const WORKER_END_MS = 30_000;
  * Default connection counts. kvs sends one frame per event loop iteration and connection; etcd serves connections in
  * parallel.
  */
-const CONNECTIONS: Readonly<Record<TargetName, number>> = {
+export const CONNECTIONS: Readonly<Record<TargetName, number>> = {
   kvs: 1,
   app: 1,
   sqlite: 1,

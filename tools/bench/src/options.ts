@@ -12,6 +12,10 @@ export type ReadLevel = 'linearizable' | 'local';
 const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'baselines'] as const;
 export type WritesPart = (typeof WRITES_PARTS)[number];
 
+const GOALS_PARTS = ['realistic', 'scan', 'strings', 'sqlite', 'kvs', 'postgres', 'unused', 'watches'] as const;
+export type GoalsPart = (typeof GOALS_PARTS)[number];
+const DEFAULT_AGAINST = '121e1bc4';
+
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
 const MAX_FLAME_FILES = 32;
 
@@ -73,6 +77,10 @@ export interface BenchOptions {
   readonly overview: boolean;
   /** If set, measures these costs of writes, as ratios to etcd. */
   readonly writes: readonly WritesPart[] | undefined;
+  /** If set, makes these comparisons in short alternating rounds. */
+  readonly goals: readonly GoalsPart[] | undefined;
+  /** The older build of those comparisons: a commit, or the folder of a built checkout. */
+  readonly against: string;
   /** Megabytes of values in the part `sqlite-size`. */
   readonly sqliteMb: number;
   /** Whether the app in SQLite runs from a bundle. */
@@ -92,10 +100,10 @@ export const USAGE = `npm run bench -- [options]
   --value-size BYTES         size of a value (256)
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
-  --duration SECONDS         length of the measurement (10); with --writes 3
-  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app, --module or --writes 15)
+  --duration SECONDS         length of the measurement (10); with --writes 3, with --goals 0.7
+  --warmup SECONDS           load before it, with at least 64 outstanding (2; --app, --module, --writes, --goals: 15)
   --clients N                connections of the client (kvs 1, etcd 8)
-  --rounds N                 repetitions; targets alternate within each (2)
+  --rounds N                 repetitions; targets alternate within each (2); with --goals 9
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
@@ -117,6 +125,8 @@ export const USAGE = `npm run bench -- [options]
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
+  --goals PARTS              ratios: all, or a list of ${GOALS_PARTS.join(', ')}
+  --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
   --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
   --sqlite-mb MB             with --writes: the size of the values in sqlite-size (2000)
   --sqlite-bundle            with --writes: run the app in SQLite from a bundle
@@ -156,6 +166,8 @@ const OPTIONS = {
   split: { type: 'string' },
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
+  goals: { type: 'string' },
+  against: { type: 'string' },
   writes: { type: 'string' },
   'sqlite-bundle': { type: 'boolean' },
   'sqlite-mb': { type: 'string' },
@@ -167,12 +179,12 @@ function storageOf(name: string): StorageName {
   throw new UsageError(`--storage must be rocksdb or wal, not ${name}`);
 }
 
-function writesPartsOf(text: string): readonly WritesPart[] {
-  if (text === 'all') return WRITES_PARTS;
+function partsOf<T extends string>(option: string, text: string, parts: readonly T[]): readonly T[] {
+  if (text === 'all') return parts;
   return text.split(',').map((name) => {
-    const part = WRITES_PARTS.find((known) => known === name);
+    const part = parts.find((known) => known === name);
     if (part !== undefined) return part;
-    throw new UsageError(`--writes must be all, or a list of ${WRITES_PARTS.join(', ')}, not ${text}`);
+    throw new UsageError(`${option} must be all, or a list of ${parts.join(', ')}, not ${text}`);
   });
 }
 
@@ -180,6 +192,7 @@ function writesPartsOf(text: string): readonly WritesPart[] {
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
+  goals: ['against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   writes: ['sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
@@ -209,7 +222,10 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     throw new UsageError(`--flame takes at most ${MAX_FLAME_FILES} files`);
   const hasModule = values.module !== undefined;
   const isApp = values.app === true || hasModule;
-  const writes = values.writes === undefined ? undefined : writesPartsOf(values.writes);
+  const writes = values.writes === undefined ? undefined : partsOf('--writes', values.writes, WRITES_PARTS);
+  const goals = values.goals === undefined ? undefined : partsOf('--goals', values.goals, GOALS_PARTS);
+  if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
+  const [duration, rounds] = goals === undefined ? [writes === undefined ? 10 : 3, 2] : [0.7, 9];
   if (values['sqlite-mb'] !== undefined && writes?.includes('sqlite-size') !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
@@ -229,14 +245,14 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
     reads: number('reads', values.reads, 0, { min: 0, max: 1 }),
     readLevel: level,
-    duration: number('duration', values.duration, writes === undefined ? 10 : 3, { min: 0.1, max: 86_400 }),
+    duration: number('duration', values.duration, duration, { min: 0.1, max: 86_400 }),
     // `start` sets no flags of V8, unlike kvs, so Node 20 takes longer to optimize its code.
-    warmup: number('warmup', values.warmup, isApp || writes !== undefined ? 15 : 2, { min: 0, max: 3_600 }),
+    warmup: number('warmup', values.warmup, isApp || (writes ?? goals) !== undefined ? 15 : 2, { min: 0, max: 3_600 }),
     clients:
       values.clients === undefined
         ? undefined
         : numberIn('--clients', values.clients, { min: 1, max: 1_000, whole: true }),
-    rounds: number('rounds', values.rounds, 2, { min: 1, max: 1_000, whole: true }),
+    rounds: number('rounds', values.rounds, rounds, { min: 1, max: 1_000, whole: true }),
     keys: number('keys', values.keys, 10_000, { min: 1, max: 10_000_000, whole: true }),
     data: values.data,
     json: values.json === true,
@@ -287,6 +303,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     goClient: values['go-client'] === true,
     overview: values.overview === true,
     writes,
+    goals,
+    against: values.against ?? DEFAULT_AGAINST,
     sqliteBundle: values['sqlite-bundle'] === true,
     sqliteMb: number('sqlite-mb', values['sqlite-mb'], 2_000, { min: 1, max: 1_000_000, whole: true }),
     storage: values.memory === true ? 'memory' : storageOf(values.storage ?? 'wal'),

@@ -30,6 +30,13 @@ describe('options', () => {
     expect(parse('--app-rows', '5000').appRows).to.equal(5_000);
   });
 
+  it('select comparisons and their older build', () => {
+    const options = parse('--goals', 'scan,kvs', '--against', 'main');
+    expect(options).to.deep.include({ goals: ['scan', 'kvs'], against: 'main', rounds: 9, duration: 0.7 });
+    expect(() => parse('--goals', 'redis')).to.throw(UsageError, 'a list of realistic');
+    expect(() => parse('--against', 'main')).to.throw(UsageError, 'needs --goals');
+  });
+
   it('set the number of leadership transfers', () => {
     expect(parse().handover).to.equal(undefined);
     expect(parse('--handover', '20').handover).to.equal(20);

@@ -1,5 +1,6 @@
 export { numberIn, parseOptionsOnly, type Range, UsageError } from './arguments.js';
 export { blockLoop } from './block-loop.js';
+export { buildCommit } from './build-commit.js';
 export { diskWarning, makeDataFolder } from './data-folder.js';
 export { compileGo } from './go-program.js';
 export { LocalCluster } from './local-cluster.js';

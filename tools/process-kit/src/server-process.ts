@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 
 const KILL_AFTER_MS = 10_000;
@@ -43,10 +43,16 @@ export class ServerProcess {
     });
   }
 
-  static async start(name: string, command: string, args: readonly string[], log: string): Promise<ServerProcess> {
+  static async start(
+    name: string,
+    command: string,
+    args: readonly string[],
+    log: string,
+    options?: Pick<SpawnOptions, 'cwd' | 'env' | 'uid' | 'gid'>,
+  ): Promise<ServerProcess> {
     const fd = openSync(log, 'a');
     try {
-      const child = spawn(command, args, { stdio: ['ignore', fd, fd] });
+      const child = spawn(command, args, { ...options, stdio: ['ignore', fd, fd] });
       await new Promise<void>((resolve, reject) => {
         child.once('spawn', resolve);
         child.once('error', reject);

@@ -7,7 +7,12 @@ function bufferOf(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** A client of the declared app. A value is a random text with as many characters as the value has bytes. */
+/** The value becomes a random text with as many characters as it has bytes. */
+export function textRow(key: Uint8Array, value: Uint8Array): { key: string; value: string } {
+  return { key: bufferOf(key).toString(), value: bufferOf(value).toString('base64').slice(0, value.length) };
+}
+
+/** A client of the declared app. */
 export class AppBenchClient implements BenchClient {
   readonly #client: DeclaredClient<typeof store>;
 
@@ -16,8 +21,7 @@ export class AppBenchClient implements BenchClient {
   }
 
   put(key: Uint8Array, value: Uint8Array): Promise<void> {
-    const text = bufferOf(value).toString('base64').slice(0, value.length);
-    return this.#client.commands.put({ key: bufferOf(key).toString(), value: text });
+    return this.#client.commands.put(textRow(key, value));
   }
 
   async get(key: Uint8Array, level: ReadLevel): Promise<Uint8Array | undefined> {

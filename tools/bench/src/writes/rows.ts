@@ -1,12 +1,10 @@
 import type { Cluster } from '../cluster/cluster.js';
-import { BenchError } from '../errors.js';
-import { measure, type Measurement } from '../measure.js';
+import { compare, targetSide } from '../load/pairs.js';
 import { logProgress } from '../modes/output.js';
 import type { BenchOptions, TargetName } from '../options.js';
-import { windowLine } from '../report/report.js';
 import { median } from '../report/summary.js';
 import { significant } from '../report/table.js';
-import { startTarget, workloadOf } from '../run.js';
+import { startTarget } from '../run.js';
 import { type Footprint, measureFootprint, type Overwrites } from './footprint.js';
 
 /** One figure of lol, and the same one of etcd if it has one. */
@@ -25,8 +23,6 @@ export interface Rates {
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
-/** Seconds of warm-up once the servers are warm: each measurement has a new client process. */
-const CLIENT_WARMUP = 1;
 
 const sizeText = (bytes: number): string => (bytes % KIB === 0 ? `${bytes / KIB} KiB` : `${bytes} B`);
 
@@ -68,43 +64,13 @@ export async function footprintRows(
   ];
 }
 
-/** Puts per second. Both clusters run throughout, so that each warms up once, and get the load in turn. */
-export function rateRows(options: BenchOptions, rates: Rates): Promise<Row[]> {
-  return withTarget(rates.target, options, (lol) =>
-    withTarget('etcd', options, (etcd) => alternate(lol, etcd, { ...options, ...rates })),
-  );
-}
-
-async function alternate(lol: Cluster, etcd: Cluster, options: BenchOptions): Promise<Row[]> {
-  const rateOf = async (cluster: Cluster, concurrency: number, warmup: number): Promise<number> =>
-    checkedRate(await measure(cluster, workloadOf({ ...options, warmup }, concurrency), undefined));
-  // etcd has no code to optimize, and a long warm-up with large values would fill its quota.
-  const short = Math.min(options.warmup, CLIENT_WARMUP);
-  let { warmup } = options;
-  const rows: Row[] = [];
-  for (const concurrency of options.concurrency) {
-    const pairs: { lol: number; etcd: number }[] = [];
-    for (let round = 0; round < options.rounds; round++) {
-      pairs.push({ lol: await rateOf(lol, concurrency, warmup), etcd: await rateOf(etcd, concurrency, short) });
-      warmup = short;
-    }
-    rows.push({
-      what: `${lol.target}: puts/s of ${sizeText(options.valueBytes)} at concurrency ${concurrency}`,
-      lol: median(pairs.map((pair) => pair.lol)),
-      etcd: median(pairs.map((pair) => pair.etcd)),
-      ratio: median(pairs.map((pair) => pair.lol / pair.etcd)),
-    });
-  }
-  return rows;
-}
-
-/** @throws {BenchError} if a put has failed, because a ratio would hide that. */
-function checkedRate(measurement: Measurement): number {
-  logProgress(windowLine(measurement));
-  const [error] = Object.keys(measurement.errors);
-  if (error === undefined) return measurement.throughput;
-  throw new BenchError(
-    'LOAD_FAILED',
-    `a put to ${measurement.target} failed: ${error}. Try an idle machine, or a lower --duration.`,
-  );
+/** Puts per second of lol and etcd. */
+export async function rateRows(options: BenchOptions, { target, ...load }: Rates): Promise<Row[]> {
+  const results = await compare([targetSide(target), targetSide('etcd')], { ...options, ...load });
+  return results.map(({ concurrency, lol, other, ratios }) => ({
+    what: `${target}: puts/s of ${sizeText(load.valueBytes)} at concurrency ${concurrency}`,
+    lol,
+    etcd: other,
+    ratio: median(ratios),
+  }));
 }

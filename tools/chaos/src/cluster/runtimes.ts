@@ -1,9 +1,8 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { buildCommit } from '@lolraft/tool-process-kit';
 
 const exec = promisify(execFile);
 
@@ -65,7 +64,8 @@ export async function prepareRuntimes(versions: readonly number[], commit?: stri
   return {
     engines: engines.length === 0 ? OWN_RUNTIME.engines : engines,
     current: OWN_RUNTIME.current,
-    released: commit === undefined ? undefined : await buildCommit(commit),
+    released:
+      commit === undefined ? undefined : { name: `build ${commit}`, file: path.join(await buildCommit(commit), KVS) },
   };
 }
 
@@ -77,27 +77,4 @@ async function fetchEngine(major: number): Promise<Executable> {
   const [version = '', file = ''] = stdout.trimEnd().split(/ (.*)/);
   if (!version.startsWith(`v${major}.`)) throw new Error(`npm gave Node ${version} instead of Node ${major}`);
   return { name: `Node ${version}`, file };
-}
-
-/** What tests use of an older commit, which may lack the last two. */
-const PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'packages/lolraft', 'packages/app-sqlite'];
-
-/** The build takes minutes, so it stays in the folder for temporary files. */
-async function buildCommit(commit: string): Promise<Executable> {
-  const { stdout } = await exec('git', ['rev-parse', '--verify', `${commit}^{commit}`], { cwd: REPO });
-  const hash = stdout.trim();
-  const cwd = path.join(tmpdir(), `lol-released-${hash}`);
-  const installed = path.join(cwd, '.built');
-  if (!existsSync(installed)) {
-    rmSync(cwd, { recursive: true, force: true });
-    mkdirSync(cwd);
-    await exec('git', ['archive', '--output', path.join(cwd, 'source.tar'), hash], { cwd: REPO });
-    await exec('tar', ['-xf', 'source.tar'], { cwd });
-    await exec('npm', ['ci', '--no-audit', '--no-fund'], { cwd });
-    writeFileSync(installed, '');
-  }
-  // The compiler skips what it has built before.
-  const projects = PROJECTS.filter((project) => existsSync(path.join(cwd, project)));
-  await exec('npm', ['exec', '--', 'tsc', '-b', ...projects], { cwd });
-  return { name: `build ${hash.slice(0, 7)}`, file: path.join(cwd, KVS) };
 }

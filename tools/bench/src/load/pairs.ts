@@ -1,0 +1,119 @@
+// Compares two systems in short alternating rounds. Their clients run in this process, so that they stay warm too.
+import { agreedLeader, type Cluster } from '../cluster/cluster.js';
+import { processUsage } from '../cluster/usage.js';
+import { BenchError } from '../errors.js';
+import { CONNECTIONS } from '../measure.js';
+import { logProgress } from '../modes/output.js';
+import type { BenchOptions, TargetName } from '../options.js';
+import { median } from '../report/summary.js';
+import { significant } from '../report/table.js';
+import { startTarget, workloadOf } from '../run.js';
+import { type Call, keyValueCall, measureCalls } from './closed-loop.js';
+import { openClient } from './open-client.js';
+import { Operations } from './workload.js';
+
+/** Registers a cleanup. Cleanups run in reverse order. */
+export type Defer = (cleanUp: () => unknown) => void;
+
+interface Load {
+  readonly name: string;
+  readonly call: Call;
+  /** Whether the servers run JavaScript, which V8 must optimize first. */
+  readonly needsWarmup: boolean;
+  readonly cluster?: Cluster;
+}
+
+/** Starts the servers and the client of one side of a comparison. */
+export type Side = (options: BenchOptions, defer: Defer) => Promise<Load>;
+
+/** `rate` is calls per second, and `cpu` the microseconds that all servers use for a call. */
+type Sample = Readonly<Record<'rate' | 'cpu', number>>;
+
+/** The medians of both sides, and the ratio of each round. */
+export interface Comparison {
+  readonly lol: number;
+  readonly other: number;
+  readonly ratios: readonly number[];
+}
+
+/** Seconds of warm-up if only the client needs one. A long one with large values would fill etcd's quota. */
+const CLIENT_WARMUP = 2;
+/** Seconds in which the load of a round becomes steady. */
+const ROUND_WARMUP = 0.1;
+
+export async function withCleanups<T>(use: (defer: Defer) => Promise<T>): Promise<T> {
+  let cleanUpAll = (): Promise<unknown> => Promise.resolve();
+  return use((cleanUp) => {
+    const earlier = cleanUpAll;
+    cleanUpAll = () => Promise.resolve().then(cleanUp).finally(earlier);
+  }).finally(() => cleanUpAll());
+}
+
+/** Resolves once the cluster has a leader, whose address is the first. */
+export async function startCluster(
+  target: TargetName,
+  options: BenchOptions,
+  defer: Defer,
+): Promise<{ cluster: Cluster; addresses: string[] }> {
+  const cluster = await startTarget(target, options);
+  defer(() => cluster.stop());
+  const nodes = new Set([await agreedLeader(cluster), ...cluster.nodes]);
+  return { cluster, addresses: [...nodes].map(({ address }) => address) };
+}
+
+export function targetSide(target: TargetName): Side {
+  return async (options, defer) => {
+    const { cluster, addresses } = await startCluster(target, options, defer);
+    const client = await openClient(target, addresses, CONNECTIONS[target]);
+    defer(() => client.close());
+    const call = keyValueCall(client, new Operations(workloadOf(options, 1)), options.readLevel);
+    return { name: target, call, cluster, needsWarmup: target !== 'etcd' };
+  };
+}
+
+/** One comparison for each concurrency. Both sides run throughout, and get the load in turn. */
+export function compare(
+  sides: readonly [lol: Side, other: Side],
+  options: BenchOptions,
+  figure: keyof Sample = 'rate',
+): Promise<(Comparison & { concurrency: number })[]> {
+  return withCleanups(async (defer) => {
+    const [lol, other] = [await sides[0](options, defer), await sides[1](options, defer)];
+    for (const load of [lol, other]) {
+      const duration = load.needsWarmup ? options.warmup : Math.min(options.warmup, CLIENT_WARMUP);
+      await sample(load, { ...options, duration }, Math.max(...options.concurrency));
+    }
+    const results = [];
+    for (const concurrency of options.concurrency) {
+      const pairs: (readonly [number, number])[] = [];
+      const figureOf = async (load: Load): Promise<number> => (await sample(load, options, concurrency))[figure];
+      for (let round = 0; round < options.rounds; round++) {
+        const pair = [await figureOf(lol), await figureOf(other)] as const;
+        logProgress(`${lol.name} / ${other.name}, ${concurrency} outstanding: ${pair.map(significant).join(' / ')}`);
+        pairs.push(pair);
+      }
+      results.push({
+        concurrency,
+        lol: median(pairs.map(([a]) => a)),
+        other: median(pairs.map(([, b]) => b)),
+        ratios: pairs.map(([a, b]) => a / b),
+      });
+    }
+    return results;
+  });
+}
+
+/** @throws {BenchError} if a call has failed, because a ratio would hide that. */
+async function sample({ name, call, cluster }: Load, options: BenchOptions, concurrency: number): Promise<Sample> {
+  const used = (): number => cluster?.nodes.reduce((sum, { pid }) => sum + (processUsage(pid)?.cpu ?? NaN), 0) ?? NaN;
+  let cpu = 0;
+  const window = { onBegin: () => (cpu -= used()), onEnd: () => (cpu += used()) };
+  const workload = workloadOf({ ...options, warmup: ROUND_WARMUP }, concurrency);
+  const { operations, elapsed, errors } = await measureCalls(call, workload, window, concurrency);
+  const [error] = Object.keys(errors);
+  if (error === undefined) return { rate: (1_000 * operations) / elapsed, cpu: (1e6 * cpu) / operations };
+  throw new BenchError(
+    'LOAD_FAILED',
+    `a call of ${name} failed: ${error}. Try an idle machine, or a lower --duration.`,
+  );
+}

@@ -1,0 +1,111 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import { buildCommit, UsageError } from '@lolraft/tool-process-kit';
+import { failureText } from '../errors.js';
+import { etcdVersion } from '../etcd/etcd-cluster.js';
+import { moduleSide } from '../goals/module-side.js';
+import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
+import { watchCosts } from '../goals/watches.js';
+import { compare, type Comparison, type Side, targetSide } from '../load/pairs.js';
+import type { BenchOptions, GoalsPart, TargetName } from '../options.js';
+import { machine, machineLine } from '../report/report.js';
+import { median } from '../report/summary.js';
+import { markdownTable, significant } from '../report/table.js';
+import { logProgress, print } from './output.js';
+
+/** The first three column titles of a table. */
+type Titles = readonly [string, string, string];
+
+interface Row extends Comparison {
+  readonly titles: Titles;
+  readonly what: string;
+}
+
+/** Seconds. A scan and a watch run little code, which V8 optimizes soon. */
+const SHORT_WARMUP = 3;
+
+function skip(program: string, debianPackage: string): Row[] {
+  logProgress(`${program} is not installed here (in Debian: ${debianPackage}): going on without it`);
+  return [];
+}
+
+async function rates(titles: Titles, name: string, sides: [Side, Side], options: BenchOptions): Promise<Row[]> {
+  const results = await compare(sides, options);
+  return results.map((result) => ({ titles, what: `${name}, concurrency ${result.concurrency}`, ...result }));
+}
+
+async function againstEtcd(name: string, target: TargetName, options: BenchOptions): Promise<Row[]> {
+  if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
+  return rates(['writes/s', 'lol', 'etcd'], name, [targetSide(target), targetSide('etcd')], options);
+}
+
+async function againstOlder(name: string, module: string, options: BenchOptions): Promise<Row[]> {
+  const { against } = options;
+  const checkout = existsSync(path.join(against, 'packages/lolraft/dist'))
+    ? path.resolve(against)
+    : await buildCommit(against).catch((error: unknown) => {
+        throw new UsageError(`--against must be a commit or a built checkout: ${errorMessage(error)}`);
+      });
+  const sides: [Side, Side] = [moduleSide(module), moduleSide(module, checkout)];
+  return rates(['realistic app', 'this build', against], name, sides, options);
+}
+
+const shortened = (options: BenchOptions): BenchOptions => ({
+  ...options,
+  warmup: Math.min(options.warmup, SHORT_WARMUP),
+});
+
+const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
+  realistic: (options) => againstOlder('writes/s', 'shop', { ...options, concurrency: [256] }),
+  scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
+  strings: (options) => againstEtcd('app with strings', 'app', { ...options, concurrency: [64, 256] }),
+  sqlite: (options) => againstEtcd('app on SQLite', 'sqlite', { ...options, concurrency: [256] }),
+  kvs: (options) => againstEtcd('kvs', 'kvs', { ...options, concurrency: [1, 64, 256] }),
+  async postgres(options) {
+    const bin = findPostgres();
+    if (bin === undefined) return skip('PostgreSQL', 'postgresql');
+    const sides: [Side, Side] = [targetSide('sqlite'), postgresSide(bin)];
+    return rates(['writes/s', 'lol', postgresVersion(bin)], 'app on SQLite', sides, { ...options, concurrency: [64] });
+  },
+  async unused(options) {
+    const titles = ['`count++`', 'beside 100 tables and a Map of 100,000 entries', 'alone'] as const;
+    const sides = [moduleSide('large-counter'), moduleSide('counter')] as const;
+    const results = await compare(sides, { ...options, concurrency: [256] }, 'cpu');
+    return results.map((result) => ({ titles, what: 'microseconds of CPU, all nodes', ...result }));
+  },
+  async watches(options) {
+    const titles = ['a watch', 'beside 10,000 others', 'beside 10'] as const;
+    const [many, few] = await watchCosts(shortened(options), 10_000, 10);
+    return [
+      { titles, what: 'delay in ms', lol: many.delay, other: few.delay, ratios: [many.delay / few.delay] },
+      { titles, what: 'query runs in an idle second', lol: many.idleRuns, other: few.idleRuns, ratios: [] },
+    ];
+  },
+};
+
+function cells({ what, lol, other, ratios }: Row): string[] {
+  const range = [Math.min(...ratios), Math.max(...ratios)].map(significant).join(' to ');
+  const ratio = ratios.length === 0 ? '' : significant(median(ratios));
+  return [what, significant(lol), significant(other), ratios.length > 1 ? `${ratio} (${range})` : ratio];
+}
+
+/** Prints a table for each comparison. A part that fails sets the exit code, and the others still run. */
+export async function goals(options: BenchOptions, parts: readonly GoalsPart[]): Promise<void> {
+  const on = machine(etcdVersion());
+  const rows: Row[] = [];
+  for (const part of parts) {
+    logProgress(`measuring ${part}`);
+    try {
+      rows.push(...(await PARTS[part](options)));
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      logProgress(`${part} failed: ${failureText(error)}`);
+      process.exitCode = 1;
+    }
+  }
+  const tables = [...new Map(rows.map(({ titles }) => [titles.join(), titles]))].map(([key, titles]) =>
+    markdownTable([...titles, 'ratio'], rows.filter((row) => row.titles.join() === key).map(cells)),
+  );
+  print(options.json ? JSON.stringify({ machine: on, rows }, undefined, 2) : [machineLine(on), ...tables].join('\n\n'));
+}

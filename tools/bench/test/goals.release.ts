@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { findPostgres } from '../src/goals/postgres.js';
+import { watchCosts } from '../src/goals/watches.js';
+import { type BenchOptions, parseOptions } from '../src/options.js';
+
+const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
+const REPO = fileURLToPath(new URL('../../../..', import.meta.url));
+const BRIEFLY = ['--duration', '1', '--warmup', '0', '--rounds', '1'];
+
+function bench(...args: string[]): string {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args, ...BRIEFLY], { encoding: 'utf8' });
+  expect(status, stderr).to.equal(0);
+  return stdout;
+}
+
+describe('--goals', function () {
+  this.timeout(600_000);
+
+  it('compares the realistic app with a built checkout, and leaves no data', () => {
+    const { path: data } = makeDataFolder(undefined, 'goals');
+    const output = bench('--goals', 'realistic', '--against', REPO, '--data', data);
+    expect(output).to.match(/^\|---\|---\|---\|---\|\n\| writes\/s, concurrency 256( \| [\d.,]+){3} \|$/m);
+    expect(readdirSync(data)).to.deep.equal([]);
+  });
+
+  it('compares SQLite with PostgreSQL', function () {
+    if (findPostgres() === undefined) this.skip();
+    expect(bench('--goals', 'postgres')).to.match(/^\| app on SQLite, concurrency 64( \| [\d.,]+){3} \|$/m);
+  });
+
+  it('measures the delay of watches, and their idle runs', async () => {
+    for (const { delay, idleRuns } of await watchCosts(parseOptions(BRIEFLY) as BenchOptions, 20, 2)) {
+      expect(delay).to.be.above(0);
+      expect(idleRuns).to.be.at.least(0);
+    }
+  });
+});
