@@ -4,6 +4,7 @@ export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';
 export { warnIfUnhandled } from './unhandled.js';
 // For lolraft/testing.
+export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
@@ -41,5 +42,7 @@ export { MAX_FAILURES } from './host/requests.js';
 export { checkShardKey } from './shards/shard-keys.js';
 export { ShardReplica } from './shards/shard-replica.js';
 export { checkShardable } from './shards/shard-runner.js';
-export { WATCH_METHOD, WATCH_SERVICE } from './watch-protocol.js';
+export type { Positioned } from './client/own-writes.js';
+export { WatchStreams } from './client/watch-streams.js';
+export { watchService } from './live/watch-service.js';
 export { decodeFailure, type EncodedFailure } from './status.js';

@@ -127,6 +127,8 @@ export class RaftClient implements AsyncDisposable {
    * `withdraw`.
    */
   onLeaderless: (() => void) | undefined;
+  /** @internal The node that this client belongs to, if any. It serves the client's watches. */
+  homeAddress: string | undefined;
 
   /**
    * Connects when it is first used.

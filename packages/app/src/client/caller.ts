@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
 import {
   AppError,
@@ -15,16 +14,17 @@ import { VERSION_PENDING } from '../errors.js';
 import { encodeMessage, type Request } from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
-import { watch, type WatchOptions, type WatchSource } from './watch.js';
+import type { Positioned } from './own-writes.js';
+import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
 
 /** Sends a client's requests to its cluster. `key` is the shard key, or undefined without shards. */
 export interface Route<K extends string | undefined> {
   /** The shard key of a call of a command or query. */
   keyOf(name: string, input: unknown): K;
-  write(request: Uint8Array, key: K, options: CallerOptions): Promise<{ readonly value: Uint8Array }>;
+  write(request: Uint8Array, key: K, options: CallerOptions): Promise<Positioned>;
   read(request: Uint8Array, key: K, options: ReadOptions): Promise<{ readonly value: Uint8Array }>;
   /** Opens the stream of a watch. If the stream ends, it is opened again. */
-  stream(request: Uint8Array, key: K, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  stream(request: Uint8Array, key: K, signal: AbortSignal): AsyncIterable<Positioned>;
 }
 
 export interface DeclaredClientOptions {
@@ -36,11 +36,6 @@ export interface DeclaredClientOptions {
 
 /** The initial and maximum retry delay of a call that waits for a deploy. */
 const BACKOFF = { min: 25, max: 400 };
-/**
- * The maximum number of open streams per client, across all shards. Streams share a connection with calls, and a node
- * allows 4,096 of both together. Further watches poll.
- */
-const MAX_STREAMS = 1_024;
 const clock = systemClock();
 
 /** The calls of a typed client, with or without shards. */
@@ -52,14 +47,11 @@ export class Caller<K extends string | undefined> {
   readonly #route: Route<K>;
   readonly #names: Pick<Request, 'app' | 'cluster' | 'version'>;
   readonly #timeout: number;
-  readonly #closed = new AbortController();
-  #streams = 0;
+  readonly #watches = new OpenWatches();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
     const { name, version } = versionOf(app).manifest;
-    // Each watch listens to it.
-    setMaxListeners(0, this.#closed.signal);
     this.#route = route;
     this.#names = { app: name, cluster: options.cluster ?? name, version };
     this.#timeout = options.timeout ?? 10_000;
@@ -89,9 +81,14 @@ export class Caller<K extends string | undefined> {
     options: CallerOptions = {},
   ): Promise<unknown> {
     const request = this.request(type, name, input, key);
-    return decodeResult(
-      await this.#call(options, async (each) => unwrapResponse((await this.#route.write(request, key, each)).value)),
-    );
+    const send = async (each: CallerOptions): Promise<Uint8Array> => {
+      const response = await this.#route.write(request, key, each);
+      const hold = this.#watches.writesOf(key)?.hold;
+      if (hold !== undefined) await hold;
+      this.#watches.writesOf(key)?.add(response);
+      return unwrapResponse(response.value);
+    };
+    return decodeResult(await this.#call(options, send));
   }
 
   async read(type: Request['type'], name: string, input: unknown, key: K, options: ReadOptions = {}): Promise<unknown> {
@@ -101,7 +98,7 @@ export class Caller<K extends string | undefined> {
 
   /** Ends all watches. */
   close(): void {
-    this.#closed.abort();
+    this.#watches.close();
   }
 
   /** Retries a call that the cluster has rejected because the client's version is not active yet. */
@@ -125,20 +122,9 @@ export class Caller<K extends string | undefined> {
     const request = this.request('query', name, input, key);
     const source: WatchSource = {
       read: (signal) => this.#call({ signal }, async (each) => (await this.#route.read(request, key, each)).value),
-      stream: (signal) => this.#stream(request, key, signal),
+      stream: (signal) => this.#route.stream(request, key, signal),
     };
-    return watch(source, [this.#closed.signal, options.signal]);
-  }
-
-  /** Yields nothing if the client has no stream left. */
-  async *#stream(request: Uint8Array, key: K, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
-    if (this.#streams >= MAX_STREAMS) return;
-    this.#streams++;
-    try {
-      yield* this.#route.stream(request, key, signal);
-    } finally {
-      this.#streams--;
-    }
+    return this.#watches.open(source, key, options);
   }
 }
 

@@ -3,9 +3,9 @@ import { checkOptionNames } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
-import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
 import { Caller, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
+import { WatchStreams } from './watch-streams.js';
 
 export type { DeclaredClientOptions };
 
@@ -93,10 +93,11 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
 }
 
 function routeOver(client: RaftClient): Route<undefined> {
+  const streams = new WatchStreams();
   return {
     keyOf: () => undefined,
     write: (request, _, options) => client.write(request, options),
     read: (request, _, options) => client.read(request, options),
-    stream: (request, _, signal) => client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true }),
+    stream: (request, _, signal) => streams.results(client, '', request, signal),
   };
 }

@@ -4,6 +4,8 @@ import { onAbort } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
+import { LiveQueries } from '../live/live-queries.js';
+import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { Machine } from '../machine/machine.js';
 import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
@@ -20,7 +22,6 @@ import { versionsInUse } from './needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
 import { Upgrader } from './upgrade.js';
-import { Watches } from './watch-service.js';
 import type { Workers } from './workers.js';
 
 export interface ReplicaOptions extends EngineOptions {
@@ -45,7 +46,7 @@ const COMPARISON_FORMAT = 'declared app 1';
 export class Replica {
   readonly machine: Machine;
   readonly requests: Requests;
-  readonly watches = new Watches();
+  readonly watches: LiveQueries;
   /** The app that the node runs. */
   readonly app: CodedApp<Uint8Array, Uint8Array>;
   /** The scheduler of this node's most recent leader term. */
@@ -68,7 +69,7 @@ export class Replica {
     this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
     this.requests.classError = () => this.#upgrader.classError;
     const { engine } = this.machine;
-    this.watches.hasSlowQueries = engine !== undefined;
+    this.watches = new LiveQueries(this.machine, this.requests, options.log);
     this.app = engine === undefined ? this.#port() : this.#portWith(engine);
   }
 
@@ -101,7 +102,7 @@ export class Replica {
       query: (request) => requests.query(request),
       install: async (snapshot) => {
         await machine.install(snapshot);
-        watches.changed();
+        watches.changed(true);
       },
       snapshot: () => {
         machine.wantsSnapshot = false;
@@ -121,7 +122,7 @@ export class Replica {
         clusterVersion: DERIVED_IDS_SINCE,
       }),
       attachToHost: (host) => this.#attach(host),
-      servicesToMount: [watches.service],
+      servicesToMount: [watchService(() => watches)],
       comparison: {
         state: () => machine.comparableState(),
         comparedPart: digestIn,
@@ -195,7 +196,7 @@ export class Replica {
     const { machine, requests } = this;
     const { log, workers } = this.#options;
     requests.host = host;
-    this.watches.host = host;
+    this.watches.attach(host);
     machine.attach(host);
     if (machine.engine !== undefined) void watchBuilds(host, (builds) => (requests.builds = builds), log);
     host.onLeadership((term, signal) =>

@@ -18,6 +18,7 @@ import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { storeState } from '../state/stored-state.js';
+import type { ReadObserver } from '../state/reads.js';
 import type { AppStatus, EncodedFailure } from '../status.js';
 import { oldestVersionNeeded } from './needed-versions.js';
 
@@ -84,7 +85,7 @@ export class Requests {
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */
-  query(payload: Uint8Array, timeLeft?: () => number): Uint8Array | Promise<Uint8Array> {
+  query(payload: Uint8Array, timeLeft?: () => number, reads?: ReadObserver): Uint8Array | Promise<Uint8Array> {
     if (!isMessage(payload)) return this.#classApp().query(payload);
     const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
     const { type, name, key } = request;
@@ -99,7 +100,7 @@ export class Requests {
     const engine = this.#machine.engineOf(app);
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
     const now = Math.max(this.#date(), meta.now);
-    const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine });
+    const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }
 

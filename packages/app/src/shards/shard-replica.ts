@@ -116,7 +116,7 @@ export class ShardReplica {
   servingChanged(ranges: readonly ShardKeyRange[]): void {
     this.#staleRanges.push(...ranges);
     this.#updateQueues();
-    this.replica.watches.changed();
+    this.replica.watches.changed(ranges.length > 0);
   }
 
   /** Brings the queues of tasks up to date, in slices. Meanwhile the scheduler skips the keys that are not served. */

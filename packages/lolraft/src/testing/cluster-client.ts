@@ -7,7 +7,7 @@ import {
   type ReadOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, unwrapResponse } from '@lolraft/raft-core';
+import { AppError, MethodNotFoundError, unwrapResponse } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import type { Cluster } from './cluster.js';
 
@@ -41,6 +41,11 @@ export class ClusterClient extends RaftClient {
     return this.#cluster.read(() => super.read(payload, options));
   }
 
+  /** Makes each watch use `stream`. */
+  override duplex(service: string, method: string): never {
+    throw new MethodNotFoundError(service, method);
+  }
+
   /** Serves `watch`. The service of the nodes would wait for real time, and would break at each restart. */
   override async *stream(
     _service: string,
@@ -51,7 +56,9 @@ export class ClusterClient extends RaftClient {
     const { listeners } = this.#cluster;
     let wake = (): void => undefined;
     const onChange = (): void => wake();
-    listeners.add(onChange);
+    const check = this.#cluster.watchCheck(query);
+    check();
+    listeners.add(check).add(onChange);
     const stopListening = onAbort(signal, onChange);
     try {
       while (signal?.aborted !== true) {
@@ -60,6 +67,7 @@ export class ClusterClient extends RaftClient {
         await changed;
       }
     } finally {
+      listeners.delete(check);
       listeners.delete(onChange);
       stopListening();
     }

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
-import { isSameVersion, Workers } from '@lolraft/app/internal';
+import { isSameVersion, WatchCheck, Workers } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
 import { EventLoop, ManualClock, realTimers } from './clocks.js';
 import { AppTestError, migrationFailed } from './errors.js';
@@ -38,7 +38,7 @@ export class Cluster {
   readonly #inBackground = new AsyncLocalStorage<true>();
   /** The running handlers and cron jobs. */
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
-  /** The first use of a forbidden function that no call has reported yet. */
+  /** The first use of a forbidden function, or missed change, that no call has reported yet. */
   #violation: AppTestError | undefined;
   /** The tail of the queue of checks, advances and deploys, which run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -88,6 +88,18 @@ export class Cluster {
   async read<T>(send: () => Promise<T>): Promise<T> {
     this.#checkOpen();
     return this.nodes.run(send());
+  }
+
+  /** Returns a function to call after each entry. If a watch of `query` would miss a change, the write fails. */
+  watchCheck(query: Uint8Array): () => void {
+    let check: WatchCheck | undefined;
+    return () => {
+      const replica = this.nodes.leader?.replica;
+      if (replica === undefined || this.isClosed) return;
+      if (check?.replica !== replica) check = new WatchCheck(replica, query);
+      const message = check.run();
+      if (message !== undefined) this.#violation ??= new AppTestError('MISSED_CHANGE', message);
+    };
   }
 
   advance(milliseconds: number): Promise<void> {

@@ -17,6 +17,8 @@ export class AppTestError extends Error {
   override readonly name = 'AppTestError';
   readonly code: /** Code that must be deterministic has used the clock, random numbers or a timer of the process. */
     | 'NONDETERMINISTIC'
+    /** The result of a watched query has changed, although nothing that it had read has. */
+    | 'MISSED_CHANGE'
     /** Two nodes have different results or states. */
     | 'NODES_DIFFER'
     /** The new code gives another result than the old code. */

@@ -31,6 +31,13 @@ export interface AppHost {
   read(payload: Uint8Array, options: { readonly signal: AbortSignal; readonly timeout: number }): Promise<Uint8Array>;
 
   /**
+   * @internal A read that calls `read` in place of the app's `query`, with the applied index. A local one may do so
+   * before this returns, so do not start it within `apply`.
+   * @throws {RaftError}
+   */
+  readState?(level: 'linearizable' | 'local', timeout: number, read: (index: number) => void): Promise<void>;
+
+  /**
    * Asks every member, learners and this node included, for its `RaftApp.describeCode`. A member maps to undefined
    * if it does not respond within an election timeout, or if its build or its app has no description. Never rejects.
    */

@@ -2,11 +2,12 @@ import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { ShardReplica, Workers } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
+import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
-import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
+import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { checkSharded, type ShardedApp } from './sharded-app.js';
-import { watchService } from './watch-service.js';
+import { shardWatchService } from './watch-service.js';
 
 /**
  * The option `app` of a `ShardHost`. The leader of each group runs the effects of its keys, so register the same work
@@ -40,7 +41,7 @@ export function hostShardedApp<A extends DeclaredApp>(
     };
   };
   return Object.assign(appOf, {
-    services: [watchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
+    services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
   });
@@ -60,6 +61,10 @@ function createGroup(
     serves: (key) => held.covers(rangeOf(key)),
     held: () => held.ranges,
   });
+  shard.replica.watches.checkServed = (request) => {
+    const keys = shard.keysOfQuery(request);
+    if (!rangesOf(keys).every((range) => held.covers(range))) throw notHere(keys);
+  };
   const shardable: ShardableApp = {
     ...shard.app,
     install: async (snapshot) => {

@@ -7,13 +7,13 @@ import {
   decodeFailure,
   type EncodedFailure,
   MAX_FAILURES,
+  type Positioned,
   type Route,
-  WATCH_METHOD,
-  WATCH_SERVICE,
   type Watches,
+  WatchStreams,
 } from '@lolraft/app/internal';
 import type { CallerOptions } from '@lolraft/raft-client';
-import { AppError } from '@lolraft/raft-core';
+import { AppError, unwrapResponse } from '@lolraft/raft-core';
 import {
   type ShardCallOptions,
   ShardClient,
@@ -23,7 +23,6 @@ import {
 import { NOT_HERE } from '../group/not-here.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { checkSharded, type ShardedApp } from './sharded-app.js';
-import { watchRequest } from './watch-service.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
 
@@ -121,6 +120,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
 }
 
 function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: never) => unknown>>): Route<string> {
+  const streams = new WatchStreams();
   return {
     keyOf: (name, input) => {
       let key: unknown;
@@ -132,31 +132,35 @@ function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: ne
       checkShardKey(key, name);
       return key;
     },
-    write: (request, key, { timeout, signal }) => shards.write(key, request, { timeout, signal }),
+    write: (request, key, { timeout, signal }) => shards.callAt(key, async (client, _, timeLeft) => {
+      const { value, index } = await client.write(request, { timeout: timeLeft, ...(signal && { signal }) });
+      // This throws `NOT_HERE`, so that the command follows its key.
+      unwrapResponse(value);
+      return { value, index, group: client };
+    }, { timeout, signal }),
     read: (request, key, options) => shards.read(key, request, options),
-    stream: (request, key, signal) => streamAt(shards, request, key, signal),
+    stream: (request, key, signal) => streamAt(shards, streams, request, key, signal),
   };
 }
 
 /** The results of a watch at the group that serves the key. They end when the key leaves that group. */
 async function* streamAt(
   shards: ShardClient,
+  streams: WatchStreams,
   query: Uint8Array,
   key: string,
   signal: AbortSignal,
-): AsyncGenerator<Uint8Array, void, undefined> {
-  const { first, results } = await shards.callAt(
+): AsyncGenerator<Positioned, void, undefined> {
+  const { first, results, group } = await shards.callAt(
     key,
-    async (client, group) => {
-      const request = watchRequest(group, query);
-      const stream = client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true });
-      return { first: await stream.next(), results: stream };
+    async (client, name) => {
+      const stream = streams.results(client, name, query, signal);
+      return { first: await stream.next(), results: stream, group: client };
     },
     { signal },
   );
   try {
-    if (first.done !== true) yield first.value;
-    yield* results;
+    for (let next = first; next.done !== true; next = await results.next()) yield { ...next.value, group };
   } catch (error) {
     if (!(error instanceof AppError && error.appCode === NOT_HERE)) throw error;
   } finally {

@@ -233,7 +233,7 @@ export class ShardApp implements RaftApp {
 
 const NOTHING = new Uint8Array();
 
-function notHere(keys: Keys): AppError {
+export function notHere(keys: Keys): AppError {
   const what = rangesOf(keys).map(describeRange).join(', ').slice(0, 200);
   return new AppError(NOT_HERE, `this group does not serve the keys from ${what}: look at the map of shards`);
 }

@@ -5,6 +5,7 @@ import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { AppHost } from '../../ports/app-host.js';
+import type { ReadOptions } from '../calls/call-options.js';
 import type { Administration } from '../group/administration.js';
 import type { Applier } from '../group/applier.js';
 import type { GroupReads } from '../group/group-reads.js';
@@ -56,6 +57,7 @@ export class Attachment {
       onLeadership: (work) => this.#onLeadership(work),
       write: (payload) => this.#write(payload),
       read: (payload, options) => this.#read(payload, options),
+      readState: (level, timeout, read) => this.#readState({ level, timeout }, read),
       describeMembers: () => this.#describeMembers(),
       logStatus: () => {
         const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
@@ -122,6 +124,13 @@ export class Attachment {
     const { reads, failure } = this.#deps;
     return new Promise((resolve, reject) =>
       reads.read(payload, { signal, timeout }, failure, { resolve: ({ value }) => resolve(value), reject }),
+    );
+  }
+
+  #readState(options: ReadOptions, read: (index: number) => void): Promise<void> {
+    const { reads, failure } = this.#deps;
+    return new Promise((resolve, reject) =>
+      reads.read(NO_PAYLOAD, options, failure, { readState: read, resolve: () => resolve(), reject }),
     );
   }
 

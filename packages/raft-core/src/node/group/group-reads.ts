@@ -84,7 +84,7 @@ export class GroupReads {
       // Copy the payload: the query may run later, and the caller may reuse its buffer at once.
       payload: copyBytes(payload),
       caller,
-      isLocal: level.type === 'local',
+      isLocal: level.type === 'local' && caller.readState === undefined,
       // No timer here: the queue tracks the deadlines of all reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
@@ -257,6 +257,11 @@ export class GroupReads {
     const { app, applier, host } = this.#deps;
     const index = applier.applied;
     try {
+      if (read.caller.readState !== undefined) {
+        read.caller.readState(index);
+        read.settle.resolve({ index, value: read.payload });
+        return;
+      }
       if (app.queryInSteps !== undefined) {
         const steps = app.queryInSteps(read.payload);
         const first = steps.next();

@@ -11,6 +11,8 @@ export interface ReadResult<T = Uint8Array> {
 export interface ReadCaller extends Settle<ReadResult> {
   /** Fires if a remote caller cancels or disconnects. Its first use allocates it, so only slow queries use it. */
   readonly signal?: AbortSignal;
+  /** See `AppHost.readState`. */
+  readonly readState?: (index: number) => void;
   /** See `ReadOptions`. */
   readonly room?: (() => Promise<void> | undefined) | undefined;
 }
