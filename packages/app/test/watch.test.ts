@@ -1,6 +1,10 @@
 import { once } from 'node:events';
+import type { RaftClient } from '@lolraft/raft-client';
+import { MethodNotFoundError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { Caller, type Route } from '../src/client/caller.js';
+import { OwnWrites } from '../src/client/own-writes.js';
+import { WatchStreams } from '../src/client/watch-streams.js';
 import { defineApp } from '../src/index.js';
 
 const app = defineApp({
@@ -11,18 +15,37 @@ const app = defineApp({
 });
 
 describe('the watches of one client', () => {
-  it('open at most 1,024 streams over all shards, and poll beyond that', async () => {
+  it('compare a result with commands by index only within one group', () => {
+    const [a, b, value] = [{}, {}, new Uint8Array()];
+    const writes = new OwnWrites();
+    writes.add({ value, group: b, index: 5 });
+    expect([4, 5].map((index) => writes.areIn({ value, group: b, index }, 0))).to.deep.equal([false, true]);
+    expect(writes.areIn({ value, group: a, index: 100 }, 0)).to.equal(false);
+    // A late response of the key's former group.
+    writes.add({ value, group: a, index: 100 });
+    expect([0, 1].map((known) => writes.areIn({ value, group: a, index: 100 }, known))).to.deep.equal([false, true]);
+  });
+
+  it('open at most 1,024 streams to older nodes over all shards, and poll beyond that', async () => {
     const cluster = { count: 0, streams: 0 };
     const result = () => Buffer.from(String(cluster.count));
-    const route: Route<string> = {
-      keyOf: (_name, input) => String(input),
-      write: () => Promise.reject(new Error('no write is expected')),
-      read: () => Promise.resolve({ value: result() }),
-      async *stream(_request, _key, signal) {
+    const oldGroup = {
+      addresses: [],
+      duplex(service: string, method: string) {
+        throw new MethodNotFoundError(service, method);
+      },
+      async *stream(_service: string, _method: string, _request: Uint8Array, { signal }: { signal: AbortSignal }) {
         cluster.streams++;
         yield result();
         await once(signal, 'abort');
       },
+    };
+    const streams = new WatchStreams();
+    const route: Route<string> = {
+      keyOf: (_name, input) => String(input),
+      write: () => Promise.reject(new Error('no write is expected')),
+      read: () => Promise.resolve({ value: result() }),
+      stream: (request, key, signal) => streams.results(oldGroup as unknown as RaftClient, key, request, signal),
     };
     const caller = new Caller(app, route, {});
     const { count } = caller.watch as { count: (key: number) => AsyncGenerator<number> };

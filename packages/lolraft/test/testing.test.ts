@@ -116,6 +116,15 @@ describe('testCluster', () => {
     expect(runs.at(-1)).to.equal('sent');
   });
 
+  it('fails a write after which a watch would be stale', async () => {
+    let outside = 0;
+    await using cluster = await testCluster(defineApp({ ...shop, queries: { outside: () => outside } }));
+    await cluster.watch.outside().next();
+    await cluster.commands.mailed();
+    outside++;
+    expect(await failure(cluster.commands.mailed(), Error)).to.have.property('code', 'MISSED_CHANGE');
+  });
+
   it('serves watch and lead, also across a deploy, and ends them at close', async () => {
     const cluster = await testCluster(shop);
     const signals: AbortSignal[] = [];

@@ -38,6 +38,11 @@ function rowsOf(state: Memory | Database): unknown {
   return 'prepare' in state ? state.prepare('SELECT * FROM rows').raw().all() : [...state.rows.values()];
 }
 
+/** A query with a small read set. SQLite has no read sets. */
+function part(read: (rows: Memory['rows'], id: number) => unknown) {
+  return (state: Memory | Database, id: number): unknown => ('prepare' in state ? id : read(state.rows, id));
+}
+
 function schemaWith(field: string): DeclaredApp['input'][string] {
   const validate = (value: unknown) =>
     field in (value as Input) ? { value } : { issues: [{ message: `no ${field}` }] };
@@ -73,6 +78,11 @@ export function appOf(build: Build, inSqlite: boolean, noise: () => number): Dec
       },
       ...(isExtended && version === 1 && { unused: (): void => undefined }),
     },
-    queries: { rows: rowsOf },
+    queries: {
+      rows: rowsOf,
+      row: part((rows, id) => rows.get(id)),
+      from: part((rows, from) => [...rows.values({ from, limit: 2 })]),
+      before: part((rows, to) => [...rows.keys({ to, reverse: true, limit: 1 })]),
+    },
   } as never);
 }

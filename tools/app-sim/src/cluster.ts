@@ -24,6 +24,7 @@ export interface Surroundings {
   /** By node: the milliseconds by which its date is wrong. */
   readonly skews: Map<string, number>;
   noise(): number;
+  started(node: Node): void;
   mailed(booking: number, key: string): void;
   alarmed(message: string, hasStopped: boolean, index: number): void;
   log(line: string): void;
@@ -102,6 +103,7 @@ export class Cluster extends MemoryCluster<Node, Build> {
     );
     host.events.on('repaired', ({ message }) => around.log(message));
     host.events.on('state', ({ role, term }) => role === 'leader' && around.log(`${id} leads term ${term}`));
+    around.started(node);
     return node;
   }
 

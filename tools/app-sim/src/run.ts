@@ -15,6 +15,7 @@ import {
   type Surroundings,
 } from './cluster.js';
 import { Violation } from './ledger.js';
+import { Watches } from './watches.js';
 
 export const FAULTS = ['none', 'price', 'fails', 'random', 'bit flips'] as const;
 
@@ -56,6 +57,9 @@ export class Run implements Surroundings {
   isCut = false;
   /** Whether an operator has run `keep`, which stops even correct replicas. */
   hasKept = false;
+  readonly #watches = new WeakMap<Node, Watches>();
+  /** Only odd seeds open watches, because their reads keep a group from becoming quiescent. */
+  readonly #opensWatches: boolean;
   #failure: Error | undefined;
   #bookings = 0;
   #calls: Promise<unknown>[] = [];
@@ -64,6 +68,7 @@ export class Run implements Surroundings {
     this.clock = new SkippingClock(seed);
     this.random = new Random(Math.floor(this.clock.random() * 2 ** 31));
     this.inSqlite = inSqlite;
+    this.#opensWatches = seed % 2 === 1;
     this.fault = fault ?? this.random.pick(inSqlite ? FAULTS.slice(0, -1) : FAULTS);
     this.release = { version: 1, mistake: this.fault === 'random' ? 'random' : undefined };
     this.cluster = new Cluster(this, nodeIds(this.random.pick([1, 2, 3, 3, 3, 3, 3, 5])));
@@ -77,6 +82,14 @@ export class Run implements Surroundings {
   /** After a dispute, two nodes often agree by chance. */
   noise(): number {
     return this.random.below(this.cluster.ledger.disputedAt === undefined ? 1e9 : 2);
+  }
+
+  started(node: Node): void {
+    this.#watches.set(node, new Watches(node, (violation) => (this.#failure ??= violation)));
+  }
+
+  get areWatchesCurrent(): boolean {
+    return !this.#opensWatches || this.members.every((node) => this.#watches.get(node)?.areCurrent === true);
   }
 
   mailed(booking: number, key: string): void {
@@ -140,14 +153,15 @@ export class Run implements Surroundings {
       await this.cluster.restart(id, this.release);
     }
     await Promise.all(this.cluster.running.map((node) => this.read(node)));
+    if (this.#opensWatches) for (const node of this.cluster.running) this.#watches.get(node)?.open();
     if (this.cluster.ledger.disputedAt !== undefined && (this.fault === 'price' || this.fault === 'fails'))
       throw new Violation('false dispute: two builds count as an app that is not deterministic');
     if (this.#failure !== undefined) throw this.#failure;
   }
 
   /** Checks the nodes until the condition holds. */
-  async until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-    const deadline = this.clock.now() + 300 * ELECTION_TIMEOUT;
+  async until(what: string, condition: () => boolean | Promise<boolean>, elections = 300): Promise<void> {
+    const deadline = this.clock.now() + elections * ELECTION_TIMEOUT;
     while (!(await condition())) {
       if (this.clock.now() > deadline) throw new Violation(`no progress: ${what}`);
       await waitFor(this.clock, ELECTION_TIMEOUT / 2);

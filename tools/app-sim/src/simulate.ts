@@ -79,6 +79,8 @@ async function recover(run: Run): Promise<void> {
     for (const [id, , , fired] of rows)
       if (run.timed.has(id) && (fired !== 1 || !run.keys.has(id))) throw new Violation(`lost task: booking ${id}`);
   }
+  // The limit is shorter than the interval of audits, which would hide a missed change.
+  await run.until('each watch has the latest result', () => run.areWatchesCurrent, 20);
 }
 
 function isCaughtUp({ cluster, members }: Run): boolean {

@@ -7,6 +7,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
   'Your app': {
     'docs/guide.md': 'Your first app',
     'docs/apps.md': 'Commands and queries',
+    'docs/watches.md': 'Watches',
     'docs/background.md': 'Timers and effects',
     'docs/sqlite.md': 'State in SQLite',
     'docs/testing.md': 'Testing',

@@ -11,6 +11,7 @@ import { FORWARDING, LEASES } from './lists/consensus/leases.js';
 import { BRIDGE } from './lists/apps/bridge.js';
 import { GRPC } from './lists/adapters/grpc.js';
 import { CLIENT, WIRE, WS } from './lists/adapters/network.js';
+import { LIVE_QUERIES } from './lists/apps/live-queries.js';
 import { LOCK } from './lists/apps/lock.js';
 import { ETCD } from './lists/apps/etcd.js';
 import { BOOTSTRAP } from './lists/consensus/bootstrap.js';
@@ -98,6 +99,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WATCH,
   ...ETCD,
   ...DECLARED,
+  ...LIVE_QUERIES,
   ...SQLITE,
   ...START,
 ];

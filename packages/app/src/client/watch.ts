@@ -50,7 +50,11 @@ export class OpenWatches {
   }
 
   /** See `Watch`. It starts when it is first read. */
-  open(source: WatchSource, key: string | undefined, { signal }: WatchOptions): AsyncGenerator<unknown, void, undefined> {
+  open(
+    source: WatchSource,
+    key: string | undefined,
+    { signal }: WatchOptions,
+  ): AsyncGenerator<unknown, void, undefined> {
     let watch: Watch | undefined;
     const results = this.#results(key, signal, (writes) => (watch = new Watch(source, writes)));
     // `return` of a generator waits for a pending `next`, which waits for a change that may never come.

@@ -308,7 +308,8 @@ export class LiveQueries {
     this.#remove(query);
     // The error is from a state that may be too old for a new watcher, which therefore has to try again.
     const retry = isNodeError ? error : new UnavailableError('an earlier run of the query has failed', 'not_applied');
-    for (const [watcher, firstRun] of query.watchers) watcher.failed(firstRun > query.runs ? retry : error, isNodeError);
+    for (const [watcher, firstRun] of query.watchers)
+      watcher.failed(firstRun > query.runs ? retry : error, isNodeError);
     query.watchers.clear();
   }
 

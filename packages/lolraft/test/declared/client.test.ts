@@ -133,9 +133,12 @@ describe('watch', () => {
     await using service = await Service.of(counter, 1);
     const raft = new RaftClient({ transport: new WsClientTransport(), endpoints: service.addresses, maxWaiting: 1 });
     await using client = new DeclaredClient(counter, raft);
-    const watches = [client.watch.count(), client.watch.count(), client.watch.count()];
+    // This takes the only stream.
+    const other = new DeclaredClient(counter, raft).watch.count();
+    await other.next();
+    const watches = [client.watch.count(), client.watch.count(), other];
+    await Promise.all(watches.slice(0, 2).map((watch) => watch.next()));
     const next = () => Promise.all(watches.map(async (watch) => (await watch.next()).value));
-    expect(await next()).to.deep.equal([0, 0, 0]);
     for (const count of [1, 2]) {
       await client.commands.add(1);
       expect(await next()).to.deep.equal([count, count, count]);

@@ -132,12 +132,17 @@ function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: ne
       checkShardKey(key, name);
       return key;
     },
-    write: (request, key, { timeout, signal }) => shards.callAt(key, async (client, _, timeLeft) => {
-      const { value, index } = await client.write(request, { timeout: timeLeft, ...(signal && { signal }) });
-      // This throws `NOT_HERE`, so that the command follows its key.
-      unwrapResponse(value);
-      return { value, index, group: client };
-    }, { timeout, signal }),
+    write: (request, key, { timeout, signal }) =>
+      shards.callAt(
+        key,
+        async (client, _, timeLeft) => {
+          const { value, index } = await client.write(request, { timeout: timeLeft, ...(signal && { signal }) });
+          // This throws `NOT_HERE`, so that the command follows its key.
+          unwrapResponse(value);
+          return { value, index, group: client };
+        },
+        { timeout, signal },
+      ),
     read: (request, key, options) => shards.read(key, request, options),
     stream: (request, key, signal) => streamAt(shards, streams, request, key, signal),
   };

@@ -130,6 +130,23 @@ describe('a declared app on shards', function () {
     await commands.note({ owner: 'pear', id: 3, value });
   });
 
+  it('yields no result of a watch that lacks a resolved command while its key moves', async () => {
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
+    const client = cluster.connect(sharded1);
+    const balances = client.watch.balance('pear');
+    await balances.next();
+    let balance = 0;
+    for (const move of [() => cluster.admin.split('m'), () => cluster.admin.merge('m')]) {
+      let isMoving = true;
+      const moved = move().finally(() => (isMoving = false));
+      for (let after = 0; after < 3; after += Number(!isMoving)) {
+        for (let i = 0; i < 3; i++, balance++) await client.commands.deposit({ owner: 'pear', amount: 1 });
+        expect((await balances.next()).value).to.equal(balance);
+      }
+      await moved;
+    }
+  });
+
   it('fires each timer once and runs each effect while keys move, and a watch follows its key', async () => {
     const mailed = new Map<string, string>();
     await using cluster = await new DeclaredService(systemClock()).deploy(sharded1, undefined, (app) =>
