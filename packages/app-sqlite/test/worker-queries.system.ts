@@ -164,6 +164,25 @@ describe('statements in the worker thread', function () {
     expect(await twice(replica, 'SELECT 1', () => 0)).to.equal('DEADLINE_EXCEEDED');
   });
 
+  it('run once for equal watches', async () => {
+    await using cluster = await Cluster.of(1);
+    let runs = 0;
+    const run = (db: Database) =>
+      db
+        .prepare('SELECT 1')
+        .allInWorker()
+        .then(() => ++runs);
+    const counting = defineApp({ ...app, queries: { runs: (db) => run(db) } });
+    await cluster.start('n1', {}, counting);
+    await using client = connect(counting, Object.values(cluster.members));
+    const watches = [client.watch.runs(), client.watch.runs(), client.watch.runs()];
+    // Only a shared run gives all watches the same number.
+    for (let results = new Set(); results.size !== 1; ) {
+      await client.commands.sql('SELECT 1');
+      results = new Set(await Promise.all(watches.map(async (watch) => (await watch.next()).value)));
+    }
+  });
+
   it('reach a watch even if they take longer than a usual read may', async () => {
     await using cluster = await Cluster.of(1);
     const count = async (db: Database) => {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
-/** The service behind `watch`. The first result of a watch is linearizable, and each later one differs from the last. */
+/** The service behind `watch`. The first result of a watch is linearizable. */
 export const WATCH_SERVICE = 'lol.app.v1.App';
 /** For older builds: a stream for one watch. Its request is that of a query, and its items are results. */
 export const WATCH_METHOD = 'Watch';

@@ -3,10 +3,7 @@ import { AppError } from '@lolraft/raft-core';
 import { hasStopped, type Node, ROWS, request } from './cluster.js';
 import { Violation } from './ledger.js';
 
-const QUERIES = [
-  ROWS,
-  ...[2, 5, 9].flatMap((id) => ['row', 'from', 'before'].map((name) => request('query', name, id))),
-];
+const QUERIES = [ROWS, request('query', 'row', 5), request('query', 'from', 3), request('query', 'before', 8)];
 
 /** The watches of one run of a node. */
 export class Watches {

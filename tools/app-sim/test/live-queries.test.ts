@@ -8,19 +8,21 @@ import { beforeEach, describe, it } from 'mocha';
 
 let runs: string[] = [];
 let outside = 0;
+let onRun: (() => void) | undefined;
 function ran<T>(name: string, result: T): T {
   runs.push(name);
+  onRun?.();
   return result;
 }
 
 const app = defineApp({
   name: 'live',
-  state: () => ({ rows: new Table<number, number>(), count: 0, other: 0 }),
+  state: () => ({ rows: new Table<number, number>(), count: 0 }),
   commands: {
     set: (state, [key, value]: [number, number]) => void state.rows.set(key, value),
     remove: (state, key: number) => state.rows.delete(key),
     add: (state) => ++state.count,
-    touch: (state) => ++state.other,
+    touch: (state) => void state.rows.set(-1, (state.rows.get(-1) ?? 0) + 1),
   },
   queries: {
     row: (state, key: number) => ran('row', state.rows.get(key)),
@@ -75,7 +77,10 @@ class Cluster extends MemoryCluster<RaftHost, 'old'> {
 const next = async <T>(watch: AsyncGenerator<T>): Promise<T> => (await watch.next()).value as T;
 
 describe('live queries', () => {
-  beforeEach(() => void (outside = 0));
+  beforeEach(() => {
+    outside = 0;
+    onRun = undefined;
+  });
 
   it('run once for equal watches, and only if something that they have read changes', async () => {
     await using cluster = await new Cluster().start();
@@ -143,6 +148,20 @@ describe('live queries', () => {
     expect(await second).to.equal(2);
   });
 
+  it('pause for twice the time that they have run', async () => {
+    await using cluster = await new Cluster().start();
+    const { commands, watch } = await cluster.client();
+    await cluster.open(...[1, 2, 3, 4].map((from) => watch.first(from)));
+    const { clock } = cluster;
+    const now = clock.now.bind(clock);
+    const starts: number[] = [];
+    // Each run takes 10 ms of the virtual clock.
+    clock.now = () => now() + 10 * starts.length;
+    onRun = () => void starts.push(clock.now());
+    expect(await cluster.runsOf(commands.set([9, 1]))).to.have.length(4);
+    expect(starts[3]! - starts[0]!).to.be.at.least(90);
+  });
+
   it('refuse a damaged message', async () => {
     await using cluster = await new Cluster().start();
     const { client } = await cluster.client();
@@ -153,7 +172,7 @@ describe('live queries', () => {
   });
 
   for (const build of [undefined, 'old'] as const)
-    it(`yield results with all resolved commands of a client that never pauses, at ${build ?? 'new'} nodes`, async () => {
+    it(`include all resolved commands of a client that never pauses, at ${build ?? 'new'} nodes`, async () => {
       await using cluster = await new Cluster().start(undefined, build);
       const { commands, watch } = await cluster.client();
       let resolved = 0;

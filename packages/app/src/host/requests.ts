@@ -17,8 +17,8 @@ import type { Runner } from '../machine/runner.js';
 import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
-import { storeState } from '../state/stored-state.js';
 import type { ReadObserver } from '../state/reads.js';
+import { storeState } from '../state/stored-state.js';
 import type { AppStatus, EncodedFailure } from '../status.js';
 import { oldestVersionNeeded } from './needed-versions.js';
 
