@@ -1,7 +1,7 @@
 import { checkOptionNames, InvalidArgumentError, type OptionNames, REQUIRED } from '@lolraft/raft-core';
 import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declaration.js';
 import { errorMessage } from './errors.js';
-import { changedFields, type Manifest, manifestOf, readsClockOrRandom } from './manifest.js';
+import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
 import { hasDatabase } from './state/database.js';
 import { storeState } from './state/stored-state.js';
@@ -11,6 +11,8 @@ export interface Version {
   readonly app: DeclaredApp;
   readonly manifest: Manifest;
   readonly readsClockOrRandom: boolean;
+  /** Queries that read the clock themselves. A watch treats them like those that use `now`. */
+  readonly timedQueries: readonly string[];
   readonly previous: Version | ClassVersion | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
 }
@@ -104,6 +106,7 @@ function declare(definition: Definition): DeclaredApp {
     previous: checkedPrevious(manifest, definition),
     migrate,
     readsClockOrRandom: readsClockOrRandom(app),
+    timedQueries: withClockOrRandom(app.queries),
   });
   return app;
 }

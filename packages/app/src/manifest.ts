@@ -63,7 +63,14 @@ const CLOCK_OR_RANDOM = /\b(?:(?:Date\.now|Math\.random|randomUUID|randomBytes)\
  * because two followers read the same millisecond.
  */
 export function readsClockOrRandom({ commands }: DeclaredApp): boolean {
-  return Object.values(commands).some((run) => CLOCK_OR_RANDOM.test(String(run).replaceAll(COMMENTS_AND_STRINGS, '')));
+  return withClockOrRandom(commands).length > 0;
+}
+
+/** The names of the functions whose own text reads the clock or random numbers. */
+export function withClockOrRandom(functions: DeclaredApp['commands']): string[] {
+  return Object.keys(functions).filter((name) =>
+    CLOCK_OR_RANDOM.test(String(functions[name]).replaceAll(COMMENTS_AND_STRINGS, '')),
+  );
 }
 
 /** The commands that both have, with different source texts. */

@@ -114,6 +114,14 @@ describe('the entry that splits the fields', () => {
   });
 });
 
+describe('the changed fields of a joined state', () => {
+  it('are only those whose value differs', () => {
+    const before = storeState({ count: 0, name: 'a', settings: { fee: 1 }, list: [] });
+    const after = run(before, (state) => (state.count = (state.list as number[]).push(1)));
+    expect(after.fields.changedSince(before.fields)).to.deep.equal(['count', 'list']);
+  });
+});
+
 describe('the digest of a value', () => {
   it('is the same before and after its encoding', () => {
     const kinds = { withDate: true, withMap: true, withSet: true, withBigInt: true, withNullPrototype: true };

@@ -17,6 +17,8 @@ export type Row = [id: number, price: number, booked: number, fired: number];
 interface Memory {
   rows: Table<number, Row>;
   spare: number;
+  /** Grows until the fields are split. */
+  seen: Set<number>;
 }
 type Input = Partial<Record<string, number>>;
 
@@ -31,6 +33,7 @@ function add(state: Memory | Database, row: Row, fails = false): void {
   }
   if (fails) throw new RangeError('Maximum call stack size exceeded');
   const [id, price, booked, fired] = state.rows.get(row[0]) ?? [row[0], row[1], 0, 0];
+  state.seen.add(id / 7);
   state.rows.set(id, [id, price, booked + row[2], fired + row[3]]);
 }
 
@@ -52,7 +55,7 @@ function schemaWith(field: string): DeclaredApp['input'][string] {
 function migrate(old: unknown, ...rest: unknown[]): unknown {
   for (const task of (rest.at(-1) as MigrationContext).tasks)
     task.rewrite({ input: { booking: (task.input as Input)['id'] } });
-  return rest.length === 1 ? old : undefined;
+  return rest.length === 1 ? { ...(old as Memory), rows: (old as Memory).rows.mapRows((row) => row) } : undefined;
 }
 
 /** @param noise gives the prices of the mistake `random`. */
@@ -63,7 +66,9 @@ export function appOf(build: Build, inSqlite: boolean, noise: () => number): Dec
     name: 'bookings',
     version,
     ...(version > 1 && !dropsPrevious && { previous: appOf({ ...build, version: 1 }, inSqlite, noise), migrate }),
-    state: inSqlite ? sqlite(SCHEMA) : (): Memory => ({ rows: new Table(), spare: Number(isExtended) }),
+    state: inSqlite
+      ? sqlite(SCHEMA)
+      : (): Memory => ({ rows: new Table(), spare: Number(isExtended), seen: new Set() }),
     input: { expire: schemaWith(field) },
     effects: { mail: schemaWith(field) },
     commands: {

@@ -100,6 +100,7 @@ export class Requests {
     const engine = this.#machine.engineOf(app);
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
     const now = Math.max(this.#date(), meta.now);
+    if (reads !== undefined && rules?.timedQueries.includes(name) === true) reads.now();
     const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }

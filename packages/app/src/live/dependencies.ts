@@ -20,7 +20,7 @@ interface WatchedTable<T> {
 export class Dependencies<T> {
   readonly #machine: Machine;
   readonly #reads = new Map<T, ReadSet>();
-  readonly #byField = new Map<string | undefined, Set<T>>();
+  readonly #byField = new Map<string, Set<T>>();
   readonly #byTable = new Map<string, WatchedTable<T>>();
   #rules: Machine['rules'];
   #fields: Machine['state']['fields'];
@@ -73,10 +73,7 @@ export class Dependencies<T> {
     this.#rules = rules;
     this.#fields = state.fields;
     if (fields === undefined) for (const reader of this.#reads.keys()) take(reader);
-    for (const name of fields ?? []) {
-      this.#byField.get(name)?.forEach(take);
-      this.#byField.get(undefined)?.forEach(take);
-    }
+    for (const name of fields ?? []) this.#byField.get(name)?.forEach(take);
     for (const [name, table] of this.#byTable)
       if (state.tables.get(name) !== table.tree || !compare(table, take))
         for (const reader of table.readers.values()) take(reader);

@@ -5,12 +5,11 @@ const MAX_RANGES = 1_000;
 
 /** What one run of a query has read. */
 export class ReadSet implements ReadObserver {
-  /** Undefined stands for all fields. */
-  readonly fields = new Set<string | undefined>();
+  readonly fields = new Set<string>();
   readonly tables = new Map<string, KeyRange[]>();
   usesNow = false;
 
-  field(name: string | undefined): void {
+  field(name: string): void {
     this.fields.add(name);
   }
 

@@ -1,6 +1,6 @@
 import { invalidValue } from '../errors.js';
 import { type Owners, ValueCheck } from './check-value.js';
-import { decode, encode, MAX_VALUE_LENGTH } from './codec.js';
+import { decode, encode, isJson, MAX_VALUE_LENGTH } from './codec.js';
 import { hashEncoded, hashText } from './digest.js';
 
 export type FieldValues = Record<string, unknown>;
@@ -37,6 +37,14 @@ export class Part {
   /** A new copy of the values. */
   decode(): FieldValues {
     return this.#primitives === undefined ? (decode(this.text) as FieldValues) : { ...this.#primitives };
+  }
+
+  /** The fields that may differ from those of a part with the same names. Only JSON shows that for objects. */
+  changedSince(before: Part): readonly string[] {
+    if (before === this) return [];
+    const [old, values] = [before.decode(), this.decode()];
+    const comparable = isJson(before.text) && isJson(this.text) ? JSON.stringify : (value: unknown): unknown => value;
+    return this.names.filter((name) => !Object.is(comparable(old[name]), comparable(values[name])));
   }
 
   /** Whether a result of `decode` may have been changed. */
@@ -121,6 +129,7 @@ export class Fields {
     if (before === this) return [];
     const { names, parts } = before;
     if (names !== this.names && JSON.stringify(names) !== JSON.stringify(this.names)) return undefined;
+    if (!this.isSplit && !before.isSplit) return (this.parts[0] as Part).changedSince(parts[0] as Part);
     const kept = new Set(this.parts);
     return parts.flatMap((part) => (kept.has(part) ? [] : part.names));
   }

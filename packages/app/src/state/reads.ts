@@ -6,8 +6,8 @@ export interface KeyRange {
 
 /** Is notified of all that the result of a query may depend on. */
 export interface ReadObserver {
-  /** A field that is no table. Undefined stands for all of them. */
-  field(name: string | undefined): void;
+  /** A field that is no table. */
+  field(name: string): void;
   /** The row may be missing. */
   row(table: string, key: string): void;
   /** A scan extends its range as it advances. */

@@ -29,11 +29,10 @@ export class Transaction {
     this.#stored = stored;
     this.#access = { mode, shardKey, reads, deferred: undefined };
     if (tables.size > 0) this.state = new Proxy<FieldValues>({ [INSPECT]: showLazyState }, new Traps(this));
-    else if (fields.isSplit) this.state = this.expand({});
+    else if (fields.isSplit || reads !== undefined) this.state = this.expand({});
     else {
       this.#getters = new Map();
       this.state = (fields.parts[0] as Part).decode();
-      reads?.field(undefined);
     }
   }
 
