@@ -31,6 +31,7 @@ import { SavepointNeeded, TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
+import { SlowCalls } from './slow-calls.js';
 import { Store } from './store.js';
 import { threadProgram } from './thread.js';
 
@@ -38,9 +39,6 @@ import { threadProgram } from './thread.js';
 const SLICE = 8;
 /** Bytes of commands and responses between two checkpoints. A start reads that much. */
 const CHECKPOINT_BYTES = 4 * 1024 * 1024;
-/** Milliseconds from which a call is logged as slow, and between two such lines for one function. */
-const SLOW_CALL = 100;
-const SLOW_LOG_INTERVAL = 10_000;
 /** Milliseconds for which a transaction waits for a free descriptor. */
 const DESCRIPTOR_TIMEOUT = 10_000;
 /** A savepoint takes an eighth of a simple command's time. Only this many entries after a failed write get one. */
@@ -64,8 +62,7 @@ export class SqliteEngine implements Engine {
   readonly #machine: EngineMachine;
   readonly #store: Store;
   readonly #lockWait: LockWait;
-  readonly #log: (line: string) => void;
-  readonly #slowLoggedAt = new Map<string, number>();
+  readonly #slowCalls: SlowCalls;
   /** By index: the digests of the rows that the commands of the last batch have changed. */
   readonly #changes = new Map<number, number>();
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
@@ -86,7 +83,7 @@ export class SqliteEngine implements Engine {
     if (options.folder !== undefined) threadProgram();
     this.#machine = machine;
     this.#checkSchema();
-    this.#log = options.log;
+    this.#slowCalls = new SlowCalls(options.log);
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
@@ -320,7 +317,7 @@ export class SqliteEngine implements Engine {
     if (mode === 'write' && this.#knownFailure !== undefined) return failing(this.#knownFailure);
     if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
     const transaction = this.#store.writer.begin(app, mode, environment, this.#mayRepeat);
-    const startedAt = performance.now();
+    const startedAt = this.#slowCalls.begin();
     return {
       state: transaction.state,
       commit: () => transaction.commit(),
@@ -333,7 +330,7 @@ export class SqliteEngine implements Engine {
             throw new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied');
           throw isDamage(error) ? this.#store.fail(error) : error;
         }
-        this.#logIfSlow(name, environment.index, startedAt);
+        this.#slowCalls.end(name, environment.index, startedAt);
       },
     };
   }
@@ -352,18 +349,6 @@ export class SqliteEngine implements Engine {
         }
       },
     };
-  }
-
-  #logIfSlow(name: string, index: number | undefined, startedAt: number): void {
-    const now = performance.now();
-    if (now - startedAt < SLOW_CALL || now - (this.#slowLoggedAt.get(name) ?? -Infinity) < SLOW_LOG_INTERVAL) return;
-    this.#slowLoggedAt.set(name, now);
-    const blocked = `has blocked this node for ${Math.round(now - startedAt)} ms: add an index`;
-    this.#log(
-      index === undefined
-        ? `the query ${name} ${blocked}, or use allInWorker`
-        : `the command ${name} at index ${index} ${blocked}, or split its work`,
-    );
   }
 
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
