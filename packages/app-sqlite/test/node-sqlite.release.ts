@@ -23,6 +23,7 @@ describe('node:sqlite', function () {
         'dump.test',
         'migration.test',
         'statements.test',
+        'time-functions.test',
         'wal.test',
         'worker-queries.system',
       ].map((name) => fileURLToPath(new URL(`${name}.js`, import.meta.url)));

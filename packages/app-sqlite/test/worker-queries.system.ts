@@ -40,6 +40,14 @@ function twice({ replica }: TestReplica, sql: string, timeLeft = () => Infinity)
 describe('statements in the worker thread', function () {
   this.timeout(120_000);
 
+  it('do not read the time zone, also in a view', async () => {
+    const schema = "CREATE TABLE t (m); CREATE VIEW v AS SELECT time(0, m) FROM t; INSERT INTO t VALUES ('localtime')";
+    await using replica = new TestReplica(defineApp({ ...app, state: sqlApp(schema).state }));
+    await replica.sql('SELECT 1');
+    for (const sql of ['SELECT * FROM v', 'SELECT date(0, m) FROM t'])
+      expect(await twice(replica, sql)).to.equal('APP_ERROR');
+  });
+
   it('fail with a retryable error if the database closes while they wait', async () => {
     await using replica = new TestReplica(app);
     await replica.sql('SELECT 1');

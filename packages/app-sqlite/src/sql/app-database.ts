@@ -5,7 +5,7 @@ import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, refused } from './errors.js';
 import { withRankErrorCode } from './rank-errors.js';
 import { setsFullTextOption } from './full-text-options.js';
-import type { Functions } from './functions.js';
+import type { AppStatement, Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
 import { changeSchema, refuseShadowWrites } from './shadow-tables.js';
@@ -26,7 +26,7 @@ export interface Call {
 export type WorkerRead = (sql: string, values: SqlValue[], now: number, query: RunningQuery) => Promise<SqlValue[][]>;
 
 interface Prepared extends StatementInfo {
-  readonly native: NativeStatement;
+  readonly native: AppStatement;
   readonly columns: readonly string[];
 }
 
@@ -152,7 +152,8 @@ export class AppDatabase implements Database {
     const info = checkStatement(text, tokens);
     refuseInheritedReplace(this.#connection, tokens);
     refuseShadowWrites(this.#connection, tokens);
-    const native = this.#connection.prepare(info.sql);
+    if (info.kind === 'schema') this.#functions.addSchema(info.sql);
+    const native = this.#functions.prepare(info.sql);
     const kind = info.kind === 'write' && setsFullTextOption(this.#connection, tokens) ? 'schema' : info.kind;
     return { ...info, kind, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
   };

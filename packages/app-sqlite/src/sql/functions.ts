@@ -1,18 +1,12 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { Environment } from '@lolraft/app/internal';
 import type { SqlValue } from '../database.js';
-import { Connection } from './binding.js';
+import { Connection, type NativeStatement } from './binding.js';
+import { calledNames, guardTimeCalls, hasRandom, TIME_VALUES } from './time-calls.js';
+import { hasWord } from './tokens.js';
 
-/** For each time function: the positions of its time values. Modifiers follow them. */
-const TIME_VALUES = {
-  date: [0],
-  time: [0],
-  datetime: [0],
-  julianday: [0],
-  unixepoch: [0],
-  strftime: [1],
-  timediff: [0, 1],
-};
+export type AppStatement = Pick<NativeStatement, 'run' | 'get' | 'all' | 'columns' | 'reader'>;
+
 const CURRENT = { current_date: 'date', current_time: 'time', current_timestamp: 'datetime' };
 const LOCAL = [
   'total_changes',
@@ -26,29 +20,36 @@ const MAX_RANDOM_BYTES = 4 * 1024 * 1024;
 /** By binding: a connection that still has SQLite's own functions. */
 const originals = new Map<string, Connection>();
 
-/** An argument as SQLite compares it with a keyword: as text, up to a NUL, in any case. */
-function keywordOf(value: SqlValue | undefined): string {
-  const text = value instanceof Uint8Array ? Buffer.from(value).toString() : String(value);
-  return (text.split('\0', 1)[0] as string).toLowerCase();
+/** SQLite compares an argument with a keyword as text, up to a NUL, in any case. */
+const KEYWORD = /^(now|subsec|subsecond|localtime|utc)(?:\0|$)/i;
+
+function keywordOf(value: SqlValue): string | undefined {
+  const text = value instanceof Uint8Array ? Buffer.from(value).toString() : value;
+  return typeof text === 'string' ? KEYWORD.exec(text)?.[1]?.toLowerCase() : undefined;
 }
 
-/** Replaces the time and random functions of a connection. That also reaches defaults, triggers and views. */
+/** Makes the time and random functions of a connection deterministic. All of the app's SQL must pass through it. */
 export class Functions {
   /** The functions that an index or a generated column calls. The present date would damage such an index. */
   indexed = new Set<string>();
+  readonly #connection: Connection;
   readonly #original: Connection;
+  /** The time functions that are still SQLite's own. No binding can restore one. */
+  readonly #builtIn = new Set(TIME_VALUES.keys());
+  /** The statements of `#original`, by function and number of arguments. */
+  readonly #calls: Record<string, NativeStatement[]> = {};
   readonly #refused: (what: string, reason: string) => Error;
   #environment: Environment = { now: 0 };
   #draws = 0;
 
   /** @param refused makes the error for a call that is not allowed. */
   constructor(module: string, connection: Connection, refused: (what: string, reason: string) => Error) {
+    this.#connection = connection;
     this.#refused = refused;
     this.#original = originals.get(module) ?? new Connection(module, ':memory:');
     originals.set(module, this.#original);
     connection.exec('PRAGMA trusted_schema = ON');
-    for (const [name, positions] of Object.entries(TIME_VALUES))
-      connection.define(name, true, (...values) => this.#time(name, positions, values));
+    for (const name of TIME_VALUES.keys()) this.#defineTime(`_lol_${name}`, name);
     for (const [name, original] of Object.entries(CURRENT))
       connection.define(name, false, () => this.#call(original, [this.#now]));
     connection.define('random', false, () => this.#random(8).readBigInt64BE());
@@ -66,6 +67,60 @@ export class Functions {
     this.#draws = 0;
   }
 
+  /** Replaces the time functions in a statement of the schema. No guard reaches a default, a trigger or a view. */
+  addSchema(sql: string): void {
+    this.#replace(hasWord(sql, 'view') && hasRandom(sql) ? [...this.#builtIn] : calledNames(sql));
+  }
+
+  /** Prepares a statement of the app. One that changes the schema needs `addSchema` first. */
+  prepare(sql: string): AppStatement {
+    const connection = this.#connection;
+    const names = calledNames(sql).filter((name) => this.#builtIn.has(name));
+    if (names.length === 0) return connection.prepare(sql);
+    // This has the errors and the column names of the app's text.
+    const original = this.#prepareOriginal(sql, names);
+    const guarded = guardTimeCalls(sql, names);
+    let statement: NativeStatement;
+    try {
+      statement = connection.prepare(guarded.sql);
+    } catch {
+      // A name is no function, as in `WITH time (t) AS`. Any other error occurs again.
+      this.#replace(names);
+      return connection.prepare(sql);
+    }
+    const repeated = (values: SqlValue[]): SqlValue[] => guarded.parameters.map((position) => values[position] ?? null);
+    return {
+      reader: original.reader !== false,
+      columns: () => original.columns(),
+      run: (...values) => statement.run(...repeated(values)),
+      get: (...values) => statement.get(...repeated(values)),
+      all: (...values) => statement.all(...repeated(values)),
+    };
+  }
+
+  #prepareOriginal(sql: string, names: readonly string[]): NativeStatement {
+    try {
+      return this.#connection.prepare(sql);
+    } catch (error) {
+      if (!names.includes('timediff')) throw error;
+      // Another node may have replaced this function, and then counts its arguments only when it is called.
+      this.#replace(['timediff']);
+      return this.#connection.prepare(sql);
+    }
+  }
+
+  #replace(names: readonly string[]): void {
+    for (const name of names) {
+      if (this.#builtIn.has(name)) this.#defineTime(name, name);
+      this.#builtIn.delete(name);
+    }
+  }
+
+  #defineTime(alias: string, name: string): void {
+    const positions = TIME_VALUES.get(name) ?? [];
+    this.#connection.define(alias, true, (...values) => this.#time(name, positions, values));
+  }
+
   get #now(): string {
     return new Date(this.#environment.now).toISOString();
   }
@@ -73,6 +128,7 @@ export class Functions {
   #time(name: string, positions: readonly number[], values: SqlValue[]): SqlValue {
     if (positions.length === 1 && values.length === positions[0]) values.push('now');
     for (const [position, keyword] of values.map(keywordOf).entries()) {
+      if (keyword === undefined) continue;
       if (position > Math.max(...positions) && (keyword === 'localtime' || keyword === 'utc'))
         throw this.#refused(
           `the modifier ${keyword}`,
@@ -91,7 +147,11 @@ export class Functions {
   }
 
   #call(name: string, values: readonly SqlValue[]): SqlValue {
-    return this.#original.all(`SELECT ${name}(${values.map(() => '?').join()})`, ...values)[0]?.[0] ?? null;
+    const statements = (this.#calls[name] ??= []);
+    const statement = (statements[values.length] ??= this.#original.prepare(
+      `SELECT ${name}(${values.map(() => '?').join()})`,
+    ));
+    return statement.get(...values)?.[0] ?? null;
   }
 
   #random(length: number): Buffer {

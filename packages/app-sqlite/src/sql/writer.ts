@@ -208,6 +208,7 @@ export class Writer {
     const objects = objectsOf(connection);
     const texts = objects.map(([, , sql]) => sql);
     this.hasDeferredKeys = texts.some((sql) => hasWord(sql, 'deferred'));
+    for (const sql of texts) this.#functions.addSchema(sql);
     this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
     const tables = tablesOf(connection);
     this.#hasVirtualTables = tables.some(({ isShadow }) => isShadow);
@@ -231,7 +232,9 @@ export class Writer {
   #checkOutline(app: DeclaredApp, environment: Environment): void {
     const fresh = new Connection(this.#module, ':memory:');
     try {
-      new Functions(this.#module, fresh, refused).use(environment);
+      const functions = new Functions(this.#module, fresh, refused);
+      functions.use(environment);
+      functions.addSchema(declarationOf(app).schema);
       fresh.exec('PRAGMA foreign_keys = OFF');
       for (const sql of splitStatements(declarationOf(app).schema)) changeSchema(fresh, () => fresh.exec(sql));
       const problems = schemaDifferences(this.connection, fresh);

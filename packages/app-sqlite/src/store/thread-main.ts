@@ -20,8 +20,11 @@ function run({ sql, values, now }: ThreadRequest): ThreadResponse {
   try {
     connection = new Connection(module, file, access);
     connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
-    new Functions(module, connection, refused).use({ now });
-    return { rows: withRankErrorCode(connection, sql, connection.all.bind(connection, sql, ...values)) };
+    const functions = new Functions(module, connection, refused);
+    functions.use({ now });
+    for (const [text] of connection.all<[string]>('SELECT sql FROM sqlite_schema WHERE sql NOT NULL'))
+      functions.addSchema(text);
+    return { rows: withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values)) };
   } catch (error) {
     const { message, code, errcode, refused } = error as ThreadError;
     return { message, code, errcode, refused };
