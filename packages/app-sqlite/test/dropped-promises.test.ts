@@ -40,6 +40,16 @@ describe('a dropped promise', () => {
     expect(test.lines.join()).to.include('a promise of the command go has failed (dropped)');
   });
 
+  it('is attributed to its own command, in each batch', async () => {
+    const drop = (_: unknown, text: string) => void Promise.reject(new Error(text));
+    const commands = { a: drop, b: drop, c: drop };
+    await using test = new TestReplica(defineApp({ name: 'a', state: () => ({}), commands }));
+    await test.batch(['a', 'first'], ['b', 'second']);
+    await test.batch(['c', 'third']);
+    await setImmediate();
+    expect(test.lines.join()).to.match(/a has failed \(first.*b has failed \(second.*c has failed \(third/);
+  });
+
   for (const [message, mistake] of Object.entries(MISTAKES)) {
     const app = defineApp({ name: 'a', state, commands: { go: (db) => void mistake(db) } });
 

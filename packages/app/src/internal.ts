@@ -2,7 +2,7 @@
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export { Workers } from './host/workers.js';
-export { warnIfUnhandled } from './unhandled.js';
+export { warnIfUnhandled } from './dropped-promises.js';
 // For lolraft/testing.
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';

@@ -102,7 +102,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
     { project: 'packages/sharding', only: /^declared\b/, sources: /\/shards\// },
-    { project: 'packages/app-sqlite', only: /^dropped-promises/, sources: /\/runner/ },
+    { project: 'packages/app-sqlite', only: /^dropped-promises/, sources: /\/(runner|dropped-promises)/ },
     { project: 'packages/app' },
     { project: 'tools/app-sim', only: /^live-queries\b/, sources: /\/(live|client)\// },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },

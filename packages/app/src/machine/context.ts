@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
 import type { Context, DeclaredApp } from '../declaration.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
-import { warnIfUnhandled } from '../unhandled.js';
+import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;

@@ -6,7 +6,7 @@ import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadObserver } from './reads.js';
 import { invalidValue, synchronous } from '../errors.js';
 import { finish, type Work } from '../steps.js';
-import { warnIfUnhandled } from '../unhandled.js';
+import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
 export interface Access {

@@ -208,6 +208,13 @@ export const SQLITE: readonly Mutant[] = [
     'if (!this.#hasVirtualTables)',
   ),
   mutantsOf('packages/app/src')(
+    'the-promise-hook-stays-off',
+    'a command is atomic',
+    'dropped-promises',
+    '    isHooked = false;',
+    '',
+  ),
+  mutantsOf('packages/app/src')(
     'sqlite-a-migration-may-drop-a-promise',
     'a command is atomic',
     'machine/runner',
