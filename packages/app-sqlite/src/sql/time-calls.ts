@@ -93,6 +93,7 @@ function needsJavaScript(name: string, values: readonly Piece[][]): Piece[] | un
     if (position < first) return test('(', ") >= x''");
     // Numbers and dates sort before the colon, words and blobs after it.
     if (position <= last) return test('(', ") >= ':'");
-    return test('lower(substr(', ", 1, 2)) IN ('lo', 'ut')");
+    // 'localtime' or 'utc'. Unlike IN, a function of constants runs only once for all rows.
+    return test("instr('lo ut', lower(substr(", ', 1, 2)))');
   });
 }

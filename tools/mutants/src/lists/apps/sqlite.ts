@@ -47,13 +47,7 @@ export const SQLITE: readonly Mutant[] = [
     'new Date()',
   ),
   one('sqlite-a-stored-now-reads-the-clock', 'replicas apply alike', 'sql/time-calls', ">= ':'", ">= 'z'"),
-  one(
-    'sqlite-a-stored-modifier-reads-the-time-zone',
-    'replicas apply alike',
-    'sql/time-calls',
-    "('lo', 'ut')",
-    "('ut')",
-  ),
+  one('sqlite-a-stored-modifier-reads-the-time-zone', 'replicas apply alike', 'sql/time-calls', "'lo ut'", "'ut'"),
   one('sqlite-a-guard-repeats-a-random-value', 'replicas apply alike', 'sql/time-calls', ' && !hasRandom(sql)', ''),
   one(
     'sqlite-a-loaded-schema-reads-the-clock',
