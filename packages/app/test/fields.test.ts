@@ -122,10 +122,31 @@ describe('the changed fields of a joined state', () => {
   });
 });
 
-describe('the digest of a value', () => {
-  it('is the same before and after its encoding', () => {
-    const kinds = { withDate: true, withMap: true, withSet: true, withBigInt: true, withNullPrototype: true };
-    const anything = fc.anything({ ...kinds, withSparseArray: true, key: fc.constantFrom('a', 'b', '1', '\ud800') });
+describe('any value', () => {
+  const kinds = { withDate: true, withMap: true, withSet: true, withBigInt: true, withNullPrototype: true };
+  const anything = fc.anything({ ...kinds, withSparseArray: true, key: fc.constantFrom('a', 'b', '1', '\ud800') });
+
+  it('is read exactly by each query, whatever an earlier one has done to its copy', () => {
+    const damage = (value: unknown): void => {
+      if (typeof value !== 'object' || value === null) return;
+      Object.values(value).forEach(damage);
+      Object.assign(value, { damaged: true });
+    };
+    fc.assert(
+      fc.property(anything, (part) => {
+        for (const value of [part, [part, part], { at: new Date(1), part }]) {
+          const stored = storeState({ rows: new Table([['k', value]]) });
+          for (let i = 0; i < 3; i++) {
+            const row = (new Transaction(stored, 'read').state.rows as Table).get('k');
+            expect(textOf(row)).to.equal(textOf(value));
+            damage(row);
+          }
+        }
+      }),
+    );
+  });
+
+  it('has the same digest before and after its encoding', () => {
     fc.assert(
       fc.property(anything, fc.uint8Array(), (part, bytes) => {
         for (const value of [part, [part, part, bytes, Buffer.from(bytes)]])

@@ -28,7 +28,7 @@ const RANGE: OptionNames<Range<Key>> = { from: true, to: true, after: true, pref
 export class Cursor {
   /** The encoded key of the present row. */
   key = '';
-  #text = '';
+  #row: Row | undefined;
   readonly #rows: Rows;
   readonly #bounds: ReturnType<typeof boundsOf>;
   /** For a watched query: the keys that the scan has covered. */
@@ -44,7 +44,7 @@ export class Cursor {
   }
 
   get value(): unknown {
-    return this.#rows.decode(this.key, this.#text);
+    return this.#rows.decode(this.key, this.#row);
   }
 
   /** Moves to the next row. Returns false at the end. */
@@ -63,7 +63,7 @@ export class Cursor {
     const isFound = pair !== undefined && (reverse ? pair[0] >= low : high === undefined || pair[0] < high);
     if (isFound) {
       this.key = pair[0];
-      this.#text = pair[1].text;
+      this.#row = pair[1];
     }
     if (this.#covered === undefined) return isFound;
     if (reverse) this.#covered.low = isFound ? this.key : low;

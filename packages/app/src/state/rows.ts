@@ -1,9 +1,10 @@
 import { AppError } from '@lolraft/raft-core';
-import { newRowTree, type RowTree } from './tree.js';
+import { newRowTree, type Row, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadObserver } from './reads.js';
+import { decodeCached } from './row-cache.js';
 import { invalidValue, synchronous } from '../errors.js';
 import { finish, type Work } from '../steps.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
@@ -108,13 +109,13 @@ export class Rows {
 
   get(key: string): unknown {
     this.#access?.reads?.row(this.#name, key);
-    return this.decode(key, this.#readable().get(key)?.text);
+    return this.decode(key, this.#readable().get(key));
   }
 
-  /** The value of a row that has `text` in the tree. */
-  decode(key: string, text = ''): unknown {
+  /** The value of a row that the tree has for `key`. */
+  decode(key: string, row: Row | undefined): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
-    const value = decode(text);
+    const value = row && (this.#access?.mode === 'read' ? decodeCached(row) : decode(row.text));
     // A command may change the object in place, and any call may compare it by identity.
     if (typeof value === 'object') this.#decoded.set(key, value);
     return value;
