@@ -56,6 +56,7 @@ export class Applier {
   #time: number;
   /** The sessions as of `#applied`, except while a batch is being applied. */
   #sessions: SessionTable;
+  #workTime = 0;
   #busy = false;
   #paused = false;
   #replacing = false;
@@ -83,6 +84,14 @@ export class Applier {
 
   get appliedTime(): number {
     return this.#time;
+  }
+
+  /**
+   * The total milliseconds of applying, as a replay would need them again. The pauses between slices do not count. The
+   * wait for an asynchronous `apply` does, since its work may be in another process.
+   */
+  get workTime(): number {
+    return this.#workTime;
   }
 
   /** Whether queries must wait, because a batch is in progress or the state is being replaced. */
@@ -214,11 +223,18 @@ export class Applier {
   }
 
   #step({ steps, firstCommand }: PartialBatch, deadline: number): readonly Uint8Array[] | undefined {
+    const startedAt = this.#deps.clock.now();
     try {
       return stepUntil(steps, this.#deps.clock, deadline);
     } catch (error) {
       throw appFailure(firstCommand, error);
+    } finally {
+      this.#countWork(startedAt);
     }
+  }
+
+  #countWork(startedAt: number): void {
+    this.#workTime += this.#deps.clock.now() - startedAt;
   }
 
   #wait<T>(promise: Promise<T>, then: (value: T) => void, failed: (error: unknown) => void): void {
@@ -253,6 +269,7 @@ export class Applier {
       const { commands } = classified;
       const [first] = commands;
       const responses = first === undefined ? [] : this.#callApp(commands, first.index);
+      if (!(responses instanceof Promise)) this.#countWork(startedAt);
       if ('next' in responses) {
         this.#busy = true;
         this.#unfinished = {
@@ -269,6 +286,7 @@ export class Applier {
         this.#wait(
           responses,
           (values) => {
+            this.#countWork(startedAt);
             this.#finish(batch, classified, values, startedAt);
           },
           (error) => {

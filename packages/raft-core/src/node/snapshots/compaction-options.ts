@@ -16,7 +16,13 @@ export interface CompactionOptions {
   /** A snapshot is due after this many log bytes since the last one, subject to `growth`. */
   readonly bytes: number;
   /**
+   * A snapshot is due after this time of applying since the last one, subject to `growth`. It limits the replay after a
+   * crash. Disabling both `entries` and `bytes` disables it too, unless it is set with them.
+   */
+  readonly applyTime: number;
+  /**
    * The log must also have grown by this multiple of the last snapshot's size, so large states are written less often.
+   * For `applyTime`, applying must have taken this multiple of the last snapshot's duration.
    */
   readonly growth: number;
   /** A snapshot is due after this time, if anything was applied since the last one. */
@@ -47,6 +53,7 @@ export const DEFAULT_COMPACTION: CompactionOptions = {
   method: 'copy',
   entries: 1_000_000,
   bytes: 64 * MIB,
+  applyTime: 5_000,
   growth: 2,
   interval: Infinity,
   trailingEntries: 10_000,
@@ -65,6 +72,7 @@ export const COMPACTION: SettingDefinitions<CompactionOptions> = {
   method: { kind: 'choice', choices: ['copy', 'fold'] },
   entries: { kind: 'number', unit: 'entries', min: 1, max: ANY },
   bytes: { kind: 'number', unit: 'bytes', min: 1, max: ANY },
+  applyTime: { kind: 'number', unit: 'ms', min: 1, max: ANY },
   growth: { kind: 'number', unit: 'factor', min: 0, max: ANY },
   interval: { kind: 'number', unit: 'ms', min: 1, max: ANY },
   trailingEntries: { kind: 'number', unit: 'entries', min: 0, max: ANY },
@@ -86,7 +94,15 @@ export function compactionOptions(
   const options = withDefaults(base, overrides);
   checkSettings(COMPACTION, options);
   if (options.retryMax < options.retryMin) throw new InvalidArgumentError('retryMax must not be below retryMin');
-  return options;
+  if (overrides.applyTime !== undefined || limitsLog(options) === limitsLog(base)) return options;
+  // A program that switches snapshots off by `entries` and `bytes` gets none by time, until it switches them on again.
+  if (!limitsLog(options)) return { ...options, applyTime: Infinity };
+  return base.applyTime === Infinity ? { ...options, applyTime: DEFAULT_COMPACTION.applyTime } : options;
+}
+
+/** The flags of the servers take integers, so the largest one counts as `Infinity`. */
+function limitsLog({ entries, bytes }: CompactionOptions): boolean {
+  return Math.min(entries, bytes) < Number.MAX_SAFE_INTEGER;
 }
 
 export function trailingOf(options: CompactionOptions): Trailing {

@@ -3,7 +3,7 @@ import { settingsOf } from '../../model/configuration.js';
 import { AbortedError, InvalidArgumentError } from '../../model/errors.js';
 import { tagged } from '../../model/snapshot-record.js';
 import type { SnapshotRecord, TaggedRecord } from '../../model/state.js';
-import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
+import type { AppliedCommand, RaftApp, SnapshotSource } from '../../ports/app.js';
 import type { DurableState } from '../../ports/durable-state.js';
 import { drawNonce } from '../../ports/snapshot-names.js';
 import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
@@ -53,9 +53,14 @@ export function makeSnapshot(
   return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, retention, hooks);
 }
 
+/** Whether the app's snapshots are copies. `method` decides only if it can also fold. */
+export function copies(app: RaftApp, method: 'copy' | 'fold'): app is RaftApp & Required<Pick<RaftApp, 'snapshot'>> {
+  return app.snapshot !== undefined && (method === 'copy' || app.fold === undefined);
+}
+
 function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
   const { app } = deps;
-  if (app.snapshot !== undefined && (method === 'copy' || app.fold === undefined)) return app.snapshot();
+  if (copies(app, method)) return app.snapshot();
   if (app.fold === undefined)
     throw new InvalidArgumentError('the app makes no snapshots: it has no snapshot() and no fold()');
   const { snapshot } = deps.consensus.state;

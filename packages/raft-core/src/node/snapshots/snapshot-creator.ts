@@ -6,7 +6,8 @@ import type { TaggedRecord } from '../../model/state.js';
 import { trailingOf, type CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
-import { makeSnapshot } from './make-snapshot.js';
+import { copies, makeSnapshot } from './make-snapshot.js';
+import { ReplayCost } from './replay-cost.js';
 import { isDamage } from './stored.js';
 import type { SnapshotDeps } from './deps.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
@@ -41,6 +42,7 @@ export class SnapshotCreator {
   /** Whether the recorded snapshot is damaged. It then cannot be folded, and may be replaced at the same index. */
   #isBaseLost = false;
   readonly #waiters = new SnapshotWaiters();
+  readonly #replayCost: ReplayCost;
   #lastAt: number;
   #retry = NO_RETRY;
   #stopped = false;
@@ -55,6 +57,7 @@ export class SnapshotCreator {
     this.#retention = retention;
     this.#options = options;
     this.#hooks = hooks;
+    this.#replayCost = new ReplayCost(deps);
     this.#lastAt = deps.clock.now();
   }
 
@@ -139,6 +142,7 @@ export class SnapshotCreator {
     const { entries, bytes, growth, interval } = this.#options();
     const { state } = this.#deps.consensus;
     const { index, size } = state.snapshot;
+    if (this.#replayCost.isSnapshotDue(this.#options(), size)) return true;
     const grown = state.log.bytesAfter(index);
     const due = this.#deps.applier.applied - index >= entries || grown >= bytes;
     return (due && grown >= growth * size) || now >= this.#lastAt + interval || this.#appWantsSnapshot();
@@ -198,6 +202,7 @@ export class SnapshotCreator {
     const { signal } = stop;
     this.#wanted = false;
     const method = activeDurableState(this.#deps) ?? (this.#isBaseLost ? 'copy' : this.#options().method);
+    this.#replayCost.snapshotBegun(typeof method === 'string' && !copies(this.#deps.app, method));
     const made = makeSnapshot(this.#deps, method, signal, this.#retention, { isUrgent: () => this.#isRequested });
     const done = made.then(
       (record) => {
@@ -247,6 +252,7 @@ export class SnapshotCreator {
     this.#isBaseLost = false;
     this.#retry = NO_RETRY;
     this.#lastAt = now;
+    this.#replayCost.snapshotRecorded(now - begun);
     const trailing = { ...trailingOf(this.#options()), exporting: this.#hooks.exporting() };
     if (this.dropsTrailing) trailing.entries = 0;
     this.dropsTrailing = false;
@@ -293,6 +299,7 @@ export class SnapshotCreator {
     this.#isBaseLost = false;
     this.#wanted = false;
     this.#lastAt = this.#deps.clock.now();
+    this.#replayCost.snapshotInstalled();
   }
 
   /** Resolves the callers that this snapshot satisfies, whether it was taken or fetched. */

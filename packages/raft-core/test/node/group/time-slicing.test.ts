@@ -225,6 +225,12 @@ describe('time-sliced applying', () => {
     expect([applier.applied, steps]).to.deep.equal([6, 35]);
   });
 
+  it('counts the slices as work, and not the pauses between them', () => {
+    const { applier, reported } = applierOf(() => work(35, [payload, payload]));
+    for (; reported.batches === 0; now += 1_000) applier.run();
+    expect(applier.workTime).to.equal(35);
+  });
+
   it('stops the group with the first command of the batch if a step fails', () => {
     const { applier, reported } = applierOf(function* () {
       yield* work(15, undefined);

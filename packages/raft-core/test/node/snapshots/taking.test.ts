@@ -55,6 +55,54 @@ describe('taking snapshots', () => {
     expect(taken(node), 'it is overdue').to.have.length(2);
   });
 
+  describe('by the time of applying', () => {
+    /** A node whose commands take a second each. `run` returns the number of snapshots so far. */
+    async function slow(...options: Parameters<typeof alone>) {
+      const { node, clock, write } = await alone(...options);
+      node.app.beforeApply = () => clock.pause(1_000);
+      const run = async (commands: number): Promise<number> => {
+        for (let i = 0; i < commands; i++) await write('a');
+        return taken(node).length;
+      };
+      return { node, clock, run };
+    }
+
+    it('after each 5 seconds, without idle time', async () => {
+      const { clock, run } = await slow({ growth: 2 });
+      await clock.advance(6_000);
+      expect([await run(4), await run(1), await run(4), await run(1)]).to.deep.equal([0, 1, 1, 2]);
+    });
+
+    it('less often if a snapshot takes long', async () => {
+      const { node, clock, run } = await slow({ growth: 2 });
+      const held = hold(node, 'create');
+      await run(5);
+      await clock.advance(10_000);
+      held.release();
+      await clock.settle();
+      expect([await run(0), await run(19), await run(1)]).to.deep.equal([1, 1, 2]);
+    });
+
+    it('counts the commands during a snapshot for the replay, and not for the snapshot', async () => {
+      const { node, clock, run } = await slow({ growth: 2 });
+      const held = hold(node, 'create');
+      await run(9);
+      held.release();
+      await clock.settle();
+      expect([await run(0), await run(1)]).to.deep.equal([1, 2]);
+    });
+
+    it('not while entries and bytes switch snapshots off, unless it is set too', async () => {
+      const off = { entries: Infinity, bytes: Infinity };
+      const { node, run } = await slow(off);
+      expect(await run(6)).to.equal(0);
+      node.group.tuneCompaction({ entries: 1_000 });
+      expect(await run(1)).to.equal(1);
+      node.group.tuneCompaction({ ...off, applyTime: 2_000 });
+      expect(await run(2)).to.equal(2);
+    });
+  });
+
   it('when the app requests one', async () => {
     const { node, write } = await alone();
     await write('a');

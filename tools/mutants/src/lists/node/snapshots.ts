@@ -5,6 +5,13 @@ const one = mutantsOf('packages/raft-core/src');
 /** Faults of snapshots: in the core, and in the driver that takes, moves and installs them. */
 export const SNAPSHOTS: readonly Mutant[] = [
   one(
+    'work-during-a-snapshot-counts-as-covered',
+    'docs/snapshots.md',
+    'node/snapshots/replay-cost',
+    'this.#covered = this.#begun;',
+    'this.#covered = this.#deps.applier.workTime;',
+  ),
+  one(
     'a-snapshot-keeps-a-divergent-tail',
     'S1',
     'consensus/log/log',
