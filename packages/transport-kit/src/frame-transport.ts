@@ -1,10 +1,13 @@
 import {
   responderOf,
+  AbortedError,
   AwakeClock,
   callHandler,
   ClosedError,
   InvalidArgumentError,
   roleOf,
+  UnavailableError,
+  type ClientConnection,
   type ClusterId,
   type LocalIdentity,
   type NodeId,
@@ -18,6 +21,8 @@ import {
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
+import { PipelinedClient } from './client/pipelined-client.js';
+import { LocalChannel } from './connection/local-channel.js';
 import type { Channel } from './connection/channel.js';
 import type { ClientMemory } from './server/client-memory.js';
 import { ClientScheduler } from './server/client-scheduler.js';
@@ -122,6 +127,7 @@ export class FrameTransport implements Transport {
   #starting: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #local: LocalIdentity | undefined;
+  #handlers: TransportHandlers | undefined;
   #clock: AwakeClock | undefined;
   #listener: CarrierListener | undefined;
   #peers: Peers | undefined;
@@ -179,7 +185,8 @@ export class FrameTransport implements Transport {
     if (this.#state !== 'new') throw new InvalidArgumentError('the transport has been started already');
     this.#state = 'starting';
     this.#local = identity;
-    this.#starting = this.#start(identity, this.#guard(handlers));
+    this.#handlers = this.#guard(handlers);
+    this.#starting = this.#start(identity, this.#handlers);
     await this.#starting;
   }
 
@@ -378,6 +385,27 @@ export class FrameTransport implements Transport {
     guard.enter();
     const client = this.#serve(connection, guarded(handlers, guard, channel.remote));
     if (this.#isClosing()) client.close(CloseCode.GoingAway, 'closing');
+  }
+
+  /**
+   * Connects a client in this process, without a socket. Its calls have the limits and the access checks of a client
+   * without a certificate.
+   * @throws {UnavailableError} unless the transport is running.
+   * @internal
+   */
+  async connectLocally({ signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+    const handlers = this.#handlers;
+    if (this.#state !== 'started' || handlers === undefined)
+      throw new UnavailableError('cannot connect to this node: it is not running', 'not_applied');
+    const connectionOf = (end: Channel): Connection =>
+      new Connection(end, NO_OWNER, this.#flusher, this.#connectionOptions);
+    const local = new LocalChannel();
+    this.#track(local.ended);
+    // The listener's admission limits sockets, so it has nothing to count.
+    const guard = new ConnectionGuard(this.#gate, local, () => undefined);
+    this.#serve(connectionOf(local), guarded(handlers, guard, local.remote));
+    return new PipelinedClient(connectionOf(local.other), this.#limits, this.#timings, { duplex: true });
   }
 
   #serve(connection: Connection, handlers: ServiceHandlers): ServedClient {

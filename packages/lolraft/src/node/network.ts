@@ -49,6 +49,24 @@ export function networkOf(options: NodeOptions): Network {
   return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport };
 }
 
+/**
+ * The transport of the node's own client, which reaches this node without a socket. A user's `clientTransport` gets all
+ * calls. So does TLS if the rights depend on the node's certificate, which only a handshake verifies.
+ */
+export function ownClientTransport({ transport, clientTransport }: Network, options: NodeOptions): ClientTransport {
+  const needsCertificate =
+    options.tls !== undefined && options.access !== undefined && options.credential === undefined;
+  if (options.clientTransport !== undefined || needsCertificate || !(transport instanceof WsTransport))
+    return clientTransport;
+  return {
+    checkAddress: (address) => clientTransport.checkAddress?.(address),
+    connect: (address, connectOptions) =>
+      address === transport.address
+        ? transport.connectLocally(connectOptions)
+        : clientTransport.connect(address, connectOptions),
+  };
+}
+
 /** Host names such as `web-0.web` make good ids, but the wire protocol allows no dot in an id. */
 export function idOf(name: string): string {
   return nodeId(typeof name === 'string' ? name.replaceAll('.', '_') : name);

@@ -15,7 +15,7 @@ import { checkFolderName, recordFolderName } from './folder-name.js';
 import { ClusterIdentity, type Membership } from './identity.js';
 import { waitForCluster } from './manual-bootstrap.js';
 import { Monitoring, type NodeHealth } from './monitoring.js';
-import { hasPortZero, networkOf, type Network } from './network.js';
+import { hasPortZero, networkOf, ownClientTransport, type Network } from './network.js';
 import { NodeClient } from './node-client.js';
 import { logOf, type NodeOptions } from './options.js';
 import { openBackup } from './restore.js';
@@ -201,11 +201,13 @@ function waitUntilSignal(
 
 function clientOf(
   { address, clusterId }: { readonly address: string; readonly clusterId: string },
-  { members, clientTransport }: Network,
-  { timeout, attemptTimeout, credential }: NodeOptions,
+  network: Network,
+  options: NodeOptions,
 ): NodeClient {
+  const { members } = network;
+  const { timeout, attemptTimeout, credential } = options;
   return new NodeClient({
-    transport: onlyClusterWithId(clusterId, clientTransport, credential),
+    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
     endpoints: [address, ...members.map((member) => member.address).filter((each) => !hasPortZero(each))],
     ...(timeout !== undefined && { timeout }),
     ...(attemptTimeout !== undefined && { attemptTimeout }),

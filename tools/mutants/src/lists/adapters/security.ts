@@ -5,6 +5,7 @@ const BREAKS = 'docs/security.md';
 
 /** Faults of authentication and authorization. */
 export const SECURITY: readonly Mutant[] = [
+  kit('a-local-client-has-all-rights', BREAKS, 'frame-transport', 'guarded(handlers, guard, local.remote)', 'handlers'),
   kit(
     'any-trusted-certificate-speaks-as-any-node',
     BREAKS,
