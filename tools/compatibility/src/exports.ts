@@ -20,7 +20,7 @@ export async function listExports(checkout: string): Promise<string[]> {
     const manifest = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')) as Manifest;
     for (const command of Object.keys(manifest.bin ?? {})) lines.add(`command ${command}`);
     for (const [subpath, target] of Object.entries(manifest.exports ?? {})) {
-      if (subpath === './internal') continue;
+      if (subpath.endsWith('/internal')) continue;
       const specifier = path.posix.join(manifest.name, subpath);
       lines.add(`entry ${specifier}`);
       if (typeof target === 'string') continue;

@@ -11,7 +11,7 @@ import {
   type TypedApp,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { PROBE_QUERY } from '../node/monitoring.js';
+import { PROBE_QUERY } from '../probe-query.js';
 import type { AppLifecycle } from '../node/start-node.js';
 import { CANONICAL_FORMAT } from './canonical.js';
 import { StateSnapshots } from './state-snapshots.js';

@@ -13,6 +13,7 @@ import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
+import { PROBE_QUERY } from '../probe-query.js';
 
 /** The results of a node's `/livez` and `/readyz`. */
 export interface NodeHealth {
@@ -23,11 +24,6 @@ export interface NodeHealth {
   /** The checks that have failed, each as `name: reason`. */
   readonly problems: readonly string[];
 }
-
-/**
- * The query of the readiness check. It is not valid JSON, so no client sends it. Any response from the app will do.
- */
-export const PROBE_QUERY = Uint8Array.of(0xff);
 
 /** Errors that come from the app, so the read has reached it. */
 const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['APP_FAILED', 'APP_ERROR', 'INVALID_ARGUMENT']);
