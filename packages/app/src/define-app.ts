@@ -1,4 +1,5 @@
-import { checkOptionNames, InvalidArgumentError, type OptionNames, REQUIRED } from '@lolraft/raft-core';
+import type { OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError, REQUIRED } from '@lolraft/raft-core/client/internal';
 import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declaration.js';
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';

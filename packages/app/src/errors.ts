@@ -1,4 +1,5 @@
-import { AppError, type AppErrorOptions } from '@lolraft/raft-core';
+import type { AppErrorOptions } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core/client/internal';
 
 /** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';

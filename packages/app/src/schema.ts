@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core/client/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
 import { handlePromises } from './dropped-promises.js';

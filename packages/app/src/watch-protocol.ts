@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** The service behind `watch`. The first result of a watch is linearizable. */
 export const WATCH_SERVICE = 'lol.app.v1.App';

@@ -5,32 +5,31 @@ export { connect } from './connect.js';
 export type { ConnectOptions } from './open-client.js';
 
 // Declares an app.
-export {
-  defineApp,
-  effect,
-  Table,
-  type AppStatus,
-  type Context,
-  type CronOptions,
-  type CronRun,
-  type DatabaseState,
-  type DeclaredApp,
-  type DeclaredClient,
-  type EffectOptions,
-  type Failure,
-  type Key,
-  type Lead,
-  type MigrationContext,
-  type PendingTask,
-  type QueryContext,
-  type Range,
-  type Run,
-  type StandardSchemaV1,
-  type StateOf,
+export type {
+  AppStatus,
+  Context,
+  CronOptions,
+  CronRun,
+  DatabaseState,
+  DeclaredApp,
+  DeclaredClient,
+  EffectOptions,
+  Failure,
+  Key,
+  Lead,
+  MigrationContext,
+  PendingTask,
+  QueryContext,
+  Range,
+  Run,
+  StandardSchemaV1,
+  StateOf,
 } from '@lolraft/app';
+export { defineApp, effect, Table } from '@lolraft/app/client/internal';
 
 // Errors.
-export { AppError, RaftError, type Outcome } from '@lolraft/raft-core';
+export type { Outcome } from '@lolraft/raft-core';
+export { AppError, RaftError } from '@lolraft/raft-core/client/internal';
 
 // Class apps.
 export { classApp } from './declared-app/class-version.js';

@@ -1,3 +1,4 @@
+import type { CallOptions, ClientConnection, ClientTransport, MountedService, NodeStatus } from '@lolraft/raft-core';
 import {
   DEFAULT_GROUP,
   IdentityMismatchError,
@@ -5,12 +6,7 @@ import {
   ProtocolError,
   RaftError,
   UnavailableError,
-  type CallOptions,
-  type ClientConnection,
-  type ClientTransport,
-  type MountedService,
-  type NodeStatus,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 
 const SERVICE = 'lol.cluster.v1.Cluster';
 

@@ -1,5 +1,5 @@
-import { type DeclaredApp, DeclaredClient } from '@lolraft/app';
-import { isDeclaredApp } from '@lolraft/app/internal';
+import type { DeclaredApp } from '@lolraft/app';
+import { DeclaredClient, isDeclaredApp } from '@lolraft/app/client/internal';
 import { type AppClient, connectClassApp } from './class-app/client.js';
 import type { App } from './class-app/types.js';
 import { type ConnectOptions, openClient } from './open-client.js';

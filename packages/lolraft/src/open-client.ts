@@ -1,6 +1,8 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { checkOptionNames, InvalidArgumentError, type ClientTransport, type OptionNames } from '@lolraft/raft-core';
-import { WsClientTransport, type ClientTlsOptions } from '@lolraft/transport-ws';
+import type { ClientTransport, OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import type { ClientTlsOptions } from '@lolraft/transport-ws';
+import { WsClientTransport } from '@lolraft/transport-ws/client/internal';
 import { checkClusterName, onlyClusterNamed } from './cluster-check.js';
 
 export interface ConnectOptions {

@@ -1,5 +1,4 @@
-import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError, RaftError, errorMessage } from '@lolraft/raft-core/client/internal';
 import type protobuf from 'protobufjs/minimal.js';
 import { WireWriter } from './wire-writer.js';
 

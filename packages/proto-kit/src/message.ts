@@ -1,5 +1,4 @@
-import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { ProtocolError, UnknownEntryError, errorMessage } from '@lolraft/raft-core/client/internal';
 import type protobuf from 'protobufjs/minimal.js';
 import { asReader, WireReader, type WireReaderOptions } from './wire-reader.js';
 import { encodeWith } from './encode-with.js';

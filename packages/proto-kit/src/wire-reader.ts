@@ -1,4 +1,4 @@
-import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
+import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core/client/internal';
 import protobuf from 'protobufjs/minimal.js';
 import { INLINE_BYTES, plainBytes } from './bytes.js';
 

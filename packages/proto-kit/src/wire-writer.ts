@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import protobuf from 'protobufjs/minimal.js';
 
 const MAX_UINT32 = 0xffff_ffff;

@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -1,16 +1,13 @@
+import type { Clock, ClientTransport, GroupId, OptionNames } from '@lolraft/raft-core';
 import {
   checkOptionNames,
-  type Clock,
-  type ClientTransport,
   DEFAULT_GROUP,
-  type GroupId,
   groupId,
   InvalidArgumentError,
-  type OptionNames,
   REQUIRED,
   systemClock,
-} from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+  withDefaults,
+} from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds. */
 export interface BackoffOptions {

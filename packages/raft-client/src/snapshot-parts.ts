@@ -1,4 +1,5 @@
-import { ProtocolError, type SnapshotPart, type StreamItem } from '@lolraft/raft-core';
+import type { SnapshotPart, StreamItem } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /**
  * Yields the parts of a snapshot and checks that they are complete. Otherwise a truncated backup would go unnoticed

@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** @throws {InvalidArgumentError} unless `value` is an integer from `min` to `max`. */
 export function checkInteger(what: string, value: number, min: number, max: number): number {

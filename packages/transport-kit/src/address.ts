@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 export interface ListenAddress {
   /** A host name or IP address; `0.0.0.0` and `::` mean every interface. */

@@ -1,5 +1,4 @@
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { checkOptionNames, InvalidArgumentError, withDefaults } from '@lolraft/raft-core/client/internal';
 import type { FrameLimits } from '@lolraft/raft-wire';
 import type { BackoffOptions } from './connection/backoff.js';
 import type { KeepAliveOptions } from './connection/idle-detector.js';

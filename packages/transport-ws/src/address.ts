@@ -1,4 +1,4 @@
-import { invalidAddress } from '@lolraft/transport-kit';
+import { invalidAddress } from '@lolraft/transport-kit/client/internal';
 
 /** The URL path for both peers and clients, and the versioned WebSocket subprotocol. */
 export const PATH = '/lol';

@@ -1,4 +1,5 @@
-import { CloseCode, securityOf, type Channel, type ChannelEvents, type ChannelSecurity } from '@lolraft/transport-kit';
+import type { Channel, ChannelEvents, ChannelSecurity } from '@lolraft/transport-kit';
+import { CloseCode, securityOf } from '@lolraft/transport-kit/client/internal';
 import type { Socket } from 'node:net';
 import type { WebSocket } from 'ws';
 

@@ -1,10 +1,6 @@
 import type { ClientConnection, ClientTransport } from '@lolraft/raft-core';
-import {
-  FrameClientTransport,
-  type ClientCarrier,
-  type ClientTlsOptions,
-  type FrameClientTransportOptions,
-} from '@lolraft/transport-kit';
+import type { ClientCarrier, ClientTlsOptions, FrameClientTransportOptions } from '@lolraft/transport-kit';
+import { FrameClientTransport } from '@lolraft/transport-kit/client/internal';
 import { parseAddress } from './address.js';
 import { WsOpening } from './ws-opening.js';
 

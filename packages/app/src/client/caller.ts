@@ -6,8 +6,8 @@ import {
   unwrapResponse,
   systemClock,
   waitFor,
-} from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+  backoff,
+} from '@lolraft/raft-core/client/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';

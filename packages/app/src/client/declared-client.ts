@@ -1,5 +1,5 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { checkOptionNames } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core/client/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';

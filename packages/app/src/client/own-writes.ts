@@ -1,4 +1,4 @@
-import { systemClock } from '@lolraft/raft-core';
+import { systemClock } from '@lolraft/raft-core/client/internal';
 
 /** The response to a command, or a result of a watch. An older node reports no index for the latter. */
 export interface Positioned {

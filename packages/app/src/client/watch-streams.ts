@@ -1,6 +1,13 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { AppError, MethodNotFoundError, RaftError, systemClock, unwrapResponse } from '@lolraft/raft-core';
-import { AsyncQueue, onAbort } from '@lolraft/raft-core/internal';
+import {
+  AppError,
+  MethodNotFoundError,
+  RaftError,
+  systemClock,
+  unwrapResponse,
+  AsyncQueue,
+  onAbort,
+} from '@lolraft/raft-core/client/internal';
 import {
   decodeFrame,
   encodeFrame,

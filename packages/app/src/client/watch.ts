@@ -1,5 +1,5 @@
-import { AppError, type ErrorCode, RaftError, systemClock, waitFor } from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import type { ErrorCode } from '@lolraft/raft-core';
+import { AppError, RaftError, systemClock, waitFor, backoff, onAbort } from '@lolraft/raft-core/client/internal';
 import { VERSION_PENDING } from '../errors.js';
 import { textOf } from '../machine/messages.js';
 import { decode } from '../state/codec.js';

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core';
+import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core/client/internal';
 import type { Manifest } from '../manifest.js';
 import type { InitialState } from './initial-state.js';
 

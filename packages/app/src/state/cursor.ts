@@ -1,4 +1,5 @@
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import type { OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { encodeKey, type Key, prefixEnd } from './keys.js';
 import type { KeyRange } from './reads.js';
 import type { Rows } from './rows.js';

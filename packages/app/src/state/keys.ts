@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core/client/internal';
 
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */
 export type Key = string | number | readonly (string | number)[];

@@ -1,4 +1,4 @@
-import { interopDefault } from '@lolraft/raft-core/internal';
+import { interopDefault } from '@lolraft/raft-core/client/internal';
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import { hashEncoded, hashKeyOrder, hashText } from './digest.js';

@@ -1,5 +1,4 @@
-import { AppError, InvalidArgumentError, jsonCodec, RaftError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { AppError, InvalidArgumentError, jsonCodec, RaftError, errorMessage } from '@lolraft/raft-core/client/internal';
 import { findJsonChange, pathText } from './values.js';
 import type { Warn } from './warnings.js';
 

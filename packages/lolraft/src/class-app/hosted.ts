@@ -1,16 +1,12 @@
+import type { AppCodec, CodedApp, CommandContext, ValidationInfo, TypedApp } from '@lolraft/raft-core';
 import {
   AppError,
   checkAppMethods,
   jsonCodec,
   typedApp,
   UnknownEntryError,
-  type AppCodec,
-  type CodedApp,
-  type CommandContext,
-  type ValidationInfo,
-  type TypedApp,
-} from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+  errorMessage,
+} from '@lolraft/raft-core/client/internal';
 import { PROBE_QUERY } from '../probe-query.js';
 import type { AppLifecycle } from '../node/start-node.js';
 import { CANONICAL_FORMAT } from './canonical.js';

@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { scanState } from './scan.js';
 import { unsupportedStateError, keysOf, type DecodedState, type Keys } from './state.js';
 import type { StateApp } from './types.js';

@@ -1,5 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { AppError, errorMessage } from '@lolraft/raft-core/client/internal';
 import { FieldWatch, privateFields } from './fields.js';
 import type { InitialState } from './initial-state.js';
 import { scanInSteps, type Scan } from './scan.js';

@@ -1,4 +1,5 @@
-import { InvalidArgumentError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import type { SnapshotSource, StoredSnapshot } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { canonicalState } from './canonical.js';
 import { InitialState } from './initial-state.js';
 import { LARGE_BYTES, StateGuard, STALE_REFERENCE_WARNING } from './state-guard.js';

@@ -1,5 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { scanState, type Finding, type UnsetFields } from './scan.js';
 import { isPlainObject, pathText, replaceAt, valueAt, type Path } from './values.js';
 

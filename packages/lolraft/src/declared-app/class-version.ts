@@ -1,5 +1,5 @@
 import type { ClassVersion } from '@lolraft/app';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { hosted } from '../class-app/hosted.js';
 import { copyState } from '../class-app/state.js';
 import type { App } from '../class-app/types.js';

@@ -1,17 +1,13 @@
-import {
-  AbortedError,
-  AppError,
-  type AnyRequest,
-  InternalError,
-  mayHaveEffect,
-  type CallOptions,
-  type Clock,
-  type Outcome,
-  RaftError,
-  type ServiceRequest,
-  type ServiceResponse,
-  type Timer,
+import type {
+  AnyRequest,
+  CallOptions,
+  Clock,
+  Outcome,
+  ServiceRequest,
+  ServiceResponse,
+  Timer,
 } from '@lolraft/raft-core';
+import { AbortedError, AppError, InternalError, mayHaveEffect, RaftError } from '@lolraft/raft-core/client/internal';
 import { Attempt, type AttemptOwner } from './attempt.js';
 import type { Link } from '../connections/link.js';
 import type { Session } from '../sessions/session.js';

@@ -1,3 +1,4 @@
+import type { RaftError, ServiceRequest } from '@lolraft/raft-core';
 import {
   AbortedError,
   ClosedError,
@@ -5,9 +6,7 @@ import {
   DeadlineExceededError,
   InvalidArgumentError,
   OverloadedError,
-  type RaftError,
-  type ServiceRequest,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { Call, type CallEnd, type CallTracker, type CallParams, type Dispatcher, type ResponseTo } from './call.js';
 import { TimerWheel } from './timer-wheel.js';
 import type { CheckedOptions } from '../options.js';

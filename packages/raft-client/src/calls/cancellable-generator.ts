@@ -1,4 +1,4 @@
-import { linkSignal } from '@lolraft/raft-core/internal';
+import { linkSignal } from '@lolraft/raft-core/client/internal';
 
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 

@@ -1,5 +1,5 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call, AttemptCallback } from './call.js';
 import { asRaftError, type Link } from '../connections/link.js';

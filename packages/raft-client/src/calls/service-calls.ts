@@ -1,19 +1,22 @@
+import type {
+  CallOptions,
+  GroupId,
+  InvokeDuplexRequest,
+  InvokeRequest,
+  InvokeStreamRequest,
+  RaftError,
+  StreamItem,
+} from '@lolraft/raft-core';
 import {
   AbortedError,
-  type CallOptions,
   ClosedError,
-  type GroupId,
   InternalError,
-  type InvokeDuplexRequest,
-  type InvokeRequest,
-  type InvokeStreamRequest,
   NotLeaderError,
   OverloadedError,
-  type RaftError,
-  type StreamItem,
   UnavailableError,
-} from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+  backoff,
+  onAbort,
+} from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call } from './call.js';
 import type { CallerOptions, Calls } from './calls.js';

@@ -1,24 +1,26 @@
-import {
-  type CallOptions,
-  type ClientConnection,
-  type Clock,
-  DeadlineExceededError,
-  type ErrorCode,
-  type GroupId,
-  InternalError,
-  type InvokeDuplexRequest,
-  MethodNotFoundError,
-  type Outcome,
-  RaftError,
-  type ServiceRequest,
-  type StatusResponse,
-  type StreamItem,
-  type StreamRequest,
-  settleEnd,
-  type Timer,
-  UnavailableError,
+import type {
+  CallOptions,
+  ClientConnection,
+  Clock,
+  ErrorCode,
+  GroupId,
+  InvokeDuplexRequest,
+  Outcome,
+  ServiceRequest,
+  StatusResponse,
+  StreamItem,
+  StreamRequest,
+  Timer,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import {
+  DeadlineExceededError,
+  InternalError,
+  MethodNotFoundError,
+  RaftError,
+  settleEnd,
+  UnavailableError,
+  errorMessage,
+} from '@lolraft/raft-core/client/internal';
 import { Attempt, type AttemptLink } from '../calls/attempt.js';
 
 export interface LinkOptions {

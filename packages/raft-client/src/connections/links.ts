@@ -1,11 +1,5 @@
-import {
-  ClosedError,
-  type ClientConnection,
-  type ClientTransport,
-  type Clock,
-  RaftError,
-  UnavailableError,
-} from '@lolraft/raft-core';
+import type { ClientConnection, ClientTransport, Clock } from '@lolraft/raft-core';
+import { ClosedError, RaftError, UnavailableError } from '@lolraft/raft-core/client/internal';
 import { asRaftError, Link, type LinkOptions } from './link.js';
 
 export interface LinksOptions extends LinkOptions {

@@ -1,5 +1,5 @@
-import { InvalidArgumentError, NotLeaderError, type RaftError } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import type { RaftError } from '@lolraft/raft-core';
+import { InvalidArgumentError, NotLeaderError, backoff } from '@lolraft/raft-core/client/internal';
 import { CallQueue } from '../calls/call-queue.js';
 import type { Call, Dispatcher } from '../calls/call.js';
 import type { LeaderSearch } from './leader-search.js';

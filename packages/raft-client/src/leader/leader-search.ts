@@ -1,13 +1,5 @@
-import {
-  type Clock,
-  type GroupId,
-  IdentityMismatchError,
-  type NodeStatus,
-  type RaftError,
-  type Timer,
-  UnavailableError,
-} from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import type { Clock, GroupId, NodeStatus, RaftError, Timer } from '@lolraft/raft-core';
+import { IdentityMismatchError, UnavailableError, backoff } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from './address-book.js';
 import type { BackoffOptions } from '../options.js';
 import { asRaftError, type Link } from '../connections/link.js';

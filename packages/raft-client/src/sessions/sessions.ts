@@ -1,12 +1,5 @@
-import {
-  type Clock,
-  type GroupId,
-  RaftError,
-  type SessionOperation,
-  type SessionRequest,
-  type SessionResponse,
-  type Timer,
-} from '@lolraft/raft-core';
+import type { Clock, GroupId, SessionOperation, SessionRequest, SessionResponse, Timer } from '@lolraft/raft-core';
+import { RaftError } from '@lolraft/raft-core/client/internal';
 import { Attempt } from '../calls/attempt.js';
 import { CallQueue } from '../calls/call-queue.js';
 import type { Call } from '../calls/call.js';

@@ -1,3 +1,4 @@
+import type { ErrorCode } from '@lolraft/raft-core';
 import {
   AbortedError,
   AppError,
@@ -39,11 +40,10 @@ import {
   StoreRefusedError,
   TooManySessionsError,
   TransferFailedError,
-  type ErrorCode,
   UnauthenticatedError,
   UnavailableError,
   UnknownEntryError,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 
 /** Codes without their own class map to `RaftError`. */
 const CLASSES = {

@@ -1,14 +1,13 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
+import type { LeaderHint, NodeId, Outcome } from '@lolraft/raft-core';
 import {
   copyBytes,
-  type LeaderHint,
   MAX_APP_DETAILS,
   MAX_WINDOW,
-  type NodeId,
-  type Outcome,
   ProtocolError,
-} from '@lolraft/raft-core';
-import { parseStoredMemberName, storedMemberName } from '@lolraft/raft-core/internal';
+  parseStoredMemberName,
+  storedMemberName,
+} from '@lolraft/raft-core/client/internal';
 import { bounded, inRange, present } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';

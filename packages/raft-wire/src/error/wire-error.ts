@@ -1,13 +1,12 @@
+import type { LeaderHint, Outcome } from '@lolraft/raft-core';
 import {
   AppError,
   AppFailedError,
   AppliedResponseEvictedError,
   InvalidArgumentError,
-  type LeaderHint,
   NotLeaderError,
-  type Outcome,
   RaftError,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { classOfCode } from './classes.js';
 
 /** A serialized error: a plain value, the same on every transport. */

@@ -1,4 +1,5 @@
-import { InvalidArgumentError, type MessageClass, ProtocolError } from '@lolraft/raft-core';
+import type { MessageClass } from '@lolraft/raft-core';
+import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /**
  * A frame is a sequence of pieces, each a header and a part of one message (mostly the whole of it). Little endian.

@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError, withDefaults } from '@lolraft/raft-core/client/internal';
 import { FRAME_HEADER_BYTES } from './frame-header.js';
 
 export interface FrameLimits {

@@ -1,5 +1,5 @@
 import { plainBytes } from '@lolraft/proto-kit';
-import { ClosedError, ProtocolError } from '@lolraft/raft-core';
+import { ClosedError, ProtocolError } from '@lolraft/raft-core/client/internal';
 import {
   FRAME_HEADER_BYTES,
   type FrameClass,

@@ -1,5 +1,5 @@
 import { asReader, WireReader, WireWriter, scalars, plainBytes } from '@lolraft/proto-kit';
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { cutText } from '../protobuf/text.js';

@@ -1,15 +1,15 @@
 import { asReader, WireReader, WireWriter } from '@lolraft/proto-kit';
-import {
-  type InvokeItem,
-  type InvokeRequest,
-  type InvokeResponse,
-  type InvokeStreamRequest,
-  ProtocolError,
-  type ServiceRequest,
-  type ServiceResponse,
-  type StreamItem,
-  type StreamRequest,
+import type {
+  InvokeItem,
+  InvokeRequest,
+  InvokeResponse,
+  InvokeStreamRequest,
+  ServiceRequest,
+  ServiceResponse,
+  StreamItem,
+  StreamRequest,
 } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import type protobuf from '@lolraft/proto-kit/protobuf';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';

@@ -1,4 +1,4 @@
-import { MAX_ADDRESS, ProtocolError } from '@lolraft/raft-core';
+import { MAX_ADDRESS, ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /** Omits an address that is too long for a configuration. */
 export function addressToProto(address: string | undefined): string | null {

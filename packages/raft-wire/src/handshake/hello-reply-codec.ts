@@ -1,5 +1,5 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
-import { nodeId, ProtocolError } from '@lolraft/raft-core';
+import { nodeId, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { bounded, inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';

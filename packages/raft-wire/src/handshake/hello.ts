@@ -1,4 +1,4 @@
-import { type LocalIdentity, type NodeId } from '@lolraft/raft-core';
+import type { LocalIdentity, NodeId } from '@lolraft/raft-core';
 
 /** The inclusive range of protocol versions that this build supports. */
 export const PROTOCOL_MIN = 1;

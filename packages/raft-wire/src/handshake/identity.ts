@@ -1,5 +1,6 @@
 import { scalars } from '@lolraft/proto-kit';
-import { clusterId, type LocalIdentity, nodeId, storeId } from '@lolraft/raft-core';
+import type { LocalIdentity } from '@lolraft/raft-core';
+import { clusterId, nodeId, storeId } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { checkRange } from './version-range.js';
 import { inRange, MAX_INT32, present } from '../protobuf/check.js';

@@ -1,4 +1,4 @@
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import { MAX_INT32 } from '../protobuf/check.js';
 
 /** @throws {ProtocolError} unless `1 <= min <= max < 2^31`. */

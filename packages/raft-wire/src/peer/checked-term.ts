@@ -1,4 +1,4 @@
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /**
  * Checks the term of a message that only a node with a term can send. Refusals that a node sends without adopting the

@@ -1,24 +1,26 @@
 import { asReader, WireReader, scalars, ownBytes } from '@lolraft/proto-kit';
+import type {
+  SeatInfo,
+  AppendReply,
+  AppendRequest,
+  HeartbeatReply,
+  HostBeat,
+  NotUnderstood,
+  PeerMessage,
+  ReceivedEnvelope,
+  ReceivedMessage,
+} from '@lolraft/raft-core';
 import {
-  type SeatInfo,
-  type AppendReply,
-  type AppendRequest,
   copyBytes,
   EntryBatch,
   groupId,
-  type HeartbeatReply,
-  type HostBeat,
   MAX_NAMED_GROUPS,
   MAX_PEER_PAYLOAD_BYTES,
   NO_GROUP,
-  type NotUnderstood,
-  type PeerMessage,
   ProtocolError,
-  type ReceivedEnvelope,
-  type ReceivedMessage,
   UnknownEntryError,
-} from '@lolraft/raft-core';
-import { checkEnvelopeGroup } from '@lolraft/raft-core/internal';
+  checkEnvelopeGroup,
+} from '@lolraft/raft-core/client/internal';
 import { measured } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { type proto, ProtoPeerMessage } from '../protobuf/generated.js';

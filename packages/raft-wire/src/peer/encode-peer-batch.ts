@@ -1,5 +1,6 @@
 import { WireWriter } from '@lolraft/proto-kit';
-import { MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
+import type { PeerEnvelope, PeerMessage } from '@lolraft/raft-core';
+import { MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES } from '@lolraft/raft-core/client/internal';
 import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, checkInteger } from '../arguments.js';
 import { type proto, ProtoPeerMessage } from '../protobuf/generated.js';

@@ -1,4 +1,5 @@
 import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
+import type { SnapshotOffer, SnapshotReply, SnapshotTag, TransferMessage } from '@lolraft/raft-core';
 import {
   decodeSnapshotRecord,
   encodeSnapshotRecord,
@@ -7,11 +8,7 @@ import {
   MAX_TAG_BYTES,
   ProtocolError,
   tagged,
-  type SnapshotOffer,
-  type SnapshotReply,
-  type SnapshotTag,
-  type TransferMessage,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { present } from '../protobuf/check.js';
 import { type proto, ProtoSnapshotReplyStatus } from '../protobuf/generated.js';

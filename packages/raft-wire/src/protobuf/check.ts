@@ -1,4 +1,4 @@
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 
 export const MAX_INT32 = 0x7fff_ffff;
 

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
+import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /**
  * Runs a decoder, and converts reader errors and invalid ids or configurations to `ProtocolError`. Errors for corrupt

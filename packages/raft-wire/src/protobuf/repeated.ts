@@ -1,5 +1,5 @@
 import { type WireReader } from '@lolraft/proto-kit';
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /**
  * Reads a message whose known fields are all repeated messages, in wire order, and counts them before decoding. `read`

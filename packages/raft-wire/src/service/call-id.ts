@@ -1,4 +1,4 @@
-import { ProtocolError } from '@lolraft/raft-core';
+import { ProtocolError } from '@lolraft/raft-core/client/internal';
 
 /** @throws {ProtocolError} on 0, which names no call. */
 export function callId(id: number): number {

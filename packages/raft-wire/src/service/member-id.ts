@@ -1,5 +1,5 @@
 import type { NodeId } from '@lolraft/raft-core';
-import { memberId, parseStoredMemberName, storedMemberName } from '@lolraft/raft-core/internal';
+import { memberId, parseStoredMemberName, storedMemberName } from '@lolraft/raft-core/client/internal';
 
 // Older clients refuse a response with a dot in an id. So a member such as `n1.17` is `n1_-_17` on the client wire.
 

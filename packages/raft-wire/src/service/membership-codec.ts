@@ -1,17 +1,19 @@
 import { type Scalars, scalars } from '@lolraft/proto-kit';
+import type {
+  CatchUpStatus,
+  MemberChange,
+  MemberRole,
+  MembershipStatus,
+  MemberStatus,
+  NodeId,
+} from '@lolraft/raft-core';
 import {
   checkPriority,
   InvalidArgumentError,
   MAX_ADDRESS,
   ProtocolError,
   storeId,
-  type CatchUpStatus,
-  type MemberChange,
-  type MemberRole,
-  type MembershipStatus,
-  type MemberStatus,
-  type NodeId,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { bounded, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';

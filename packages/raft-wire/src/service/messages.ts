@@ -1,4 +1,4 @@
-import { type AnyRequest, type RaftError, type ServiceResponse, type StreamItem } from '@lolraft/raft-core';
+import type { AnyRequest, RaftError, ServiceResponse, StreamItem } from '@lolraft/raft-core';
 
 /** A message from a client. The client assigns each open call of a connection an id from 1 to 2^53 - 1. */
 export type ClientMessage = CallMessage | PullMessage | CancelMessage | InputMessage | WindowMessage;

@@ -1,17 +1,14 @@
 import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
-import {
-  groupId,
-  type InvokeDuplexRequest,
-  type InvokeRequest,
-  MAX_SERVICE_NAME,
-  MAX_WINDOW,
-  ProtocolError,
-  type QueryRequest,
-  type ReadLevel,
-  type ServiceRequest,
-  type SessionOperation,
-  type StreamRequest,
+import type {
+  InvokeDuplexRequest,
+  InvokeRequest,
+  QueryRequest,
+  ReadLevel,
+  ServiceRequest,
+  SessionOperation,
+  StreamRequest,
 } from '@lolraft/raft-core';
+import { groupId, MAX_SERVICE_NAME, MAX_WINDOW, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';

@@ -1,5 +1,6 @@
 import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
-import { MAX_WINDOW, ProtocolError, type ServiceResponse, type StreamItem } from '@lolraft/raft-core';
+import type { ServiceResponse, StreamItem } from '@lolraft/raft-core';
+import { MAX_WINDOW, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { inRange } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';

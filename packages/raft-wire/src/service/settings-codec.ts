@@ -1,5 +1,6 @@
 import { scalars } from '@lolraft/proto-kit';
-import { type ChangedSetting, InvalidArgumentError, type Setting, type SettingValue } from '@lolraft/raft-core';
+import type { ChangedSetting, Setting, SettingValue } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { printable } from '../arguments.js';
 import { present } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';

@@ -1,16 +1,6 @@
 import { scalars } from '@lolraft/proto-kit';
-import {
-  clusterId,
-  type AppVersions,
-  type DivergenceStatus,
-  groupId,
-  type NodeStatus,
-  type PeerStatus,
-  ProtocolError,
-  type Role,
-  type SnapshotStatus,
-  storeId,
-} from '@lolraft/raft-core';
+import type { AppVersions, DivergenceStatus, NodeStatus, PeerStatus, Role, SnapshotStatus } from '@lolraft/raft-core';
+import { clusterId, groupId, ProtocolError, storeId } from '@lolraft/raft-core/client/internal';
 import { bounded, measured, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';

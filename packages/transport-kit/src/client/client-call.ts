@@ -1,13 +1,5 @@
-import {
-  AbortedError,
-  mayHaveEffect,
-  ProtocolError,
-  type AnyRequest,
-  type CallOptions,
-  type Outcome,
-  type ResponseEnd,
-  type ServiceRequest,
-} from '@lolraft/raft-core';
+import type { AnyRequest, CallOptions, Outcome, ResponseEnd, ServiceRequest } from '@lolraft/raft-core';
+import { AbortedError, mayHaveEffect, ProtocolError } from '@lolraft/raft-core/client/internal';
 import type { CallMessage, ServerMessage } from '@lolraft/raft-wire';
 import type { HasDeadline } from '../deadline-scanner.js';
 

@@ -1,13 +1,11 @@
+import type { CallOptions, InvokeDuplexRequest, InvokeItem } from '@lolraft/raft-core';
 import {
   AbortedError,
   copyBytes,
   InternalError,
   InvalidArgumentError,
   ProtocolError,
-  type CallOptions,
-  type InvokeDuplexRequest,
-  type InvokeItem,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { creditFor, STREAM_WINDOW, type ClientMessage, type ServerMessage } from '@lolraft/raft-wire';
 import { ClientCall } from './client-call.js';
 import { Inbox } from '../streams/inbox.js';

@@ -1,5 +1,5 @@
-import { ProtocolError, type CallOptions, type StreamItem, type StreamRequest } from '@lolraft/raft-core';
-import { AsyncQueue } from '@lolraft/raft-core/internal';
+import type { CallOptions, StreamItem, StreamRequest } from '@lolraft/raft-core';
+import { ProtocolError, AsyncQueue } from '@lolraft/raft-core/client/internal';
 import type { ServerMessage } from '@lolraft/raft-wire';
 import { ClientCall } from './client-call.js';
 

@@ -1,13 +1,12 @@
+import type { ClientConnection, ClientTransport } from '@lolraft/raft-core';
 import {
   AbortedError,
   checkOptionNames,
   ProtocolError,
   UnauthenticatedError,
   UnavailableError,
-  type ClientConnection,
-  type ClientTransport,
-} from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+  onAbort,
+} from '@lolraft/raft-core/client/internal';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type RefusalReason } from '@lolraft/raft-wire';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from '../connection/close-codes.js';

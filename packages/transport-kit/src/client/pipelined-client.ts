@@ -1,3 +1,16 @@
+import type {
+  AnyRequest,
+  CallOptions,
+  ClientConnection,
+  InvokeDuplexRequest,
+  InvokeItem,
+  RaftError,
+  ResponseEnd,
+  ServiceRequest,
+  ServiceResponse,
+  StreamItem,
+  StreamRequest,
+} from '@lolraft/raft-core';
 import {
   AwakeClock,
   AbortedError,
@@ -10,18 +23,7 @@ import {
   ProtocolError,
   settleEnd,
   UnavailableError,
-  type AnyRequest,
-  type CallOptions,
-  type ClientConnection,
-  type InvokeDuplexRequest,
-  type InvokeItem,
-  type RaftError,
-  type ResponseEnd,
-  type ServiceRequest,
-  type ServiceResponse,
-  type StreamItem,
-  type StreamRequest,
-} from '@lolraft/raft-core';
+} from '@lolraft/raft-core/client/internal';
 import { decodeServerFrame, writeClientFrame, type ClientMessage, type FrameType } from '@lolraft/raft-wire';
 import { BATCH_LIMITS, encodeBatches } from '../connection/batching.js';
 import { CallTable } from '../call-table.js';

@@ -1,4 +1,4 @@
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage } from '@lolraft/raft-core/client/internal';
 import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
 import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';

@@ -1,4 +1,5 @@
-import { InvalidArgumentError, nodeId, type ClusterId, type NodeId } from '@lolraft/raft-core';
+import type { ClusterId, NodeId } from '@lolraft/raft-core';
+import { InvalidArgumentError, nodeId } from '@lolraft/raft-core/client/internal';
 
 /** The default pattern of a node's name in its certificate. */
 export const DEFAULT_NODE_NAME = 'URI:lol://node/{node}';

@@ -1,6 +1,7 @@
 import { constants, X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { InvalidArgumentError, type ClusterId, type PeerIdentity } from '@lolraft/raft-core';
+import type { ClusterId, PeerIdentity } from '@lolraft/raft-core';
+import { InvalidArgumentError, errorMessage } from '@lolraft/raft-core/client/internal';
 import {
   createSecureContext,
   TLSSocket,
@@ -9,7 +10,6 @@ import {
   type SecureContextOptions,
   type TlsOptions as TlsServerOptions,
 } from 'node:tls';
-import { errorMessage } from '@lolraft/raft-core/internal';
 import type { ChannelSecurity } from '../connection/channel.js';
 import { namesOf } from './certificate-names.js';
 import { DEFAULT_NODE_NAME, NodeName } from './node-name.js';

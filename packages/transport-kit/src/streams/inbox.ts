@@ -1,5 +1,4 @@
-import { ProtocolError } from '@lolraft/raft-core';
-import { AsyncQueue } from '@lolraft/raft-core/internal';
+import { ProtocolError, AsyncQueue } from '@lolraft/raft-core/client/internal';
 
 export interface InboxOptions {
   /** The sender's initial credit. */

@@ -1,0 +1,79 @@
+// The values that `lolraft/client` needs, without the code of a node. Only for other packages of lol, and not stable.
+export { linkSignal, onAbort } from './internal/abort.js';
+export { AsyncQueue } from './internal/async-queue.js';
+export { backoff } from './internal/backoff.js';
+export { errorMessage } from './internal/error-message.js';
+export { interopDefault } from './internal/interop-default.js';
+export { moduleUrl } from './internal/module-url.js';
+export { withDefaults } from './internal/with-defaults.js';
+export { MAX_ADDRESS, checkPriority } from './model/configuration.js';
+export { copyBytes } from './model/copy-bytes.js';
+export { EntryBatch } from './model/entry-batch.js';
+export { MAX_WINDOW } from './model/entry.js';
+export {
+  AbortedError,
+  AppError,
+  AppFailedError,
+  AppliedResponseEvictedError,
+  ChangeInProgressError,
+  ClosedError,
+  ClusterVersionError,
+  ConfigurationChangedError,
+  CorruptionError,
+  DataLossError,
+  DeadlineExceededError,
+  EntryTooLargeError,
+  GroupExistsError,
+  GroupNotFoundError,
+  GroupRemovedError,
+  IdentityMismatchError,
+  InternalError,
+  InvalidArgumentError,
+  LeadershipLostError,
+  LearnerBehindError,
+  MAX_APP_DETAILS,
+  MethodNotFoundError,
+  NotLeaderError,
+  OverloadedError,
+  PermissionDeniedError,
+  ProtocolError,
+  QuorumAtRiskError,
+  RaftError,
+  RemovedError,
+  SequenceForgottenError,
+  SessionExpiredError,
+  SnapshotExistsError,
+  SnapshotNotFoundError,
+  SnapshotStoreError,
+  StorageFailedError,
+  StorageFormatError,
+  StorageFullError,
+  StorageLockedError,
+  StoreRefusedError,
+  TooManySessionsError,
+  TransferFailedError,
+  UnauthenticatedError,
+  UnavailableError,
+  UnknownEntryError,
+} from './model/errors.js';
+export { DEFAULT_GROUP, clusterId, groupId, nodeId, storeId } from './model/ids.js';
+export { MAX_CHUNK_BYTES, MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, NO_GROUP } from './model/messages.js';
+export { REQUIRED, checkOptionNames } from './model/option-names.js';
+export { memberId } from './model/replica-ids.js';
+export { checkEnvelopeGroup, parseStoredMemberName, storedMemberName } from './model/replica-names.js';
+export { MAX_SERVICE_NAME } from './model/service-description.js';
+export { copyRequest, mayHaveEffect } from './model/service.js';
+export {
+  MAX_REALM,
+  MAX_TAG_BYTES,
+  decodeSnapshotRecord,
+  encodeSnapshotRecord,
+  tagged,
+} from './model/snapshot-record.js';
+export { unwrapResponse } from './node/app/app-responses.js';
+export { jsonCodec } from './node/app/codec.js';
+export { checkAppMethods, typedApp } from './node/app/typed-app.js';
+export { AwakeClock } from './node/awake-clock.js';
+export { systemClock } from './node/system-clock.js';
+export { waitFor } from './node/wait-for.js';
+export { settleEnd } from './ports/call-handler.js';
