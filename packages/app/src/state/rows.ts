@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core/client/internal';
 import { newRowTree, type Row, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';

@@ -206,11 +206,13 @@ function clientOf(
 ): NodeClient {
   const { members } = network;
   const { timeout, attemptTimeout, credential } = options;
-  return new NodeClient({
+  const client = new NodeClient({
     transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
     endpoints: [address, ...members.map((member) => member.address).filter((each) => !hasPortZero(each))],
     ...(timeout !== undefined && { timeout }),
     ...(attemptTimeout !== undefined && { attemptTimeout }),
     ...(credential !== undefined && { credential }),
   });
+  client.homeAddress = address;
+  return client;
 }

@@ -4,6 +4,8 @@ import { InvalidArgumentError } from '../../model/errors.js';
 import { checkOptionNames } from '../../model/option-names.js';
 import { checkSettings, type SettingDefinitions } from '../../model/setting-definition.js';
 
+const APPLY_TIME = 5_000;
+
 /**
  * When a group takes snapshots, and what it retains. Times are milliseconds and sizes are bytes. `Infinity` disables a
  * limit.
@@ -19,7 +21,7 @@ export interface CompactionOptions {
    * A snapshot is due after this time of applying since the last one, subject to `growth`. It limits the replay after a
    * crash. Disabling both `entries` and `bytes` disables it too, unless it is set with them.
    */
-  readonly applyTime: number;
+  readonly applyTime?: number;
   /**
    * The log must also have grown by this multiple of the last snapshot's size, so large states are written less often.
    * For `applyTime`, applying must have taken this multiple of the last snapshot's duration.
@@ -53,7 +55,7 @@ export const DEFAULT_COMPACTION: CompactionOptions = {
   method: 'copy',
   entries: 1_000_000,
   bytes: 64 * MIB,
-  applyTime: 5_000,
+  applyTime: APPLY_TIME,
   growth: 2,
   interval: Infinity,
   trailingEntries: 10_000,
@@ -97,7 +99,7 @@ export function compactionOptions(
   if (overrides.applyTime !== undefined || limitsLog(options) === limitsLog(base)) return options;
   // A program that switches snapshots off by `entries` and `bytes` gets none by time, until it switches them on again.
   if (!limitsLog(options)) return { ...options, applyTime: Infinity };
-  return base.applyTime === Infinity ? { ...options, applyTime: DEFAULT_COMPACTION.applyTime } : options;
+  return base.applyTime === Infinity ? { ...options, applyTime: APPLY_TIME } : options;
 }
 
 /** The flags of the servers take integers, so the largest one counts as `Infinity`. */

@@ -19,7 +19,7 @@ export class ReplayCost {
   }
 
   /** @param size The bytes of the recorded snapshot. */
-  isSnapshotDue({ applyTime, growth }: CompactionOptions, size: number): boolean {
+  isSnapshotDue({ applyTime = Infinity, growth }: CompactionOptions, size: number): boolean {
     const replayTime = this.#deps.applier.workTime - this.#covered;
     return replayTime >= applyTime && replayTime >= growth * Math.max(this.#snapshotTime, size / SNAPSHOT_BYTES_PER_MS);
   }
