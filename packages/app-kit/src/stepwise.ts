@@ -1,13 +1,6 @@
-/** Work that can pause between two steps, for `RaftApp.applyInSteps` and `queryInSteps`. */
-export type Stepwise<T> = Generator<undefined, T, undefined>;
+import { complete, type Stepwise } from '@lolraft/raft-core/internal';
 
-/** Does all steps without a pause. */
-export function complete<T>(work: Stepwise<T>): T {
-  for (;;) {
-    const step = work.next();
-    if (step.done === true) return step.value;
-  }
-}
+export { complete, type Stepwise };
 
 /** Wraps a value as work that is already complete. */
 export function* ended<T>(value: T): Stepwise<T> {

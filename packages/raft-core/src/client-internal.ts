@@ -77,3 +77,4 @@ export { AwakeClock } from './node/awake-clock.js';
 export { systemClock } from './node/system-clock.js';
 export { waitFor } from './node/wait-for.js';
 export { settleEnd } from './ports/call-handler.js';
+export { complete, type Stepwise } from './internal/stepwise.js';

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { type AppHost, type AppliedCommand, bytesCodec, type CodedApp, systemClock } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
@@ -13,7 +13,6 @@ import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
-import { finish, type Work } from '../steps.js';
 import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
@@ -97,7 +96,7 @@ export class Replica {
     const description = newDescription(machine.latest.manifest, machine.engine?.build);
     return {
       codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
-      apply: (commands) => finish(this.#apply(commands)),
+      apply: (commands) => complete(this.#apply(commands)),
       applyInSteps: (commands) => this.#apply(commands),
       query: (request) => requests.query(request),
       install: async (snapshot) => {
@@ -136,7 +135,7 @@ export class Replica {
     };
   }
 
-  *#apply(commands: readonly AppliedCommand[]): Work<Uint8Array[]> {
+  *#apply(commands: readonly AppliedCommand[]): Stepwise<Uint8Array[]> {
     const { machine } = this;
     const notify = this.#beginBatch();
     const responses: Uint8Array[] = [];

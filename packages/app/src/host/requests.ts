@@ -17,7 +17,7 @@ import type { Runner } from '../machine/runner.js';
 import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
-import type { ReadObserver } from '../state/reads.js';
+import type { ReadSet } from '../state/read-set.js';
 import { storeState } from '../state/stored-state.js';
 import type { AppStatus, EncodedFailure } from '../status.js';
 import { oldestVersionNeeded } from './needed-versions.js';
@@ -85,7 +85,7 @@ export class Requests {
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */
-  query(payload: Uint8Array, timeLeft?: () => number, reads?: ReadObserver): Uint8Array | Promise<Uint8Array> {
+  query(payload: Uint8Array, timeLeft?: () => number, reads?: ReadSet): Uint8Array | Promise<Uint8Array> {
     if (!isMessage(payload)) return this.#classApp().query(payload);
     const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
     const { type, name, key } = request;

@@ -1,9 +1,8 @@
 import { type AppHost, waitFor } from '@lolraft/raft-core';
-import { backoff, TimeSlicer } from '@lolraft/raft-core/internal';
+import { backoff, TimeSlicer, complete, type Stepwise } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
 import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
-import { finish, type Work } from '../steps.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
 
@@ -220,7 +219,7 @@ async function amend(leader: Leader, inForce: Manifest): Promise<void> {
  */
 async function inSlices<T>(
   { machine, host }: Pick<Leader, 'machine' | 'host'>,
-  work: Work<T>,
+  work: Stepwise<T>,
   isDeferred = false,
 ): Promise<T | undefined> {
   const pause = machine.meta.pause?.index;
@@ -236,10 +235,10 @@ async function inSlices<T>(
 
 /** Tries the migration, and checks the waiting timers and effects. Logs a failure, and returns it. */
 export function findMigrationError(deps: TrialDeps): MigrationError | undefined {
-  return finish(trialOf(deps));
+  return complete(trialOf(deps));
 }
 
-function* trialOf({ machine, log, workers }: TrialDeps): Work<MigrationError | undefined> {
+function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError | undefined> {
   const { latest, rules } = machine;
   let isOfTasks = false;
   try {

@@ -1,7 +1,7 @@
 import type { Machine } from '../machine/machine.js';
 import type { RowTree } from '../state/tree.js';
 import { RangeIndex } from './range-index.js';
-import type { ReadSet } from './read-set.js';
+import type { ReadSet } from '../state/read-set.js';
 
 /** After this many changed keys and examined ranges, a table counts as changed throughout. That bounds one turn. */
 const MAX_STEPS = 50_000;

@@ -11,7 +11,7 @@ import type { Requests } from '../host/requests.js';
 import type { Machine } from '../machine/machine.js';
 import { decodeRequest, textOf } from '../machine/messages.js';
 import { Dependencies } from './dependencies.js';
-import { ReadSet } from './read-set.js';
+import { ReadSet } from '../state/read-set.js';
 
 // Times are milliseconds.
 /** The interval of the check that this node is up to date, and of queries that use `now`. */

@@ -1,4 +1,4 @@
-import type { KeyRange } from '../state/reads.js';
+import type { KeyRange } from '../state/read-set.js';
 
 /**
  * Finds the ranges that contain a key. All keys of a range begin with the common prefix of its bounds, so a search

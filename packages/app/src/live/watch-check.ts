@@ -3,7 +3,7 @@ import type { Replica } from '../host/replica.js';
 import { decodeRequest, textOf } from '../machine/messages.js';
 import { Dependencies } from './dependencies.js';
 import { missedChange } from './live-queries.js';
-import { ReadSet } from './read-set.js';
+import { ReadSet } from '../state/read-set.js';
 
 /** For tests: runs a query after each write, to find a change that a watch would miss. */
 export class WatchCheck {

@@ -11,13 +11,13 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
+import { complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
 import { isSameVersion, isTablePath, type Manifest, missingFrom } from '../manifest.js';
 import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import { digestOf, NO_STATE, splitFields, type StoredState, storeState } from '../state/stored-state.js';
-import { finish, type Work } from '../steps.js';
 import type { CommandInfo } from './context.js';
 import type {
   DatabaseDeclaration,
@@ -385,7 +385,7 @@ export class Machine implements Contents, EngineMachine {
 
   /** Migrates the state at the entry `index`, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
   upgradeTo(target: Manifest, index: number): void {
-    const { state, draft } = finish(this.#migrateAtEntry(target));
+    const { state, draft } = complete(this.#migrateAtEntry(target));
     draft.commit();
     this.usedUntil.set(this.meta.manifest?.version ?? 0, index);
     this.meta = { ...this.meta, unused: undefined };
@@ -395,7 +395,7 @@ export class Machine implements Contents, EngineMachine {
   }
 
   /** During a pause: does the long part of an `upgrade` entry ahead of `apply`. @throws {AppFailedError} */
-  *prepare({ payload, index }: AppliedCommand): Work {
+  *prepare({ payload, index }: AppliedCommand): Stepwise {
     const { pausedFor } = this.meta;
     try {
       const entry = isMessage(payload) ? decodeMessage<Entry>(payload).header : undefined;
@@ -423,7 +423,7 @@ export class Machine implements Contents, EngineMachine {
    * outside of a trial. It begins again if an entry changes them between two steps.
    * @throws whatever `migrate` throws.
    */
-  *migrate(target: Version, isTrial: boolean): Work<{ readonly state: StoredState; readonly draft: TaskDraft }> {
+  *migrate(target: Version, isTrial: boolean): Stepwise<{ readonly state: StoredState; readonly draft: TaskDraft }> {
     const isShared = this.meta.pausedFor?.version === target.manifest.version && !hasDatabase(target.app);
     for (let migration: Migration | undefined; ; yield) {
       // A step that throws leaves nothing to share.
@@ -455,7 +455,7 @@ export class Machine implements Contents, EngineMachine {
 
   /** A trial of `migrate`, at once. */
   tryMigration(target: Version): StoredState {
-    return finish(this.migrate(target, true)).state;
+    return complete(this.migrate(target, true)).state;
   }
 }
 

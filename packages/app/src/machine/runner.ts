@@ -1,14 +1,14 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
+import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
-import type { ReadObserver } from '../state/reads.js';
+import type { ReadSet } from '../state/read-set.js';
 import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
-import type { Work } from '../steps.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { PendingQuery } from './pending-query.js';
@@ -44,7 +44,7 @@ interface QueryCall {
   readonly now: number;
   /** See `RunningQuery.timeLeft`. */
   readonly timeLeft?: (() => number) | undefined;
-  readonly reads?: ReadObserver | undefined;
+  readonly reads?: ReadSet | undefined;
   readonly engine?: Engine | undefined;
 }
 
@@ -145,7 +145,7 @@ export class Runner {
   }
 
   /** See the function `migrate`. */
-  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): Work<StoredState> {
+  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): Stepwise<StoredState> {
     return migrate(target, from, old, draft.context());
   }
 
@@ -187,7 +187,7 @@ export class Runner {
   }
 }
 
-function queryContext(now: Date, reads: ReadObserver | undefined): QueryContext {
+function queryContext(now: Date, reads: ReadSet | undefined): QueryContext {
   if (reads === undefined) return { now };
   return {
     get now(): Date {

@@ -1,4 +1,5 @@
 import { AppError } from '@lolraft/raft-core';
+import { complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, MigrationContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { synchronous } from '../errors.js';
@@ -7,7 +8,6 @@ import { isPlainObject } from '../state/check-value.js';
 import { hasDatabase } from '../state/database.js';
 import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
-import { finish, type Work } from '../steps.js';
 import type { MigrationStep } from './engine.js';
 
 /** The declared versions that the code has, the oldest first. */
@@ -75,7 +75,7 @@ export function* migrate(
   from: number,
   old: StoredState | { readonly classState: unknown },
   context: MigrationContext,
-): Work<StoredState> {
+): Stepwise<StoredState> {
   let stored = 'classState' in old ? undefined : cloneState(old);
   for (const step of historyOf(target)) {
     if (step.manifest.version <= from || step.migrate === undefined) continue;
@@ -106,7 +106,7 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
     else if (hasDatabase(previous.app)) call(database);
     else {
-      const transaction = new Transaction(finish(migrate(previous, from, old, context)), 'write');
+      const transaction = new Transaction(complete(migrate(previous, from, old, context)), 'write');
       try {
         call(transaction.state);
       } finally {

@@ -1,4 +1,5 @@
 import { type AppHost, InvalidArgumentError, type RaftApp } from '@lolraft/raft-core';
+import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { Replica } from '../host/replica.js';
@@ -10,7 +11,6 @@ import { Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import type { StoredState } from '../state/stored-state.js';
-import { finish } from '../steps.js';
 import { ImportGate } from './import-gate.js';
 import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
 import { REPORTS, rangeOfReport, report } from './range-reports.js';
@@ -199,7 +199,7 @@ export class ShardReplica {
     const draft = new TaskDraft(new Tasks());
     for (const task of piece.tasks) draft.tasks.put(task);
     const state = this.#runner.withoutPromises(isTrial, () =>
-      this.#runner.guard(() => finish(this.#runner.migrate(rules, old.version, piece.state, draft))),
+      this.#runner.guard(() => complete(this.#runner.migrate(rules, old.version, piece.state, draft))),
     );
     if (isTrial) draft.check(rules.app, old, this.#options.workers.handles);
     draft.commit();

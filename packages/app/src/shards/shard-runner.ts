@@ -1,4 +1,5 @@
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
@@ -12,7 +13,6 @@ import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
 import type { Transaction } from '../state/transaction.js';
-import type { Work } from '../steps.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
 
@@ -103,7 +103,7 @@ export class ShardRunner extends Runner {
     from: number,
     old: StoredState | { readonly classState: unknown },
     draft: TaskDraft,
-  ): Work<StoredState> {
+  ): Stepwise<StoredState> {
     const state = old as StoredState;
     const steps = historyOf(target).flatMap((step) => (step.app.version > from && step.migrate) || []);
     if (steps.length === 0) return cloneState(state);

@@ -1,7 +1,7 @@
 import type { OptionNames } from '@lolraft/raft-core';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { encodeKey, type Key, prefixEnd } from './keys.js';
-import type { KeyRange } from './reads.js';
+import type { KeyRange } from './read-set.js';
 import type { Rows } from './rows.js';
 import type { Row } from './tree.js';
 

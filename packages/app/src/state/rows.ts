@@ -1,12 +1,11 @@
-import { AppError } from '@lolraft/raft-core/client/internal';
+import { AppError, complete, type Stepwise } from '@lolraft/raft-core/client/internal';
 import { newRowTree, type Row, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
-import type { KeyRange, ReadObserver } from './reads.js';
+import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached } from './row-cache.js';
 import { invalidValue, synchronous } from '../errors.js';
-import { finish, type Work } from '../steps.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -14,7 +13,7 @@ export interface Access {
   mode: 'read' | 'write' | 'ended';
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
-  readonly reads: ReadObserver | undefined;
+  readonly reads: ReadSet | undefined;
   /** In a migration: gets the results of `Rows.map`, which the migration fills later. */
   deferred: Rows[] | undefined;
 }
@@ -44,7 +43,7 @@ export class Rows {
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
   /** For a result of `map`: the steps that add the missing rows. They return true unless one has failed before. */
-  #filling: Work<true | undefined> | undefined;
+  #filling: Stepwise<true | undefined> | undefined;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -78,7 +77,7 @@ export class Rows {
       throw warnIfUnhandled(
         new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
-    if (this.#filling !== undefined) finish(this.fill());
+    if (this.#filling !== undefined) complete(this.fill());
     return this.#tree;
   }
 
@@ -164,16 +163,12 @@ export class Rows {
   }
 
   /** Like `prepare` and its result, but a failure leaves the tree half changed. */
-  *storeInSteps(field: string, owners: Owners): Work<RowTree> {
+  *storeInSteps(field: string, owners: Owners): Stepwise<RowTree> {
     this.#readable();
     const tree = this.#target();
     let count = 0;
     for (const [key, value] of this.#decoded) {
-      tree.put(
-        key,
-        encode(value, () => rowName(field, key), owners),
-        value,
-      );
+      putRow(tree, field, key, value, owners);
       if (++count % ROWS_PER_STEP === 0) yield;
     }
     return tree;
@@ -190,40 +185,36 @@ export class Rows {
   map(change: (value: unknown, key: Key) => unknown): Rows {
     this.readsRange({ low: '', high: undefined });
     const source = this.#readable().clone();
-    for (const [key, value] of this.#decoded)
-      source.put(
-        key,
-        encode(value, () => rowName(this.#name, key)),
-        value,
-      );
+    for (const [key, value] of this.#decoded) putRow(source, this.#name, key, value);
     const mapped = new Rows(undefined, this.#access, this.#name);
     mapped.#filling = mapped.#addAll(source, change);
-    if (this.#access?.deferred === undefined) finish(mapped.fill());
+    if (this.#access?.deferred === undefined) complete(mapped.fill());
     else this.#access.deferred.push(mapped);
     return mapped;
   }
 
   /** Completes a result of `map`. @throws whatever its function throws. */
-  *fill(): Work {
+  *fill(): Stepwise {
     if (this.#filling !== undefined && (yield* this.#filling) !== true)
       throw invalidValue(`the function of state.${this.#name}.mapRows has failed, so its table is incomplete`);
     this.#filling = undefined;
   }
 
-  *#addAll(source: RowTree, change: (value: unknown, key: Key) => unknown): Work<true> {
+  *#addAll(source: RowTree, change: (value: unknown, key: Key) => unknown): Stepwise<true> {
     let count = 0;
     for (const [key, { text }] of source.entries()) {
       const value = synchronous(change(decode(text), decodeKey(key)), 'the function', 'of mapRows');
       // A function that changes its row in place and lacks `return` would erase the table.
       if (value === undefined && text !== '')
         throw invalidValue(`the function of mapRows returned nothing for ${rowName(this.#name, key)}: return the row`);
-      this.#tree.put(
-        key,
-        encode(value, () => rowName(this.#name, key)),
-        value,
-      );
+      putRow(this.#tree, this.#name, key, value);
       if (++count % ROWS_PER_STEP === 0) yield;
     }
     return true;
   }
+}
+
+function putRow(tree: RowTree, table: string, key: string, value: unknown, owners?: Owners): void {
+  const text = encode(value, () => rowName(table, key), owners);
+  tree.put(key, text, value);
 }

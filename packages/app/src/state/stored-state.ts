@@ -1,5 +1,5 @@
+import type { Stepwise } from '@lolraft/raft-core/internal';
 import { invalidValue } from '../errors.js';
-import type { Work } from '../steps.js';
 import { isPlainObject, type Owners, ValueCheck } from './check-value.js';
 import { hashText } from './digest.js';
 import { Fields, type FieldValues, type Part } from './fields.js';
@@ -120,7 +120,7 @@ export class Draft {
   }
 
   /** Like `store`, but a failure leaves the trees half changed. */
-  *storeInSteps(): Work<StoredState> {
+  *storeInSteps(): Stepwise<StoredState> {
     const tables = new Map<string, RowTree>();
     for (const [name, rows] of this.#tables) tables.set(name, yield* rows.storeInSteps(name, this.#owners));
     this.#refuseCycle();

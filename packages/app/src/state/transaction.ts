@@ -1,8 +1,8 @@
-import type { Work } from '../steps.js';
+import type { Stepwise } from '@lolraft/raft-core/internal';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
 import type { Key } from './keys.js';
-import type { ReadObserver } from './reads.js';
+import type { ReadSet } from './read-set.js';
 import { type Access, Rows } from './rows.js';
 import { Draft, type StoredState, tableDigest } from './stored-state.js';
 import { rowsOf, Table, tableOver } from './table.js';
@@ -24,7 +24,7 @@ export class Transaction {
   /** Defined once the object has its properties: the getters among them, each with its part unless it is a table. */
   #getters: Map<unknown, Part | undefined> | undefined;
 
-  constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadObserver) {
+  constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadSet) {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads, deferred: undefined };
@@ -128,7 +128,7 @@ export class Transaction {
   }
 
   /** Runs a migration, then the functions that it has passed to `mapRows`, and stores its result. */
-  *migrate(run: (state: FieldValues) => unknown): Work<StoredState> {
+  *migrate(run: (state: FieldValues) => unknown): Stepwise<StoredState> {
     const deferred: Rows[] = [];
     this.#access.deferred = deferred;
     const state = run(this.state);

@@ -10,7 +10,7 @@ import { median } from '../report/summary.js';
 import { app, request } from './apps/rooms.js';
 import { APPS } from './module-side.js';
 
-/** A client has at most 1,024 streams. */
+/** Several clients spread the watches over the nodes. */
 const WATCHES_PER_CLIENT = 1_000;
 /** Each write finds the nodes idle, so that no limit on the rate of a watch counts as its delay. */
 const WRITE_PAUSE_MS = 50;

@@ -1,10 +1,14 @@
-import type { KeyRange, ReadObserver } from '../state/reads.js';
+/** Encoded keys from `low` (inclusive) to `high` (exclusive). Without `high`, the range is unbounded. */
+export interface KeyRange {
+  low: string;
+  high: string | undefined;
+}
 
 /** If a query reads more rows and ranges of one table, one range around them takes their place. That bounds memory. */
 const MAX_RANGES = 1_000;
 
 /** What one run of a query has read. */
-export class ReadSet implements ReadObserver {
+export class ReadSet {
   readonly fields = new Set<string>();
   readonly tables = new Map<string, KeyRange[]>();
   usesNow = false;
