@@ -104,14 +104,17 @@ export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends strin
   readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
   /**
    * Turns the state of `previous` into the state of this version. It may change and reuse `old`. A version with a
-   * database changes `database` and returns nothing.
+   * database changes `database` and returns nothing. A generator lets the node serve queries at each `yield`, unless it
+   * has a database: see `Table.mapRows`.
    */
   readonly migrate?: (
     old: NoInfer<Old>,
     ...rest: NoInfer<S> extends DatabaseState
       ? [database: NoInfer<S>, context: MigrationContext]
       : [context: MigrationContext]
-  ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
+  ) =>
+    | NoInfer<S>
+    | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : Generator<undefined, NoInfer<S>, undefined>);
 }
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;

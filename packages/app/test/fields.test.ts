@@ -72,6 +72,16 @@ for (const isSplit of [false, true])
         else expect([structuredClone(open()), textOf(open())]).to.deep.equal([initial(), textOf(initial())]);
       });
 
+      it('do not change through a derived object, or once they are frozen', () => {
+        const { state } = new Transaction(store(initial()), 'write');
+        (Object.create(state) as State).a = 5;
+        (Object.defineProperties({}, Object.getOwnPropertyDescriptors(state)) as State).a = 6;
+        expect(state.a).to.equal(1);
+        Object.seal(state).a = 2;
+        expect(() => Object.assign(Object.freeze(state), { a: 3 })).to.throw(TypeError);
+        expect(state.a).to.equal(2);
+      });
+
       it('refuse what cannot be stored', () => {
         const changes: ((state: State) => unknown)[] = [
           (state) => (state.a = state),

@@ -1,24 +1,20 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { defineApp, type MigrationContext, Table } from '../src/index.js';
-import { TestLog, thrown } from './support/log.js';
+import { TestLog } from './support/log.js';
 
 const ROWS = 300;
 const first = defineApp({
   name: 'rows',
   state: () => ({ rows: new Table(Array.from({ length: ROWS }, (_, n) => [n, { n }])), index: new Table<number>() }),
   commands: {
-    later: (_state, _: undefined, { after }) => after(1, 'double'),
-    double(state) {
-      state.rows.get(1)!.n = 50;
-      state.rows = state.rows.mapRows(({ n }) => ({ n: 2 * n }));
-    },
+    later: (_state, _: undefined, { after }) => after(1, 'later'),
   },
   queries: { sizes: ({ rows, index }) => [rows.size, index.size], row: ({ rows }, key: number) => rows.get(key) },
 });
 type State = ReturnType<typeof first.state>;
 
-function paused(migrate: (old: State, context: MigrationContext) => State) {
+function paused(migrate: (old: State, context: MigrationContext) => Generator<undefined, State>) {
   const old = new TestLog(first);
   old.call('later');
   const app = defineApp({ ...first, version: 2, previous: first, migrate });
@@ -29,22 +25,16 @@ function paused(migrate: (old: State, context: MigrationContext) => State) {
 }
 
 describe('mapRows', () => {
-  it('runs at once in a command, and sees its changes', () => {
-    const log = new TestLog(first);
-    log.call('double');
-    expect([log.query('row', 1), log.query('row', 7)]).to.deep.equal([{ n: 100 }, { n: 14 }]);
-  });
-
   it('runs in steps in a migration, which queries do not see, and which its entry continues', () => {
     let calls = 0;
-    const { log, app, upgrade } = paused((old) => ({
-      ...old,
-      rows: old.rows.mapRows(({ n }, key) => {
+    const { log, app, upgrade } = paused(function* ({ rows, index }) {
+      const mapped = yield* rows.mapRows(({ n }, key) => {
         calls++;
-        old.index.set(-n, key);
+        index.set(-n, key);
         return { n: n + 1 };
-      }),
-    }));
+      });
+      return { rows: mapped, index };
+    });
     log.machine.migrate(log.machine.latest, true).next();
     expect([calls, log.query('row', 0), log.query('sizes')]).to.deep.equal([32, { n: 0 }, [ROWS, 0]]);
     const payload = log.replica.requests.entry(upgrade);
@@ -56,29 +46,42 @@ describe('mapRows', () => {
     expect(log.replay(app).responses).to.deep.equal(log.responses);
   });
 
-  it('begins again if the tasks change meanwhile', () => {
-    let runs = 0;
-    const { log, upgrade } = paused((old) => ({ ...old, rows: old.rows.mapRows((row) => row), runs: ++runs }));
-    log.machine.migrate(log.machine.latest, true).next();
-    log.operate({ type: 'schedule', name: 'job', schedule: '* * * * *', next: 0 });
+  for (const readsTasks of [false, true])
+    it(`${readsTasks ? 'begins again' : 'continues'} if tasks change that migrate has ${readsTasks ? '' : 'not '}read`, () => {
+      let runs = 0;
+      const { log, upgrade } = paused(function* (old, { tasks }) {
+        runs++;
+        if (readsTasks) for (const task of tasks) task.drop();
+        return { ...old, rows: yield* old.rows.mapRows((row) => row) };
+      });
+      log.machine.migrate(log.machine.latest, true).next();
+      log.operate({ type: 'schedule', name: 'job', schedule: '* * * * *', next: 0 });
+      log.operate(upgrade);
+      expect(runs).to.equal(readsTasks ? 2 : 1);
+    });
+
+  it('sees the changes before it, and none after it', () => {
+    const { log, upgrade } = paused(function* (old) {
+      old.rows.set(ROWS, { n: 1 }).get(0)!.n = 7;
+      old.rows = yield* old.rows.mapRows(({ n }) => ({ n: n + old.rows.get(0)!.n + old.index.size }));
+      old.index.set(1, 1);
+      return old;
+    });
     log.operate(upgrade);
-    expect(runs).to.equal(2);
+    expect([0, 5, ROWS].map((key) => log.query('row', key))).to.deep.equal([{ n: 14 }, { n: 12 }, { n: 8 }]);
   });
 
-  it('completes its table if migrate uses that', () => {
-    const { log, upgrade } = paused((old) => ({ ...old, rows: old.rows.mapRows(() => ({ n: 1 })).set(5, { n: 9 }) }));
-    log.operate(upgrade);
-    expect([log.query('row', 5), log.query('row', ROWS - 1)]).to.deep.equal([{ n: 9 }, { n: 1 }]);
-  });
-
-  it('fails the trial if its function returns nothing, also if migrate catches that', () => {
-    for (const catches of [false, true]) {
-      const { machine } = paused((old) => {
-        const rows = old.rows.mapRows((row) => (row.n === 100 ? undefined! : row));
-        if (catches) thrown(() => rows.size);
-        return { ...old, rows };
-      }).log;
-      expect(() => machine.tryMigration(machine.latest)).to.throw(catches ? 'incomplete' : 'state.rows.get(100)');
-    }
+  it('fails the trial if its function returns nothing, or without yield*', () => {
+    const trial = (migrate: (old: State) => unknown) => () => {
+      const { machine } = paused(migrate as never).log;
+      machine.tryMigration(machine.latest);
+    };
+    expect(trial((old) => old.rows.mapRows(({ n }) => (n === 100 ? undefined : n)))).to.throw('state.rows.get(100)');
+    expect(trial((old) => ({ ...old, rows: old.rows.mapRows(String) }))).to.throw('write yield*');
+    expect(
+      trial(function* (old) {
+        yield old.rows.mapRows(String);
+      }),
+    ).to.throw('write yield*');
   });
 });

@@ -26,6 +26,23 @@ describe('the watches of one client', () => {
     expect([0, 1].map((known) => writes.areIn({ value, group: a, index: 100 }, known))).to.deep.equal([false, true]);
   });
 
+  for (const isSilent of [false, true])
+    it(`take the first result from ${isSilent ? 'a query if the stream is silent' : 'the node of the stream'}`, async () => {
+      const route: Route<undefined> = {
+        keyOf: () => undefined,
+        write: () => expect.fail('no write is expected'),
+        read: () => Promise.resolve({ value: Buffer.from('"leader"') }),
+        async *stream(_request, _key, signal) {
+          if (!isSilent) yield { value: Buffer.from('"follower"') };
+          await once(signal, 'abort');
+        },
+      };
+      const caller = new Caller(app, route, {});
+      const { value } = await (caller.watch as { count: () => AsyncGenerator<string, void> }).count().next();
+      caller.close();
+      expect(value).to.equal(isSilent ? 'leader' : 'follower');
+    });
+
   it('open at most 1,024 streams to older nodes over all shards, and poll beyond that', async () => {
     const cluster = { count: 0, streams: 0 };
     const result = () => Buffer.from(String(cluster.count));

@@ -52,10 +52,12 @@ function schemaWith(field: string): DeclaredApp['input'][string] {
   return { '~standard': { version: 1, vendor: 'simulator', validate } };
 }
 
-function migrate(old: unknown, ...rest: unknown[]): unknown {
+function* migrate(old: unknown, ...rest: unknown[]): Generator<undefined, unknown> {
   for (const task of (rest.at(-1) as MigrationContext).tasks)
     task.rewrite({ input: { booking: (task.input as Input)['id'] } });
-  return rest.length === 1 ? { ...(old as Memory), rows: (old as Memory).rows.mapRows((row) => row) } : undefined;
+  return rest.length === 1
+    ? { ...(old as Memory), rows: yield* (old as Memory).rows.mapRows((row) => row) }
+    : undefined;
 }
 
 /** @param noise gives the prices of the mistake `random`. */

@@ -22,6 +22,8 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 
 /** The initial and maximum delay before a broken stream is reopened, without jitter. */
 const BACKOFF = { min: 100, max: 1_000 };
+/** Milliseconds for which the first result may come from the stream. A query follows, with its timeout and errors. */
+const FIRST_STREAM_TIMEOUT = 1_000;
 /** The reason of an abort. The default one captures a stack each time. */
 const ENDED = 'the watch has left this stream';
 const clock = systemClock();
@@ -118,11 +120,14 @@ class Watch {
   #reopenedAt: number | undefined;
   #waitsForHold = false;
   #wake: (() => void) | undefined;
+  /** Set while the stream may give the first result. A query goes to the leader, whose clock or code may differ. */
+  #firstTimeout: { cancel(): void } | undefined;
 
   constructor(source: WatchSource, writes: OwnWrites) {
     this.#source = source;
     this.#writes = writes;
-    this.#start(true);
+    this.#firstTimeout = clock.setTimer(FIRST_STREAM_TIMEOUT, () => this.#restart(true));
+    this.#start(false);
   }
 
   /** The latest result, if it is new and includes the client's commands. @throws the error that ended the watch. */
@@ -151,6 +156,7 @@ class Watch {
 
   end(): void {
     this.hasEnded = true;
+    this.#endFirstWait();
     this.#attempt.abort(ENDED);
     this.#writes.release(this.#reopen);
     this.#wake?.();
@@ -168,10 +174,20 @@ class Watch {
   readonly #reopen = (): void => {
     this.#waitsForHold = false;
     this.#reopenedAt = clock.now();
+    this.#restart(false);
+  };
+
+  #restart(readsFirst: boolean): void {
+    this.#endFirstWait();
     this.#attempt.abort(ENDED);
     this.#attempt = new AbortController();
-    this.#start(false);
-  };
+    this.#start(readsFirst);
+  }
+
+  #endFirstWait(): void {
+    this.#firstTimeout?.cancel();
+    this.#firstTimeout = undefined;
+  }
 
   #start(readsFirst: boolean): void {
     const { signal } = this.#attempt;
@@ -193,9 +209,13 @@ class Watch {
           this.#onResult(result, known, signal);
         }
       } catch (error) {
-        if (isPermanent(error)) throw error;
+        if (isPermanent(error) && this.#firstTimeout === undefined) throw error;
       }
       if (signal !== this.#attempt.signal || this.hasEnded) return;
+      if (this.#firstTimeout !== undefined) {
+        this.#restart(true);
+        return;
+      }
       if (results > 0) failures = 1;
       else await this.#poll(signal);
       await waitFor(clock, backoff(BACKOFF, failures) * (1 + clock.random()), signal);
@@ -220,6 +240,7 @@ class Watch {
 
   #onResult(result: Positioned, known: number, signal: AbortSignal): void {
     if (signal.aborted) return;
+    this.#endFirstWait();
     this.#received = { result, known };
     this.#wake?.();
   }

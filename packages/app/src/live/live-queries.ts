@@ -234,8 +234,10 @@ export class LiveQueries {
   }
 
   #admit(watcher: Watcher, query: SharedQuery, index: number): void {
-    // The client may have a later result of a timed query already.
+    // The client may have a later result of a timed query already, or of one that reads outside the state.
     if (query.isTimed) this.#due.set(query, 'change');
+    else if (!this.#due.has(query) && query.dueAt - AUDIT_INTERVAL + TICK < this.#host.clock.now())
+      this.#due.set(query, 'audit');
     const result = this.#due.has(query) ? undefined : query.result;
     query.watchers.set(watcher, result === undefined ? query.runs + 1 : 0);
     if (result !== undefined) watcher.result(result, index);

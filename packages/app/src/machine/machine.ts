@@ -226,7 +226,7 @@ export class Machine implements Contents, EngineMachine {
 
   #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
     const { tasks, meta } = this;
-    if (this.#migration !== undefined && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
+    if (this.#migration?.draft.isUsed === true && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
     switch (entry.type) {
       case 'command':
         return this.#pendingError(entry.name, entry.version) ?? this.#run(entry.name, input, info);

@@ -23,6 +23,8 @@ export class TaskDraft {
   readonly tasks: Tasks;
   /** Whether a `migrate` has looked at them. */
   wasRead = false;
+  /** Whether the result of the migration may depend on them. */
+  isUsed = false;
   /** By the stored task. Undefined drops it. */
   readonly #changes = new Map<Task, Task | undefined>();
 
@@ -36,12 +38,12 @@ export class TaskDraft {
   }
 
   /** @param some on shards: the tasks of one key. */
-  context(some?: readonly Task[]): MigrationContext {
-    return { tasks: { [Symbol.iterator]: () => this.#pending(some ?? this.tasks.byId.values()) } };
+  context(some?: () => readonly Task[]): MigrationContext {
+    return { tasks: { [Symbol.iterator]: () => this.#pending(some?.() ?? this.tasks.byId.values()) } };
   }
 
   *#pending(tasks: Iterable<Task>): Generator<PendingTask> {
-    this.wasRead = true;
+    this.wasRead = this.isUsed = true;
     for (const stored of tasks) {
       const task = this.resultOf(stored);
       if (task === undefined || task.kind === 'cron') continue;

@@ -2,7 +2,7 @@ import { AppError } from '@lolraft/raft-core';
 import { complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, MigrationContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { synchronous } from '../errors.js';
+import { invalidValue, synchronous } from '../errors.js';
 import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
 import { hasDatabase } from '../state/database.js';
@@ -79,16 +79,14 @@ export function* migrate(
   let stored = 'classState' in old ? undefined : cloneState(old);
   for (const step of historyOf(target)) {
     if (step.manifest.version <= from || step.migrate === undefined) continue;
-    const transaction = new Transaction(stored ?? NO_STATE, 'write');
-    const classData = stored === undefined && 'classState' in old ? old : undefined;
+    const transaction: Transaction = new Transaction(stored ?? NO_STATE, 'write');
     try {
-      stored = yield* transaction.migrate((own) => {
-        const input = classData === undefined ? own : classData.classState;
-        const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
-        const state = synchronous(step.migrate?.(input as never, context as never), 'migrate of', step.manifest.name);
-        checkMigrated(step, before, state);
-        return state;
-      });
+      const input = stored === undefined && 'classState' in old ? old.classState : transaction.state;
+      const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
+      const result = yield* resultOf(step.migrate(input as never, context as never));
+      const state = synchronous(result, 'migrate of', step.manifest.name);
+      checkMigrated(step, before, state);
+      stored = yield* transaction.commitInSteps(state);
     } finally {
       transaction.end();
     }
@@ -96,11 +94,25 @@ export function* migrate(
   return stored as StoredState;
 }
 
+function isGenerator(value: unknown): value is Generator<unknown, unknown> {
+  return Object.prototype.toString.call(value) === '[object Generator]';
+}
+
+/** The result of a call of `migrate`, which may be a generator. */
+function* resultOf(call: unknown): Stepwise<unknown> {
+  if (!isGenerator(call)) return call;
+  for (let step = call.next(); ; step = call.next()) {
+    if (step.done === true) return step.value;
+    if (step.value !== undefined) throw invalidValue('migrate yielded a value: write yield* before mapRows');
+    yield;
+  }
+}
+
 /** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */
 export function databaseSteps(...[target, from, old, context]: Parameters<typeof migrate>): MigrationStep[] {
   const run = ({ previous, migrate: change, app }: Version, database: unknown): void => {
     const call = (input: unknown): void => {
-      for (const result of [change?.(input as never, database as never, context as never)].flat())
+      for (const result of [complete(resultOf(change?.(input as never, database as never, context as never)))].flat())
         synchronous(result, 'migrate of', app.name);
     };
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
@@ -126,6 +138,8 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
 function checkMigrated({ manifest, previous }: Version, before: readonly string[], state: unknown): void {
   const what = `migrate to version ${manifest.version}`;
   if (!isPlainObject(state)) throw new AppError('INVALID_VALUE', `${what} must return the new state`);
+  if (Object.values(state).some(isGenerator))
+    throw invalidValue(`${what} returned a generator in its state: declare *migrate, and write yield* before mapRows`);
   const added =
     previous !== undefined && 'app' in previous
       ? missingFrom(previous.manifest.fields, manifest.fields)

@@ -7,6 +7,7 @@ import type { CommandScope } from '../machine/context.js';
 import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
 import type { TaskDraft } from '../machine/task-draft.js';
+import type { Task } from '../machine/tasks.js';
 import { classVersionOf, historyOf, migrate } from '../machine/versions.js';
 import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
@@ -108,15 +109,16 @@ export class ShardRunner extends Runner {
     const steps = historyOf(target).flatMap((step) => (step.app.version > from && step.migrate) || []);
     if (steps.length === 0) return cloneState(state);
     // A `migrate` without a context is not called for a key that has only tasks.
-    const trees = [...state.tables.values(), ...(steps.some(({ length }) => length > 1) ? [draft.tasks.byId] : [])];
+    draft.isUsed = steps.some(({ length }) => length > 1);
+    const trees = [...state.tables.values(), ...(draft.isUsed ? [draft.tasks.byId] : [])];
     const migrated = storeState(target.app.state());
     const what = `migrate to version ${target.app.version}`;
     for (const key of shardKeysIn(trees, { from: '' })) {
       // Cron jobs have the empty key.
       if (key === '') continue;
-      const tasks = entriesOf(draft.tasks.byId, key).map(([, task]) => task);
+      const tasks = (): Task[] => entriesOf(draft.tasks.byId, key).map(([, task]) => task);
       const part = yield* migrate(target, from, partOf(state, key), draft.context(tasks));
-      const taskSize = tasks
+      const taskSize = tasks()
         .flatMap((task) => draft.resultOf(task) ?? [])
         .reduce((sum, task) => sum + taskBytes(task), 0);
       if (draft.wasRead && taskSize > MAX_TASK_BYTES) throw tooManyTasks(key, taskSize);

@@ -108,7 +108,7 @@ export class ValueCheck {
   #visitProperties(object: object): void {
     const keys = Reflect.ownKeys(object);
     if (keys.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
-      this.#visitProperties({ ...object });
+      this.#visitProperties(showLazyState.call(object));
       return;
     }
     for (const key of keys) {

@@ -113,10 +113,12 @@ export class Fields {
    * @throws {AppError} `INVALID_VALUE`
    */
   with(replaced: readonly Part[], values: FieldValues, owners: Owners, names = this.names): Fields {
-    const parts = this.parts.filter((part) => !replaced.includes(part));
+    const old = new Map(replaced.map((part) => [part.names[0], part]));
+    const parts = this.parts.filter((part) => !old.has(part.names[0]));
     for (const group of this.isSplit ? groupsOf(values) : [values]) {
       const text = encode(group, stateName, owners);
-      parts.push(replaced.find((part) => part.text === text) ?? new Part(text, group));
+      const same = old.get(Object.keys(group)[0]);
+      parts.push(same?.text === text ? same : new Part(text, group));
     }
     const fields = new Fields(names, parts, this.isSplit);
     if (fields.length > MAX_LENGTH)

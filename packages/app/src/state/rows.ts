@@ -1,4 +1,4 @@
-import { AppError, complete, type Stepwise } from '@lolraft/raft-core/client/internal';
+import { AppError, type Stepwise } from '@lolraft/raft-core/client/internal';
 import { newRowTree, type Row, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
@@ -14,8 +14,6 @@ export interface Access {
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
   readonly reads: ReadSet | undefined;
-  /** In a migration: gets the results of `Rows.map`, which the migration fills later. */
-  deferred: Rows[] | undefined;
 }
 
 const ROWS_PER_STEP = 32;
@@ -42,8 +40,6 @@ export class Rows {
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
-  /** For a result of `map`: the steps that add the missing rows. They return true unless one has failed before. */
-  #filling: Stepwise<true | undefined> | undefined;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -77,7 +73,6 @@ export class Rows {
       throw warnIfUnhandled(
         new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
-    if (this.#filling !== undefined) complete(this.fill());
     return this.#tree;
   }
 
@@ -182,35 +177,23 @@ export class Rows {
   }
 
   /** See `Table.mapRows`. */
-  map(change: (value: unknown, key: Key) => unknown): Rows {
+  *map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
     this.readsRange({ low: '', high: undefined });
-    const source = this.#readable().clone();
-    for (const [key, value] of this.#decoded) putRow(source, this.#name, key, value);
-    const mapped = new Rows(undefined, this.#access, this.#name);
-    mapped.#filling = mapped.#addAll(source, change);
-    if (this.#access?.deferred === undefined) complete(mapped.fill());
-    else this.#access.deferred.push(mapped);
-    return mapped;
-  }
-
-  /** Completes a result of `map`. @throws whatever its function throws. */
-  *fill(): Stepwise {
-    if (this.#filling !== undefined && (yield* this.#filling) !== true)
-      throw invalidValue(`the function of state.${this.#name}.mapRows has failed, so its table is incomplete`);
-    this.#filling = undefined;
-  }
-
-  *#addAll(source: RowTree, change: (value: unknown, key: Key) => unknown): Stepwise<true> {
+    const mapped = newRowTree();
     let count = 0;
-    for (const [key, { text }] of source.entries()) {
-      const value = synchronous(change(decode(text), decodeKey(key)), 'the function', 'of mapRows');
+    for (const key of this.tree.clone().keys()) {
+      // The function may have changed or deleted later rows. Unlike `get`, this keeps no row in memory.
+      const row = this.tree.get(key);
+      if (row === undefined) continue;
+      const old = this.#decoded.has(key) ? this.#decoded.get(key) : decode(row.text);
+      const value = synchronous(change(old, decodeKey(key)), 'the function', 'of mapRows');
       // A function that changes its row in place and lacks `return` would erase the table.
-      if (value === undefined && text !== '')
+      if (value === undefined && old !== undefined)
         throw invalidValue(`the function of mapRows returned nothing for ${rowName(this.#name, key)}: return the row`);
-      putRow(this.#tree, this.#name, key, value);
+      putRow(mapped, this.#name, key, value);
       if (++count % ROWS_PER_STEP === 0) yield;
     }
-    return true;
+    return new Rows(mapped, undefined, this.#name);
   }
 }
 

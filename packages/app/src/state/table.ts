@@ -117,15 +117,13 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
   }
 
   /**
-   * A new table with the same keys, whose rows are the results of `change`. That gets a copy of each row.
-   *
-   * On a table of the old state in `migrate`, the calls follow after `migrate` has returned, in time slices. An
-   * earlier use of the new table makes all of them at once.
+   * For `yield*` in a `migrate` that is a generator: gives a new table with the same keys, whose rows are copies of the
+   * results of `change`. The node serves queries meanwhile.
    */
-  mapRows<W>(change: (value: V, key: K) => W): Table<K, W> {
+  *mapRows<W>(change: (value: V, key: K) => W): Generator<undefined, Table<K, W>, undefined> {
     if (typeof change !== 'function') throw new TypeError('mapRows needs a function from the old row to the new one');
     this.#rows.checkShard(undefined);
-    return tableOver(this.#rows.map(change as (value: unknown, key: Key) => unknown)) as Table<K, W>;
+    return tableOver(yield* this.#rows.map(change as (value: unknown, key: Key) => unknown)) as Table<K, W>;
   }
 
   forEach(visit: (value: V, key: K) => void): void {

@@ -27,7 +27,7 @@ export class Transaction {
   constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadSet) {
     const { fields, tables } = stored;
     this.#stored = stored;
-    this.#access = { mode, shardKey, reads, deferred: undefined };
+    this.#access = { mode, shardKey, reads };
     if (tables.size > 0) this.state = new Proxy<FieldValues>({ [INSPECT]: showLazyState }, new Traps(this));
     else if (fields.isSplit || reads !== undefined) this.state = this.expand({});
     else {
@@ -66,15 +66,17 @@ export class Transaction {
     for (const name of fields.names) {
       const part = parts.get(name);
       const get = (): unknown => (part === undefined ? this.#table(name) : this.#field(part, name));
-      const set = (value: unknown): void => {
-        if (part === undefined) Object.defineProperty(target, name, { value, writable: true });
-        else this.#valuesOf(part)[name] = value;
-      };
+      const store = part && ((value: unknown): void => void (this.#valuesOf(part)[name] = value));
+      function set(this: object, value: unknown): void {
+        // A copy of the property must not change the state. For a frozen object, the definition throws.
+        if (store !== undefined && this === target && !Object.isFrozen(this)) store(value);
+        else Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true });
+      }
       Object.defineProperty(target, name, { get, set, enumerable: true, configurable: true });
       getters.set(get, part);
     }
     this.#getters = getters;
-    return Object.defineProperty(target, INSPECT, { value: showLazyState, enumerable: false });
+    return Object.defineProperty(target, INSPECT, { value: showLazyState, enumerable: false, writable: true });
   }
 
   #partOf(name: string): Part | undefined {
@@ -127,13 +129,9 @@ export class Transaction {
     return { fields, tables, tablesDigest: tablesDigest === undefined ? undefined : (tablesDigest + change) | 0 };
   }
 
-  /** Runs a migration, then the functions that it has passed to `mapRows`, and stores its result. */
-  *migrate(run: (state: FieldValues) => unknown): Stepwise<StoredState> {
-    const deferred: Rows[] = [];
-    this.#access.deferred = deferred;
-    const state = run(this.state);
-    for (const rows of deferred) yield* rows.fill();
-    return yield* this.#draft(state).storeInSteps();
+  /** Stores the result of a migration. A failure leaves the stored trees half changed. */
+  commitInSteps(state: unknown): Stepwise<StoredState> {
+    return this.#draft(state).storeInSteps();
   }
 
   #draft(state: unknown): Draft {
@@ -164,7 +162,8 @@ class Traps implements ProxyHandler<object> {
     return this.#transaction.get(target, name);
   }
 
-  set(target: object, name: string | symbol, value: unknown): boolean {
+  set(target: object, name: string | symbol, value: unknown, receiver: object): boolean {
+    if (receiver !== this.#transaction.state) return Reflect.set({}, name, value, receiver);
     return this.#transaction.set(target, name, value);
   }
 

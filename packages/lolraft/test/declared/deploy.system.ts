@@ -46,7 +46,9 @@ describe('the second deploy', function () {
       ...first,
       version: 2,
       previous: first,
-      migrate: (old) => ({ rows: old.rows.mapRows(slowly) }),
+      *migrate(old) {
+        return { rows: yield* old.rows.mapRows(slowly) };
+      },
     });
     await service.deploy(second);
     const phases = new Set<number>();
