@@ -182,7 +182,7 @@ export class Runner {
     this.#warnAboveLength = 2 * fields.length;
     this.log(
       `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. A call copies each field that it uses ` +
-        '(all of them below cluster version 7), and commands fail above 4 MiB: move large collections into a Table',
+        '(all of them below cluster version 7), and fails if such a copy exceeds 4 MiB: move large collections into a Table',
     );
   }
 }
