@@ -25,7 +25,7 @@ const RUN_TIMEOUT = 600_000;
 const IDLE_FACTOR = 10;
 /** An audit runs a query without a change, in case it reads something outside the state. */
 const AUDIT_INTERVAL = 60_000;
-const AUDITS_PER_TICK = 100;
+const AUDITS_PER_TICK = 60;
 /** Queries run for one slice, and then pause for a multiple of the time used. So they get a third of a core. */
 const SLICE = 4;
 const PAUSE_FACTOR = 2;

@@ -24,7 +24,7 @@ const BUG_LOG_INTERVAL = 10_000;
 /** Wraps each call of code that must be deterministic. */
 export type Guard = <T>(run: () => T) => T;
 
-export interface CommandCall {
+interface CommandCall {
   readonly app: DeclaredApp;
   /** The names of the commands in force. The code may have more. */
   readonly commands: readonly string[];
@@ -48,7 +48,7 @@ interface QueryCall {
   readonly engine?: Engine | undefined;
 }
 
-export interface CommandResult {
+interface CommandResult {
   readonly state: StoredState;
   readonly response: string;
   readonly scope: CommandScope;

@@ -1,3 +1,4 @@
+import { complete } from '@lolraft/raft-core/client/internal';
 import { isContainer, nonJsonKind, type Path } from './values.js';
 
 /** The number of values that a scan visits between yields. */
@@ -96,9 +97,5 @@ function partsOf(visit: Visit, scan: Scan, seen: Map<unknown, Visit>): Record<st
 }
 
 export function scanState(state: unknown): Scan {
-  const steps = scanInSteps(state);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
+  return complete(scanInSteps(state));
 }
