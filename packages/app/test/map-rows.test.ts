@@ -63,7 +63,7 @@ describe('mapRows', () => {
   it('sees the changes before it, and none after it', () => {
     const { log, upgrade } = paused(function* (old) {
       old.rows.set(ROWS, { n: 1 }).get(0)!.n = 7;
-      old.rows = yield* old.rows.mapRows(({ n }) => ({ n: n + old.rows.get(0)!.n + old.index.size }));
+      old.rows = yield* old.rows.mapRows(({ n }) => ({ n: n + 7 + old.index.size }));
       old.index.set(1, 1);
       return old;
     });
@@ -71,12 +71,19 @@ describe('mapRows', () => {
     expect([0, 5, ROWS].map((key) => log.query('row', key))).to.deep.equal([{ n: 14 }, { n: 12 }, { n: 8 }]);
   });
 
-  it('fails the trial if its function returns nothing, or without yield*', () => {
+  it('fails the trial if its function returns nothing or uses its table, or without yield*', () => {
     const trial = (migrate: (old: State) => unknown) => () => {
       const { machine } = paused(migrate as never).log;
       machine.tryMigration(machine.latest);
     };
     expect(trial((old) => old.rows.mapRows(({ n }) => (n === 100 ? undefined : n)))).to.throw('state.rows.get(100)');
+    expect(trial((old) => old.rows.mapRows(() => old.rows.get(0)!.n++))).to.throw('during its mapRows');
+    expect(trial((old) => [old.rows.mapRows(String), old][1])).to.throw('write yield*');
+    expect(
+      trial(async function* () {
+        yield;
+      }),
+    ).to.throw('remove async');
     expect(trial((old) => ({ ...old, rows: old.rows.mapRows(String) }))).to.throw('write yield*');
     expect(
       trial(function* (old) {

@@ -22,7 +22,7 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 
 /** The initial and maximum delay before a broken stream is reopened, without jitter. */
 const BACKOFF = { min: 100, max: 1_000 };
-/** Milliseconds for which the first result may come from the stream. A query follows, with its timeout and errors. */
+/** Milliseconds after which a watch takes its first result from its query, because the stream has given none. */
 const FIRST_STREAM_TIMEOUT = 1_000;
 /** The reason of an abort. The default one captures a stack each time. */
 const ENDED = 'the watch has left this stream';
@@ -120,14 +120,13 @@ class Watch {
   #reopenedAt: number | undefined;
   #waitsForHold = false;
   #wake: (() => void) | undefined;
-  /** Set while the stream may give the first result. A query goes to the leader, whose clock or code may differ. */
-  #firstTimeout: { cancel(): void } | undefined;
+  /** Set while the result of the first query waits for that of the stream. */
+  #fallback: { readonly use: () => void; readonly timer: { cancel(): void } } | undefined;
 
   constructor(source: WatchSource, writes: OwnWrites) {
     this.#source = source;
     this.#writes = writes;
-    this.#firstTimeout = clock.setTimer(FIRST_STREAM_TIMEOUT, () => this.#restart(true));
-    this.#start(false);
+    this.#start(true);
   }
 
   /** The latest result, if it is new and includes the client's commands. @throws the error that ended the watch. */
@@ -156,7 +155,7 @@ class Watch {
 
   end(): void {
     this.hasEnded = true;
-    this.#endFirstWait();
+    this.#dropFallback();
     this.#attempt.abort(ENDED);
     this.#writes.release(this.#reopen);
     this.#wake?.();
@@ -174,19 +173,18 @@ class Watch {
   readonly #reopen = (): void => {
     this.#waitsForHold = false;
     this.#reopenedAt = clock.now();
-    this.#restart(false);
+    this.#restart();
   };
 
-  #restart(readsFirst: boolean): void {
-    this.#endFirstWait();
+  #restart(): void {
     this.#attempt.abort(ENDED);
     this.#attempt = new AbortController();
-    this.#start(readsFirst);
+    this.#start(false);
   }
 
-  #endFirstWait(): void {
-    this.#firstTimeout?.cancel();
-    this.#firstTimeout = undefined;
+  #dropFallback(): void {
+    this.#fallback?.timer.cancel();
+    this.#fallback = undefined;
   }
 
   #start(readsFirst: boolean): void {
@@ -199,7 +197,7 @@ class Watch {
   }
 
   async #receive(signal: AbortSignal, readsFirst: boolean): Promise<void> {
-    if (readsFirst) await this.#read(signal);
+    if (readsFirst) await this.#readFirst(signal);
     for (let failures = 1; !signal.aborted; failures++) {
       const known = this.#writes.count;
       let results = 0;
@@ -209,17 +207,31 @@ class Watch {
           this.#onResult(result, known, signal);
         }
       } catch (error) {
-        if (isPermanent(error) && this.#firstTimeout === undefined) throw error;
+        if (isPermanent(error) && this.#fallback === undefined) throw error;
       }
       if (signal !== this.#attempt.signal || this.hasEnded) return;
-      if (this.#firstTimeout !== undefined) {
-        this.#restart(true);
+      if (this.#fallback !== undefined) {
+        this.#fallback.use();
         return;
       }
       if (results > 0) failures = 1;
       else await this.#poll(signal);
       await waitFor(clock, backoff(BACKOFF, failures) * (1 + clock.random()), signal);
     }
+  }
+
+  /**
+   * This query has the timeout and the errors that the caller expects. But the leader's clock or code may be ahead of
+   * those of the stream's node, whose results would then seem to go back. So its result is only a fallback.
+   */
+  async #readFirst(signal: AbortSignal): Promise<void> {
+    const known = this.#writes.count;
+    const value = await this.#source.read(signal);
+    const use = (): void => {
+      this.#onResult({ value }, known, signal);
+      this.#restart();
+    };
+    if (!signal.aborted) this.#fallback = { use, timer: clock.setTimer(FIRST_STREAM_TIMEOUT, use) };
   }
 
   async #read(signal: AbortSignal): Promise<void> {
@@ -240,7 +252,7 @@ class Watch {
 
   #onResult(result: Positioned, known: number, signal: AbortSignal): void {
     if (signal.aborted) return;
-    this.#endFirstWait();
+    this.#dropFallback();
     this.#received = { result, known };
     this.#wake?.();
   }

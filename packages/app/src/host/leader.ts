@@ -33,10 +33,13 @@ const RETRY_DELAY_MS = 100;
  * @throws {AppError} if the entry was applied and its response is an error.
  */
 export async function writeEntry(
-  { host, requests, signal }: Leader,
+  { host, machine, requests, signal }: Leader,
   operation: Operation,
   input?: string,
 ): Promise<boolean> {
+  // A migration that has read the tasks would have to begin again.
+  while (operation.type === 'settle' && machine.migratesTasks && !signal.aborted)
+    await waitFor(host.clock, RETRY_DELAY_MS, signal);
   while (!signal.aborted) {
     const response = await host.write(requests.entry(operation, input)).catch((error: unknown) => {
       // Backpressure, a full disk, or the end of the term. The node reports these itself.

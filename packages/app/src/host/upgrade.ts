@@ -106,7 +106,8 @@ export class Upgrader {
           'this cluster has no data of the class app, so it begins empty. If the class has data, ' +
             'stop the nodes, and start them with its cluster and folder',
         );
-      const error = findMigrationError(leader);
+      const error = await inSlices(leader, trialOf(leader));
+      if (leader.host.signal.aborted || leader.machine.meta.pause !== undefined) return;
       this.#classFailure = error === undefined ? undefined : newFailure(leader, error, members, this.#classFailure);
       this.#hasClassPassed = error === undefined;
       if (error !== undefined) return;

@@ -226,7 +226,7 @@ export class Machine implements Contents, EngineMachine {
 
   #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
     const { tasks, meta } = this;
-    if (this.#migration?.draft.isUsed === true && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
+    if (this.migratesTasks && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
     switch (entry.type) {
       case 'command':
         return this.#pendingError(entry.name, entry.version) ?? this.#run(entry.name, input, info);
@@ -346,6 +346,11 @@ export class Machine implements Contents, EngineMachine {
   }
 
   // ---- versions ----
+
+  /** Whether the migration of the present pause depends on the tasks. */
+  get migratesTasks(): boolean {
+    return this.meta.pausedFor !== undefined && this.#migration?.draft.isUsed === true;
+  }
 
   /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
   initialize(manifest: Manifest, environment: Environment = this.meta, state?: Entry['state']): void {

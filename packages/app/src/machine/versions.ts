@@ -85,6 +85,7 @@ export function* migrate(
       const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
       const result = yield* resultOf(step.migrate(input as never, context as never));
       const state = synchronous(result, 'migrate of', step.manifest.name);
+      transaction.checkComplete();
       checkMigrated(step, before, state);
       stored = yield* transaction.commitInSteps(state);
     } finally {
@@ -100,6 +101,8 @@ function isGenerator(value: unknown): value is Generator<unknown, unknown> {
 
 /** The result of a call of `migrate`, which may be a generator. */
 function* resultOf(call: unknown): Stepwise<unknown> {
+  if (Object.prototype.toString.call(call) === '[object AsyncGenerator]')
+    throw new AppError('ASYNC_FUNCTION', 'migrate must be synchronous: remove async');
   if (!isGenerator(call)) return call;
   for (let step = call.next(); ; step = call.next()) {
     if (step.done === true) return step.value;
@@ -121,6 +124,7 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
       const transaction = new Transaction(complete(migrate(previous, from, old, context)), 'write');
       try {
         call(transaction.state);
+        transaction.checkComplete();
       } finally {
         transaction.end();
       }
@@ -138,8 +142,6 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
 function checkMigrated({ manifest, previous }: Version, before: readonly string[], state: unknown): void {
   const what = `migrate to version ${manifest.version}`;
   if (!isPlainObject(state)) throw new AppError('INVALID_VALUE', `${what} must return the new state`);
-  if (Object.values(state).some(isGenerator))
-    throw invalidValue(`${what} returned a generator in its state: declare *migrate, and write yield* before mapRows`);
   const added =
     previous !== undefined && 'app' in previous
       ? missingFrom(previous.manifest.fields, manifest.fields)

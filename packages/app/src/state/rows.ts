@@ -14,6 +14,8 @@ export interface Access {
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
   readonly reads: ReadSet | undefined;
+  /** The calls of `mapRows` that have not run to their end. */
+  openMaps: number;
 }
 
 const ROWS_PER_STEP = 32;
@@ -40,6 +42,7 @@ export class Rows {
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
+  #isMapping = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -73,6 +76,9 @@ export class Rows {
       throw warnIfUnhandled(
         new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
+    // A change would reach only the rows that are still to come.
+    if (this.#isMapping)
+      throw invalidValue(`state.${this.#name} cannot be used during its mapRows: write a loop with yield instead`);
     return this.#tree;
   }
 
@@ -177,14 +183,19 @@ export class Rows {
   }
 
   /** See `Table.mapRows`. */
-  *map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
+  map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
+    if (this.#access !== undefined) this.#access.openMaps++;
+    return this.#map(change);
+  }
+
+  *#map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
     this.readsRange({ low: '', high: undefined });
     const mapped = newRowTree();
     let count = 0;
-    for (const key of this.tree.clone().keys()) {
-      // The function may have changed or deleted later rows. Unlike `get`, this keeps no row in memory.
-      const row = this.tree.get(key);
-      if (row === undefined) continue;
+    const { tree } = this;
+    this.#isMapping = true;
+    for (const [key, row] of tree.entries()) {
+      // Unlike `get`, this keeps no row in memory.
       const old = this.#decoded.has(key) ? this.#decoded.get(key) : decode(row.text);
       const value = synchronous(change(old, decodeKey(key)), 'the function', 'of mapRows');
       // A function that changes its row in place and lacks `return` would erase the table.
@@ -193,7 +204,9 @@ export class Rows {
       putRow(mapped, this.#name, key, value);
       if (++count % ROWS_PER_STEP === 0) yield;
     }
-    return new Rows(mapped, undefined, this.#name);
+    this.#isMapping = false;
+    if (this.#access !== undefined) this.#access.openMaps--;
+    return new Rows(mapped, this.#access, this.#name);
   }
 }
 

@@ -118,12 +118,15 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   /**
    * For `yield*` in a `migrate` that is a generator: gives a new table with the same keys, whose rows are copies of the
-   * results of `change`. The node serves queries meanwhile.
+   * results of `change`. That cannot use this table. The node serves queries meanwhile.
    */
-  *mapRows<W>(change: (value: V, key: K) => W): Generator<undefined, Table<K, W>, undefined> {
+  mapRows<W>(change: (value: V, key: K) => W): Generator<undefined, Table<K, W>, undefined> {
     if (typeof change !== 'function') throw new TypeError('mapRows needs a function from the old row to the new one');
     this.#rows.checkShard(undefined);
-    return tableOver(yield* this.#rows.map(change as (value: unknown, key: Key) => unknown)) as Table<K, W>;
+    const steps = this.#rows.map(change as (value: unknown, key: Key) => unknown);
+    return (function* () {
+      return tableOver(yield* steps) as Table<K, W>;
+    })();
   }
 
   forEach(visit: (value: V, key: K) => void): void {
