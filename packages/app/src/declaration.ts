@@ -1,5 +1,7 @@
 import type { RaftApp } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
+import type { Key } from './state/keys.js';
+import type { Table } from './state/table.js';
 
 /** Standard Schemas, such as those of Zod or Valibot, by the name of a command, query or effect. */
 export type Schemas = Readonly<Record<string, StandardSchemaV1>>;
@@ -84,8 +86,31 @@ export interface MigrationContext {
   readonly tasks: Iterable<PendingTask>;
 }
 
+/** The key and the row of the table `N` of a state. */
+type EntryOf<S, N> = N extends keyof S ? (S[N] extends Table<infer K extends Key, infer V> ? [K, V] : never) : never;
+
+/** As a conditional type, it is resolved before its function is checked, whose result then keeps its literal types. */
+type RowMigration<Old, S, N> = [EntryOf<Old, N>, EntryOf<S, N>] extends [[infer K, infer V], [unknown, infer W]]
+  ? (row: V, key: K) => W
+  : never;
+
+/** The old state, in which the tables `Mapped` have their new rows. */
+type WithNewRows<Old, S, Mapped> = [Mapped] extends [never]
+  ? Old
+  : { [N in keyof Old]: N extends Mapped & keyof S ? S[N] : Old[N] };
+
 /** The argument of `defineApp`. */
-export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends string, QueryName extends string, Old> {
+export interface AppDefinition<
+  S,
+  C,
+  Q,
+  I,
+  E extends Schemas,
+  Name extends string,
+  QueryName extends string,
+  Old,
+  Mapped extends string = never,
+> {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
   readonly name: string;
   /** A positive integer; 1 by default. Raise it if a command or the shape of the state changes. */
@@ -103,18 +128,20 @@ export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends strin
   /** The version before this one, unchanged. Its rules apply until all members run this version, and at replay. */
   readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
   /**
+   * By table: a function from a row of `previous` to the new row. These run before `migrate`, in time slices, so the
+   * node serves queries meanwhile. Both versions must have that `Table`.
+   */
+  readonly migrateRows?: { readonly [N in Mapped]: RowMigration<NoInfer<Old>, NoInfer<S>, N> };
+  /**
    * Turns the state of `previous` into the state of this version. It may change and reuse `old`. A version with a
-   * database changes `database` and returns nothing. A generator lets the node serve queries at each `yield`, unless it
-   * has a database: see `Table.mapRows`.
+   * database changes `database` and returns nothing.
    */
   readonly migrate?: (
-    old: NoInfer<Old>,
+    old: NoInfer<WithNewRows<Old, S, Mapped>>,
     ...rest: NoInfer<S> extends DatabaseState
       ? [database: NoInfer<S>, context: MigrationContext]
       : [context: MigrationContext]
-  ) =>
-    | NoInfer<S>
-    | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : Generator<undefined, NoInfer<S>, undefined>);
+  ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;

@@ -16,6 +16,7 @@ export interface Version {
   readonly timedQueries: readonly string[];
   readonly previous: Version | ClassVersion | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
+  readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
 }
 
 type Definition = AppDefinition<
@@ -38,6 +39,7 @@ const PARTS: OptionNames<Definition> = {
   commands: REQUIRED,
   queries: true,
   previous: true,
+  migrateRows: true,
   migrate: true,
 };
 
@@ -76,7 +78,10 @@ export function defineApp<
   I extends Schemas = None,
   E extends Schemas = None,
   Old = never,
->(definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old>): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> {
+  Mapped extends string = never,
+>(
+  definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped>,
+): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> {
   return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
 }
 
@@ -100,12 +105,14 @@ function declare(definition: Definition): DeclaredApp {
     queries: checkedFunctions('queries', definition.queries),
   });
   checkNames(app);
-  const manifest = manifestOf(app, migrate);
+  const migrateRows = checkedRowFunctions(app, definition);
+  const manifest = manifestOf(app, [String(migrate), ...Object.entries(migrateRows)].join());
   versions.set(app, {
     app,
     manifest,
     previous: checkedPrevious(manifest, definition),
     migrate,
+    migrateRows,
     readsClockOrRandom: readsClockOrRandom(app),
     timedQueries: withClockOrRandom(app.queries),
   });
@@ -149,6 +156,16 @@ function checkedFunctions(part: string, input: DeclaredApp['commands'] | undefin
       throw new InvalidArgumentError(
         `${part}.${name} must be a synchronous function; for input and output, emit an effect from a command`,
       );
+  return functions;
+}
+
+function checkedRowFunctions(app: DeclaredApp, { migrateRows, previous }: Definition): Version['migrateRows'] {
+  const functions = checkedFunctions('migrateRows', migrateRows) as Version['migrateRows'];
+  const hasTable = (each: DeclaredApp, name: string): boolean =>
+    !hasDatabase(each) && storeState(each.state()).tables.has(name);
+  for (const name of Object.keys(functions))
+    if (!isDeclaredApp(previous) || !hasTable(previous, name) || !hasTable(app, name))
+      throw new InvalidArgumentError(`migrateRows.${name} needs a Table of that name in ${app.name} and in previous`);
   return functions;
 }
 

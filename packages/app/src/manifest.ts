@@ -13,7 +13,8 @@ export interface Manifest {
   /** Sorted paths of the fields of the initial state: see `fieldsOf`. */
   readonly fields: readonly string[];
   /**
-   * Source text hashes of each command, then of `migrate`. A build tool may change them, so a mismatch stops no node.
+   * Source text hashes of each command, then of the migration. A build tool may change them, so a mismatch stops no
+   * node.
    */
   readonly sources: readonly string[];
 }

@@ -52,12 +52,10 @@ function schemaWith(field: string): DeclaredApp['input'][string] {
   return { '~standard': { version: 1, vendor: 'simulator', validate } };
 }
 
-function* migrate(old: unknown, ...rest: unknown[]): Generator<undefined, unknown> {
+function migrate(old: unknown, ...rest: unknown[]): unknown {
   for (const task of (rest.at(-1) as MigrationContext).tasks)
     task.rewrite({ input: { booking: (task.input as Input)['id'] } });
-  return rest.length === 1
-    ? { ...(old as Memory), rows: yield* (old as Memory).rows.mapRows((row) => row) }
-    : undefined;
+  return rest.length === 1 ? old : undefined;
 }
 
 /** @param noise gives the prices of the mistake `random`. */
@@ -67,7 +65,12 @@ export function appOf(build: Build, inSqlite: boolean, noise: () => number): Dec
   return defineApp({
     name: 'bookings',
     version,
-    ...(version > 1 && !dropsPrevious && { previous: appOf({ ...build, version: 1 }, inSqlite, noise), migrate }),
+    ...(version > 1 &&
+      !dropsPrevious && {
+        previous: appOf({ ...build, version: 1 }, inSqlite, noise),
+        migrate,
+        migrateRows: inSqlite ? {} : { rows: (row: Row): Row => row },
+      }),
     state: inSqlite
       ? sqlite(SCHEMA)
       : (): Memory => ({ rows: new Table(), spare: Number(isExtended), seen: new Set() }),

@@ -104,7 +104,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/sharding', only: /^declared\b/, sources: /\/shards\// },
     { project: 'packages/app-sqlite', only: /^dropped-promises/, sources: /\/(runner|dropped-promises)/ },
     { project: 'packages/app' },
-    { project: 'tools/app-sim', only: /^live-queries\b/, sources: /\/(live|client)\// },
+    { project: 'tools/app-sim', only: /^live-queries\b/, sources: /\/(live\/|client\/|read-set)/ },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],

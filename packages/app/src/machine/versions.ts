@@ -6,6 +6,7 @@ import { invalidValue, synchronous } from '../errors.js';
 import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
 import { hasDatabase } from '../state/database.js';
+import { mapRows } from '../state/rows.js';
 import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { MigrationStep } from './engine.js';
@@ -78,14 +79,14 @@ export function* migrate(
 ): Stepwise<StoredState> {
   let stored = 'classState' in old ? undefined : cloneState(old);
   for (const step of historyOf(target)) {
-    if (step.manifest.version <= from || step.migrate === undefined) continue;
+    if (step.manifest.version <= from) continue;
+    if (stored !== undefined) stored = yield* migrateRows(step, stored);
+    if (step.migrate === undefined) continue;
     const transaction: Transaction = new Transaction(stored ?? NO_STATE, 'write');
     try {
       const input = stored === undefined && 'classState' in old ? old.classState : transaction.state;
       const before = isPlainObject(input) ? fieldsOf(input, Infinity) : [];
-      const result = yield* resultOf(step.migrate(input as never, context as never));
-      const state = synchronous(result, 'migrate of', step.manifest.name);
-      transaction.checkComplete();
+      const state = synchronous(step.migrate(input as never, context as never), 'migrate of', step.manifest.name);
       checkMigrated(step, before, state);
       stored = yield* transaction.commitInSteps(state);
     } finally {
@@ -95,27 +96,21 @@ export function* migrate(
   return stored as StoredState;
 }
 
-function isGenerator(value: unknown): value is Generator<unknown, unknown> {
-  return Object.prototype.toString.call(value) === '[object Generator]';
-}
-
-/** The result of a call of `migrate`, which may be a generator. */
-function* resultOf(call: unknown): Stepwise<unknown> {
-  if (Object.prototype.toString.call(call) === '[object AsyncGenerator]')
-    throw new AppError('ASYNC_FUNCTION', 'migrate must be synchronous: remove async');
-  if (!isGenerator(call)) return call;
-  for (let step = call.next(); ; step = call.next()) {
-    if (step.done === true) return step.value;
-    if (step.value !== undefined) throw invalidValue('migrate yielded a value: write yield* before mapRows');
-    yield;
+function* migrateRows({ migrateRows: changes }: Version, state: StoredState): Stepwise<StoredState> {
+  const tables = new Map(state.tables);
+  for (const [name, change] of Object.entries(changes)) {
+    const tree = tables.get(name);
+    if (tree === undefined) throw invalidValue(`migrateRows needs the Table state.${name}, which the state has lost`);
+    tables.set(name, yield* mapRows(name, tree, change));
   }
+  return { fields: state.fields, tables };
 }
 
 /** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */
 export function databaseSteps(...[target, from, old, context]: Parameters<typeof migrate>): MigrationStep[] {
   const run = ({ previous, migrate: change, app }: Version, database: unknown): void => {
     const call = (input: unknown): void => {
-      for (const result of [complete(resultOf(change?.(input as never, database as never, context as never)))].flat())
+      for (const result of [change?.(input as never, database as never, context as never)].flat())
         synchronous(result, 'migrate of', app.name);
     };
     if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
@@ -124,7 +119,6 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
       const transaction = new Transaction(complete(migrate(previous, from, old, context)), 'write');
       try {
         call(transaction.state);
-        transaction.checkComplete();
       } finally {
         transaction.end();
       }

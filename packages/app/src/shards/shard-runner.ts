@@ -106,10 +106,10 @@ export class ShardRunner extends Runner {
     draft: TaskDraft,
   ): Stepwise<StoredState> {
     const state = old as StoredState;
-    const steps = historyOf(target).flatMap((step) => (step.app.version > from && step.migrate) || []);
-    if (steps.length === 0) return cloneState(state);
+    const steps = historyOf(target).filter(({ app }) => app.version > from);
+    if (steps.every((step) => !step.migrate && Object.keys(step.migrateRows).length === 0)) return cloneState(state);
     // A `migrate` without a context is not called for a key that has only tasks.
-    draft.isUsed = steps.some(({ length }) => length > 1);
+    draft.isUsed = steps.some((step) => (step.migrate?.length ?? 0) > 1);
     const trees = [...state.tables.values(), ...(draft.isUsed ? [draft.tasks.byId] : [])];
     const migrated = storeState(target.app.state());
     const what = `migrate to version ${target.app.version}`;

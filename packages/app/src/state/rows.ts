@@ -5,7 +5,7 @@ import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached } from './row-cache.js';
-import { invalidValue, synchronous } from '../errors.js';
+import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -14,8 +14,6 @@ export interface Access {
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
   readonly reads: ReadSet | undefined;
-  /** The calls of `mapRows` that have not run to their end. */
-  openMaps: number;
 }
 
 const ROWS_PER_STEP = 32;
@@ -42,7 +40,6 @@ export class Rows {
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
-  #isMapping = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -76,9 +73,6 @@ export class Rows {
       throw warnIfUnhandled(
         new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
-    // A change would reach only the rows that are still to come.
-    if (this.#isMapping)
-      throw invalidValue(`state.${this.#name} cannot be used during its mapRows: write a loop with yield instead`);
     return this.#tree;
   }
 
@@ -181,33 +175,25 @@ export class Rows {
     if (this.#tree !== this.#stored) this.#stored.adopt(this.#tree);
     return this.#stored;
   }
+}
 
-  /** See `Table.mapRows`. */
-  map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
-    if (this.#access !== undefined) this.#access.openMaps++;
-    return this.#map(change);
-  }
-
-  *#map(change: (value: unknown, key: Key) => unknown): Stepwise<Rows> {
-    this.readsRange({ low: '', high: undefined });
-    const mapped = newRowTree();
-    let count = 0;
-    const { tree } = this;
-    this.#isMapping = true;
-    for (const [key, row] of tree.entries()) {
-      // Unlike `get`, this keeps no row in memory.
-      const old = this.#decoded.has(key) ? this.#decoded.get(key) : decode(row.text);
-      const value = synchronous(change(old, decodeKey(key)), 'the function', 'of mapRows');
-      // A function that changes its row in place and lacks `return` would erase the table.
-      if (value === undefined && old !== undefined)
-        throw invalidValue(`the function of mapRows returned nothing for ${rowName(this.#name, key)}: return the row`);
-      putRow(mapped, this.#name, key, value);
-      if (++count % ROWS_PER_STEP === 0) yield;
+/** A new tree with the results of `change`: see `AppDefinition.migrateRows`. @throws {AppError} `INVALID_VALUE` */
+export function* mapRows(table: string, tree: RowTree, change: (row: never, key: never) => unknown): Stepwise<RowTree> {
+  const mapped = newRowTree();
+  for (const [key, { text }] of tree.entries()) {
+    let value: unknown;
+    try {
+      value = synchronous(change(decode(text) as never, decodeKey(key) as never), 'the', 'function');
+    } catch (error) {
+      throw invalidValue(`migrateRows failed for ${rowName(table, key)}: ${errorMessage(error)}`);
     }
-    this.#isMapping = false;
-    if (this.#access !== undefined) this.#access.openMaps--;
-    return new Rows(mapped, this.#access, this.#name);
+    // A function that changes its row in place and lacks `return` would erase the table.
+    if (value === undefined && text !== '')
+      throw invalidValue(`migrateRows returned nothing for ${rowName(table, key)}: return the new row`);
+    putRow(mapped, table, key, value);
+    if (mapped.size % ROWS_PER_STEP === 0) yield;
   }
+  return mapped;
 }
 
 function putRow(tree: RowTree, table: string, key: string, value: unknown, owners?: Owners): void {

@@ -116,19 +116,6 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
       yield [decodeKey(cursor.key) as K, cursor.value as V];
   }
 
-  /**
-   * For `yield*` in a `migrate` that is a generator: gives a new table with the same keys, whose rows are copies of the
-   * results of `change`. That cannot use this table. The node serves queries meanwhile.
-   */
-  mapRows<W>(change: (value: V, key: K) => W): Generator<undefined, Table<K, W>, undefined> {
-    if (typeof change !== 'function') throw new TypeError('mapRows needs a function from the old row to the new one');
-    this.#rows.checkShard(undefined);
-    const steps = this.#rows.map(change as (value: unknown, key: Key) => unknown);
-    return (function* () {
-      return tableOver(yield* steps) as Table<K, W>;
-    })();
-  }
-
   forEach(visit: (value: V, key: K) => void): void {
     for (const [key, value] of this.entries()) visit(value, key);
   }

@@ -1,5 +1,4 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
-import { invalidValue } from '../errors.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
 import type { Key } from './keys.js';
@@ -28,7 +27,7 @@ export class Transaction {
   constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadSet) {
     const { fields, tables } = stored;
     this.#stored = stored;
-    this.#access = { mode, shardKey, reads, openMaps: 0 };
+    this.#access = { mode, shardKey, reads };
     if (tables.size > 0) this.state = new Proxy<FieldValues>({ [INSPECT]: showLazyState }, new Traps(this));
     else if (fields.isSplit || reads !== undefined) this.state = this.expand({});
     else {
@@ -107,7 +106,6 @@ export class Transaction {
    * @throws {AppError} `INVALID_VALUE`. Nothing has changed then.
    */
   commit(): StoredState {
-    this.checkComplete();
     if (this.#getters !== undefined) return this.#draft(this.state).store();
     const { tables, tablesDigest } = this.#stored;
     let { fields } = this.#stored;
@@ -129,12 +127,6 @@ export class Transaction {
     for (const [name, tree] of new Draft(this.state, fields, used, owners).storeRows())
       change += tableDigest(name, tree);
     return { fields, tables, tablesDigest: tablesDigest === undefined ? undefined : (tablesDigest + change) | 0 };
-  }
-
-  /** @throws {AppError} `INVALID_VALUE` if the app has dropped a call of `mapRows`. */
-  checkComplete(): void {
-    if (this.#access.openMaps > 0)
-      throw invalidValue('mapRows has not run to its end: use it only in *migrate, and write yield* before it');
   }
 
   /** Stores the result of a migration. A failure leaves the stored trees half changed. */

@@ -46,9 +46,7 @@ describe('the second deploy', function () {
       ...first,
       version: 2,
       previous: first,
-      *migrate(old) {
-        return { rows: yield* old.rows.mapRows(slowly) };
-      },
+      migrateRows: { rows: slowly },
     });
     await service.deploy(second);
     const phases = new Set<number>();

@@ -231,6 +231,17 @@ describe('a group of a declared app', () => {
     expect(() => target.shard.checkImport(source.piece())).not.to.throw();
   });
 
+  it('passes the rows that arrive from an older version through migrateRows', () => {
+    const source = new Group(bank1);
+    source.call('deposit', { owner: 'fig', amount: 3 });
+    const target = new Group(
+      defineApp({ ...bank1, version: 2, previous: bank1, migrateRows: { balances: (n) => 100 * n } }),
+    );
+    target.call('deposit', { owner: 'apple', amount: 1 });
+    target.shard.importKeys(ALL_KEYS, source.piece());
+    expect(target.machine.state.tables.get('balances')?.get('fig')?.text).to.equal('300');
+  });
+
   it('fails a migration that gives a row another shard key', () => {
     const source = new Group(bank1);
     source.call('deposit', { owner: 'fig', amount: 1 });
