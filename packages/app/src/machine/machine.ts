@@ -400,7 +400,7 @@ export class Machine implements Contents, EngineMachine {
   }
 
   /** During a pause: does the long part of an `upgrade` entry ahead of `apply`. @throws {AppFailedError} */
-  *prepare({ payload, index }: AppliedCommand): Stepwise {
+  *prepare({ payload, index }: AppliedCommand): Stepwise<void> {
     const { pausedFor } = this.meta;
     try {
       const entry = isMessage(payload) ? decodeMessage<Entry>(payload).header : undefined;

@@ -88,7 +88,7 @@ export class Applier {
 
   /**
    * The total milliseconds of applying, as a replay would need them again. The pauses between slices do not count. The
-   * wait for an asynchronous `apply` does, since its work may be in another process.
+   * wait for an asynchronous `apply` does, since another process may do its work.
    */
   get workTime(): number {
     return this.#workTime;
