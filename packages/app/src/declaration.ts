@@ -97,7 +97,14 @@ type RowMigration<Old, S, N> = [EntryOf<Old, N>, EntryOf<S, N>] extends [[infer 
 /** The old state, in which the tables `Mapped` have their new rows. */
 type WithNewRows<Old, S, Mapped> = [Mapped] extends [never]
   ? Old
-  : { [N in keyof Old]: N extends Mapped & keyof S ? S[N] : Old[N] };
+  : { [N in keyof Old]: N extends Mapped ? Table<EntryOf<Old, N>[0], EntryOf<S, N>[1]> : Old[N] };
+
+/** Requires `migrate` if `migrateRows` alone does not give the new state, as when it lacks a changed table. */
+export type CompleteMigration<Old, S, Mapped> = [Mapped] extends [never]
+  ? unknown
+  : [WithNewRows<Old, S, Mapped>] extends [S]
+    ? unknown
+    : { readonly migrate: unknown };
 
 /** The argument of `defineApp`. */
 export interface AppDefinition<

@@ -1,6 +1,6 @@
 import type { OptionNames } from '@lolraft/raft-core';
 import { checkOptionNames, InvalidArgumentError, REQUIRED } from '@lolraft/raft-core/client/internal';
-import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declaration.js';
+import type { AppDefinition, ClassVersion, CompleteMigration, DeclaredApp, Schemas } from './declaration.js';
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
@@ -80,7 +80,7 @@ export function defineApp<
   Old = never,
   Mapped extends string = never,
 >(
-  definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped>,
+  definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped> & NoInfer<CompleteMigration<Old, S, Mapped>>,
 ): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> {
   return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
 }
@@ -165,7 +165,10 @@ function checkedRowFunctions(app: DeclaredApp, { migrateRows, previous }: Defini
     !hasDatabase(each) && storeState(each.state()).tables.has(name);
   for (const name of Object.keys(functions))
     if (!isDeclaredApp(previous) || !hasTable(previous, name) || !hasTable(app, name))
-      throw new InvalidArgumentError(`migrateRows.${name} needs a Table of that name in ${app.name} and in previous`);
+      throw new InvalidArgumentError(
+        `migrateRows.${name} needs a Table of that name in ${app.name} and in previous: ` +
+          'rename or move a table with migrate, in a version of its own',
+      );
   return functions;
 }
 

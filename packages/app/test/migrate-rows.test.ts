@@ -64,7 +64,26 @@ describe('migrateRows', () => {
     }
   });
 
+  it('fails the trial if it changes a row and returns the assigned value', () => {
+    const { machine } = paused(defineApp({ ...next, migrateRows: { rows: (row) => (row.n += 1) as never } })).log;
+    expect(() => machine.tryMigration(machine.latest)).to.throw('returned no row for state.rows.get(0)');
+  });
+
+  it('does not compile without a changed table, or with another type of key', () => {
+    const table = <K extends string | number, V>() => new Table<K, V>();
+    const [name, commands, a] = ['two', { go: () => 1 }, table<string, number>()];
+    const previous = defineApp({ name, commands, state: () => ({ a, b: table<string, number>() }) });
+    const base = { name, commands, version: 2, previous };
+    const texts = () => ({ a: table<string, string>(), b: table<string, string>() });
+    expect(defineApp({ ...base, state: texts, migrateRows: { a: String, b: String } }).version).to.equal(2);
+    // @ts-expect-error -- The rows of b stay numbers.
+    defineApp({ ...base, state: texts, migrateRows: { a: String } });
+    // @ts-expect-error -- The keys of b stay strings.
+    defineApp({ ...base, state: () => ({ a, b: table<number, string>() }), migrateRows: { b: String } });
+  });
+
   it('needs a table of both versions', () => {
+    // @ts-expect-error -- The field is no table.
     expect(() => defineApp({ ...next, migrateRows: { count: (row) => row } })).to.throw('needs a Table');
     expect(() => defineApp({ ...first, migrateRows: { rows: () => ({ n: 1 }) } })).to.throw('needs a Table');
   });

@@ -5,7 +5,7 @@ import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached } from './row-cache.js';
-import { errorMessage, invalidValue, synchronous } from '../errors.js';
+import { errorMessage, invalidValue } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -181,15 +181,17 @@ export class Rows {
 export function* mapRows(table: string, tree: RowTree, change: (row: never, key: never) => unknown): Stepwise<RowTree> {
   const mapped = newRowTree();
   for (const [key, { text }] of tree.entries()) {
+    const row = decode(text);
     let value: unknown;
     try {
-      value = synchronous(change(decode(text) as never, decodeKey(key) as never), 'the', 'function');
+      value = change(row as never, decodeKey(key) as never);
     } catch (error) {
       throw invalidValue(`migrateRows failed for ${rowName(table, key)}: ${errorMessage(error)}`);
     }
-    // A function that changes its row in place and lacks `return` would erase the table.
-    if (value === undefined && text !== '')
-      throw invalidValue(`migrateRows returned nothing for ${rowName(table, key)}: return the new row`);
+    // A function that changes its row in place, such as `(row) => (row.n = 1)`, would erase the table.
+    const isChanged = (): boolean => encode(row, () => rowName(table, key)) !== text;
+    if (value === undefined ? text !== '' : typeof value !== 'object' && isChanged())
+      throw invalidValue(`migrateRows returned no row for ${rowName(table, key)}: return the new row`);
     putRow(mapped, table, key, value);
     if (mapped.size % ROWS_PER_STEP === 0) yield;
   }
