@@ -12,7 +12,17 @@ export type ReadLevel = 'linearizable' | 'local';
 const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'baselines'] as const;
 export type WritesPart = (typeof WRITES_PARTS)[number];
 
-const GOALS_PARTS = ['realistic', 'scan', 'strings', 'sqlite', 'kvs', 'postgres', 'unused', 'watches'] as const;
+const GOALS_PARTS = [
+  'realistic',
+  'scan',
+  'strings',
+  'sqlite',
+  'kvs',
+  'postgres',
+  'unused',
+  'watches',
+  'floors',
+] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];
 const DEFAULT_AGAINST = '121e1bc4';
 

@@ -27,6 +27,10 @@ describe('--goals', function () {
     expect(readdirSync(data)).to.deep.equal([]);
   });
 
+  it('measures the floors', () => {
+    expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
+  });
+
   it('compares SQLite with PostgreSQL', function () {
     if (findPostgres() === undefined) this.skip();
     expect(bench('--goals', 'postgres')).to.match(/^\| app on SQLite, concurrency 64( \| [\d.,]+){3} \|$/m);

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { buildCommit, UsageError } from '@lolraft/tool-process-kit';
+import { buildCommit, prepareSqlite, UsageError } from '@lolraft/tool-process-kit';
 import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { moduleSide } from '../goals/module-side.js';
 import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
 import { watchCosts } from '../goals/watches.js';
 import { compare, type Comparison, type Side, targetSide } from '../load/pairs.js';
-import type { BenchOptions, GoalsPart, TargetName } from '../options.js';
+import type { BenchOptions, GoalsPart } from '../options.js';
 import { machine, machineLine } from '../report/report.js';
 import { median } from '../report/summary.js';
 import { markdownTable, significant } from '../report/table.js';
@@ -35,19 +35,19 @@ async function rates(titles: Titles, name: string, sides: [Side, Side], options:
   return results.map((result) => ({ titles, what: `${name}, concurrency ${result.concurrency}`, ...result }));
 }
 
-async function againstEtcd(name: string, target: TargetName, options: BenchOptions): Promise<Row[]> {
+async function againstEtcd(name: string, side: Side, options: BenchOptions): Promise<Row[]> {
   if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
-  return rates(['writes/s', 'lol', 'etcd'], name, [targetSide(target), targetSide('etcd')], options);
+  return rates(['writes/s', 'lol', 'etcd'], name, [side, targetSide('etcd')], options);
 }
 
-async function againstOlder(name: string, module: string, options: BenchOptions): Promise<Row[]> {
+async function againstOlder(name: string, module: string, options: BenchOptions, own = module): Promise<Row[]> {
   const { against } = options;
   const checkout = existsSync(path.join(against, 'packages/lolraft/dist'))
     ? path.resolve(against)
     : await buildCommit(against).catch((error: unknown) => {
         throw new UsageError(`--against must be a commit or a built checkout: ${errorMessage(error)}`);
       });
-  const sides: [Side, Side] = [moduleSide(module), moduleSide(module, checkout)];
+  const sides: [Side, Side] = [moduleSide(own), moduleSide(module, checkout)];
   return rates(['realistic app', 'this build', against], name, sides, options);
 }
 
@@ -59,14 +59,24 @@ const shortened = (options: BenchOptions): BenchOptions => ({
 const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
   realistic: (options) => againstOlder('writes/s', 'shop', { ...options, concurrency: [256] }),
   scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
-  strings: (options) => againstEtcd('app with strings', 'app', { ...options, concurrency: [64, 256] }),
-  sqlite: (options) => againstEtcd('app on SQLite', 'sqlite', { ...options, concurrency: [256] }),
-  kvs: (options) => againstEtcd('kvs', 'kvs', { ...options, concurrency: [1, 64, 256] }),
+  strings: (options) => againstEtcd('app with strings', targetSide('app'), { ...options, concurrency: [64, 256] }),
+  sqlite: (options) => againstEtcd('app on SQLite', targetSide('sqlite'), { ...options, concurrency: [256] }),
+  kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [1, 64, 256] }),
   async postgres(options) {
     const bin = findPostgres();
     if (bin === undefined) return skip('PostgreSQL', 'postgresql');
     const sides: [Side, Side] = [targetSide('sqlite'), postgresSide(bin)];
     return rates(['writes/s', 'lol', postgresVersion(bin)], 'app on SQLite', sides, { ...options, concurrency: [64] });
+  },
+  async floors(options) {
+    await prepareSqlite();
+    const at = (...concurrency: number[]): BenchOptions => ({ ...options, concurrency });
+    return [
+      ...(await againstOlder('floor, writes/s', 'shop', at(256), 'floor-shop')),
+      ...(await againstEtcd('floor with strings', moduleSide('floor-strings'), at(64, 256))),
+      ...(await againstEtcd('floor on SQLite', moduleSide('floor-sqlite'), at(256))),
+      ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(256))),
+    ];
   },
   async unused(options) {
     const titles = ['`count++`', 'beside 100 tables and a Map of 100,000 entries', 'alone'] as const;
