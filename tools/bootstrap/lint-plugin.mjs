@@ -27,7 +27,7 @@ export const layers = {
   '*-client': ['raft-core', 'raft-client', 'proto-kit'],
   lolraft: [
     'app',
-    'health-kit',
+    'node',
     'raft-metrics',
     'memory-kit',
     'storage-memory',
@@ -38,14 +38,11 @@ export const layers = {
     'storage-rocksdb',
     'snapshot-fs',
   ],
-  'health-kit': ['raft-core'],
-  'service-kit': ['raft-core', 'health-kit', 'raft-metrics'],
+  node: ['raft-core', 'raft-client', 'raft-metrics', 'storage-kit'],
   app: ['raft-core', 'raft-client'],
   'app-sqlite': ['raft-core', 'app', 'storage-kit'],
-  'app-kit': ['raft-core'],
   sharding: ['raft-core', 'raft-client', 'raft-wire', 'app'],
-  'cli-kit': ['raft-core', 'transport-ws', 'transport-grpc'],
-  'node-kit': [
+  cli: [
     ...[
       'raft-core',
       'raft-client',
@@ -56,7 +53,7 @@ export const layers = {
       'storage-memory',
       'data-directory',
     ],
-    ...['snapshot-fs', 'snapshot-s3', 'raft-metrics', 'service-kit', 'cli-kit'],
+    ...['snapshot-fs', 'snapshot-s3', 'raft-metrics', 'node'],
   ],
 };
 /** Files that may import one package more. The entry point for browsers does not load them. */
@@ -121,12 +118,13 @@ const layering = {
       copy:
         "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, " +
         'their objects are incompatible.',
+      retired: "'{{specifier}}' is retired: import the package that it re-exports.",
       pure: 'consensus/ may not import the driver.',
     },
   },
   create(context) {
     const project = projectOf(context.filename);
-    if (project === undefined) return {};
+    if (project === undefined || project.name === 'retired') return {};
     const { folder, group, name, isSource } = project;
     const manifest = readManifest(folder);
     const runtime = { ...manifest.dependencies, ...manifest.optionalDependencies, ...manifest.peerDependencies };
@@ -151,6 +149,7 @@ const layering = {
       if (packageName.startsWith(scope)) {
         const target = packageName.slice(scope.length);
         if (target === name) return;
+        if (existsSync(path.join(root, 'packages/retired', target))) return report('retired');
         if (/^[^/]+\/[^/]+\/(dist|src)(\/|$)/.test(specifier)) report('deep');
         if (group === 'apps' && isSource && target === 'raft-testkit') return report('layer');
         if (group === 'packages') {

@@ -204,7 +204,7 @@ function steps(scale) {
       name: 'kvs-fuzz',
       what: 'a million random inputs for each parser of network input, and damaged files of etcd',
       command: [
-        ...npm('apps/kvs', 'packages/service-kit', 'packages/kvs-client', 'packages/raft-wire'),
+        ...npm('apps/kvs', 'packages/kvs-client', 'packages/raft-wire'),
         ...['--grep', 'parsers of network input|fuzzed decoders|any damaged database', '--timeout', '7200000'],
       ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },

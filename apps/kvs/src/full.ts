@@ -1,5 +1,5 @@
-import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli-kit';
-import { serveCommand, snapshotCommand } from '@lolraft/node-kit';
+import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli';
+import { serveCommand, snapshotCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { serveWithoutSettings } from './cli/development.js';
 import { KVS, KVS_BACKUP } from './node-app.js';

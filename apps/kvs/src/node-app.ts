@@ -1,4 +1,4 @@
-import { milliseconds } from '@lolraft/cli-kit';
+import { milliseconds } from '@lolraft/cli';
 import { DEFAULT_MAX_VALUE_BYTES, LESSOR_SERVICE, MAX_VALUE_BYTES, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import {
   type AppBackup,
@@ -13,7 +13,7 @@ import {
   restoreSource,
   text,
   integer,
-} from '@lolraft/node-kit';
+} from '@lolraft/cli/serve';
 import {
   DEFAULT_GROUP,
   type GroupId,

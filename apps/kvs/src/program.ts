@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { appProgram } from '@lolraft/cli-kit';
-import { healthCommand } from '@lolraft/node-kit';
+import { appProgram } from '@lolraft/cli';
+import { healthCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { bulkCommands } from './cli/bulk-commands.js';
 import { dataCommands } from './cli/data-commands.js';

@@ -1,4 +1,4 @@
-import { runIfCalled } from '@lolraft/cli-kit';
+import { runIfCalled } from '@lolraft/cli';
 import { clientCommands, newProgram } from './program.js';
 
 /**

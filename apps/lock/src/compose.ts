@@ -1,6 +1,6 @@
-import { type Composition, leaderAccess, type Settings } from '@lolraft/node-kit';
+import { type Composition, leaderAccess, type Settings } from '@lolraft/cli/serve';
 import { InvalidArgumentError, invariant } from '@lolraft/raft-core';
-import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest } from '@lolraft/node';
 import type { LockSettings } from './lock-settings.js';
 import { encodeQuery, LockApp } from './machine/index.js';
 import { LockFeed, type LockHttpResponse, lockMetricSource, lockRoutes, LockService } from './service/index.js';

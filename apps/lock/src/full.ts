@@ -1,5 +1,5 @@
-import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli-kit';
-import { serveCommand, snapshotCommand } from '@lolraft/node-kit';
+import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli';
+import { serveCommand, snapshotCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { LOCK, LOCK_BACKUP } from './node-app.js';
 import { clientCommands, newProgram } from './program.js';

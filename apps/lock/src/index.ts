@@ -1,4 +1,4 @@
-// The server, as an app for node-kit.
+// The server, as an app for `serveCommand`.
 export { LOCK } from './node-app.js';
 export type { LockSettings } from './lock-settings.js';
 

@@ -1,7 +1,7 @@
 // Entry point of `npm start -- --lock`: a local demo cluster of the lock service.
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { type LocalApp, localCommand, type LocalOptions, runInteractive, runLocal } from '@lolraft/node-kit/local';
+import { type LocalApp, localCommand, type LocalOptions, runInteractive, runLocal } from '@lolraft/cli/local';
 
 const LOCAL_LOCK: LocalApp = {
   program: fileURLToPath(new URL('../../bin/lock.cjs', import.meta.url)),

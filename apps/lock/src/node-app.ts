@@ -1,4 +1,4 @@
-import { type AppBackup, HTTP_MEMBERS, httpMembersOf, type NodeApp } from '@lolraft/node-kit';
+import { type AppBackup, HTTP_MEMBERS, httpMembersOf, type NodeApp } from '@lolraft/cli/serve';
 import type { LockSettings } from './lock-settings.js';
 
 export const LOCK_BACKUP: AppBackup = {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { appProgram } from '@lolraft/cli-kit';
-import { healthCommand } from '@lolraft/node-kit';
+import { appProgram } from '@lolraft/cli';
+import { healthCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { adminCommands } from './cli/admin-commands.js';
 import { electCommand } from './cli/elect-command.js';

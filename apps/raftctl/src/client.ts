@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-kit';
+import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 

@@ -1,4 +1,4 @@
-import { type Connection, type ConnectionOptions, runToExit, withWaitReports, type Terminal } from '@lolraft/cli-kit';
+import { type Connection, type ConnectionOptions, runToExit, withWaitReports, type Terminal } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
 import { withRelay } from '@lolraft/sharding';

@@ -1,4 +1,4 @@
-import type { Connection, ConnectionOptions, Terminal } from '@lolraft/cli-kit';
+import type { Connection, ConnectionOptions, Terminal } from '@lolraft/cli';
 
 /** The environment in which a command runs. */
 export interface Context {

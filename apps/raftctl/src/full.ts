@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-kit';
+import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli';
 import { run } from './run.js';
 
 /** Runs the command line with all commands loaded. */

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { addConnectionOptions, EXIT, isCalled, type Terminal } from '@lolraft/cli-kit';
+import { addConnectionOptions, EXIT, isCalled, type Terminal } from '@lolraft/cli';
 import { Command, CommanderError } from 'commander';
 import { Calls } from './command.js';
 import type { Context } from './context.js';

@@ -1,4 +1,4 @@
-import { completionCommand, EXIT } from '@lolraft/cli-kit';
+import { completionCommand, EXIT } from '@lolraft/cli';
 import type { Context } from './context.js';
 import { convertCommand } from './offline/convert-command.js';
 import { logCommand } from './offline/log-command.js';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { decodeText } from '@lolraft/cli-kit';
+import { decodeText } from '@lolraft/cli';
 import {
   type Configuration,
   goalOf,

@@ -33,5 +33,5 @@ export { AppError, RaftError } from '@lolraft/raft-core/client/internal';
 
 // Class apps.
 export { classApp } from './declared-app/class-version.js';
-export { AppClient } from './class-app/client.js';
-export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './class-app/types.js';
+export { AppClient } from './legacy/class-app/client.js';
+export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './legacy/class-app/types.js';

@@ -1,7 +1,7 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { DeclaredClient, isDeclaredApp } from '@lolraft/app/client/internal';
-import { type AppClient, connectClassApp } from './class-app/client.js';
-import type { App } from './class-app/types.js';
+import { type AppClient, connectClassApp } from './legacy/class-app/client.js';
+import type { App } from './legacy/class-app/types.js';
 import { type ConnectOptions, openClient } from './open-client.js';
 
 type Addresses = string | readonly string[];

@@ -8,7 +8,7 @@ export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js'
 export * from './client.js';
 
 // Class apps.
-export type { AppNode, StartOptions } from './class-app/node.js';
+export type { AppNode, StartOptions } from './legacy/class-app/node.js';
 
 // The building blocks, for programs that need more than the defaults.
 export {

@@ -1,7 +1,7 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { isDeclaredApp } from '@lolraft/app/internal';
-import { type AppNode, startClassApp, type StartOptions } from './class-app/node.js';
-import type { App } from './class-app/types.js';
+import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
+import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
 import { checkStartOptions } from './node/options.js';
 

@@ -42,7 +42,8 @@ export async function listExports(checkout: string): Promise<string[]> {
 }
 
 function packageFolders(checkout: string): string[] {
-  return ['packages', 'apps']
+  return ['packages', 'packages/retired', 'apps']
+    .filter((group) => existsSync(path.join(checkout, group)))
     .flatMap((group) => readdirSync(path.join(checkout, group)).map((name) => path.join(checkout, group, name)))
     .filter((folder) => existsSync(path.join(folder, 'package.json')));
 }

@@ -5,7 +5,7 @@ import {
   nodeTable,
   seconds,
   statusPageList,
-} from '@lolraft/node-kit/local';
+} from '@lolraft/cli/local';
 import { RaftClient } from '@lolraft/raft-client';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { NumberedWrites } from './numbered-writes.js';

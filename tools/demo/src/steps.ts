@@ -1,4 +1,4 @@
-import { LocalFailure, seconds } from '@lolraft/node-kit/local';
+import { LocalFailure, seconds } from '@lolraft/cli/local';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 

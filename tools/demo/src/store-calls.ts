@@ -1,4 +1,4 @@
-import { LocalFailure } from '@lolraft/node-kit/local';
+import { LocalFailure } from '@lolraft/cli/local';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeResponse, encodeCommand, encodeQuery, type KeyValue, type Result } from '@lolraft/kvs-client';
 import type { RaftClient, WriteOptions } from '@lolraft/raft-client';

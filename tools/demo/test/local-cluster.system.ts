@@ -1,4 +1,4 @@
-import { findFreePorts } from '@lolraft/node-kit/local';
+import { findFreePorts } from '@lolraft/cli/local';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';

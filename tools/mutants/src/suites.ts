@@ -101,6 +101,9 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
+    { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/, sources: /\/parts\// },
+    { project: 'apps/kvs', only: /^service\b/, sources: /\/parts\// },
     { project: 'packages/sharding', only: /^declared\b/, sources: /\/shards\// },
     { project: 'packages/app-sqlite', only: /^dropped-promises/, sources: /\/(runner|dropped-promises)/ },
     { project: 'packages/app' },
@@ -110,23 +113,16 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
-  'packages/health-kit': [{ project: 'packages/health-kit', only: /^(http|health)\b/ }],
-  'packages/service-kit': [
-    { project: 'packages/service-kit', only: /^(http2|grpc)\b/ },
-    { project: 'apps/kvs', only: /^etcd\/gateway\/http2-routes/, sources: /\/http-call/ },
-    { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/memory\// },
-  ],
-  'packages/node-kit': [
-    { project: 'packages/node-kit', only: /^backup\b/, sources: /\/backup\// },
+  'packages/node': [{ project: 'packages/node', only: /^(http|health)\b/ }],
+  'packages/cli': [
+    { project: 'packages/cli', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/disks\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
-  ],
-  'packages/app-kit': [
-    { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
-    { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/ },
-    { project: 'apps/kvs', only: /^service\b/ },
   ],
   'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
+    { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/api\/(http2|grpc|memory)\// },
+    { project: 'apps/kvs', only: /^etcd\/gateway\/http2-routes/, sources: /\/http-call/ },
+    { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/memory\// },
     { project: 'apps/kvs', only: /^values\b/, sources: /\/values\// },
     { project: 'apps/kvs', only: /^values\/salvage/, sources: /\/state\/(compare|response-keys)/ },
     { project: 'apps/kvs', only: /^shards\/joined-store/, sources: /\/(joined-store|record-spool)/ },

@@ -18,7 +18,8 @@ function linkAll(from: string, to: string, except: readonly string[]): void {
 
 async function create(): Promise<string> {
   const entries: Record<string, string> = {};
-  const packages = readdirSync(path.join(ROOT, 'packages')).map((name) => {
+  const names = readdirSync(path.join(ROOT, 'packages')).filter((name) => name !== 'retired');
+  const packages = names.map((name) => {
     const folder = path.join(ROOT, 'packages', name);
     const manifest = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')) as Manifest;
     for (const [i, target] of Object.values(manifest.exports).entries()) {

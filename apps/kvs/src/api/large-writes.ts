@@ -1,5 +1,5 @@
 import type { ApplyOptions, WriteResult } from '@lolraft/raft-core';
-import { CapacityQueue } from '@lolraft/service-kit/internal';
+import { CapacityQueue } from './memory/capacity-queue.js';
 import type { KvsGroup } from '../service/local-store.js';
 
 /** Smaller writes never wait: a group queues 16,384 writes and 64 MiB, so they reach the count limit first. */

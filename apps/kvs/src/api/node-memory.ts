@@ -1,7 +1,7 @@
 import { type Command, DEFAULT_MAX_VALUE_BYTES, type Operation, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import { type GroupId, RaftError, type WriteRequest } from '@lolraft/raft-core';
 import type { ClientMemory } from '@lolraft/transport-kit';
-import { MemoryAccount, MemoryBudget } from '@lolraft/service-kit/internal';
+import { MemoryAccount, MemoryBudget } from './memory/memory-budget.js';
 import { bufferBytes } from '../machine/quota.js';
 import type { Store } from '../machine/state/store.js';
 import { readCommand } from '../machine/users/requests.js';

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import type { Stepwise } from '@lolraft/app-kit';
+import type { Stepwise } from '@lolraft/app/parts';
 import { DeadlineExceededError, OverloadedError } from '@lolraft/raft-core';
 import type { Call } from './call.js';
 import { Turns } from '../service/turns.js';

@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { STALL_MS } from '@lolraft/service-kit/internal';
+import { STALL_MS } from './memory/memory-budget.js';
 import type { Reservation } from './node-memory.js';
 
 export type Chunks = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;

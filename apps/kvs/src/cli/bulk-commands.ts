@@ -1,4 +1,4 @@
-import { bytesToJson, commandProcess, EXIT, print, processTerminal } from '@lolraft/cli-kit';
+import { bytesToJson, commandProcess, EXIT, print, processTerminal } from '@lolraft/cli';
 import { CrossShardError, type KvsClient, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { holdsKey, keyOfBytes } from '@lolraft/sharding/client';

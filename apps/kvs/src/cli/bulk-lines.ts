@@ -1,4 +1,4 @@
-import { bytesFromJson, bytesToJson } from '@lolraft/cli-kit';
+import { bytesFromJson, bytesToJson } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
 import { errorMessage } from '@lolraft/raft-core/internal';

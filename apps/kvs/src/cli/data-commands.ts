@@ -1,4 +1,4 @@
-import { commandProcess, EXIT, print, processTerminal, wholeNumber } from '@lolraft/cli-kit';
+import { commandProcess, EXIT, print, processTerminal, wholeNumber } from '@lolraft/cli';
 import {
   type ChangeOptions,
   type KvsClient,

@@ -1,4 +1,4 @@
-import { addConnectionOptions, connectionOf, EXIT, print, processTerminal } from '@lolraft/cli-kit';
+import { addConnectionOptions, connectionOf, EXIT, print, processTerminal } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 import { Command } from 'commander';

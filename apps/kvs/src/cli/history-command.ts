@@ -1,4 +1,4 @@
-import { EXIT, print, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, print, table, wholeNumber } from '@lolraft/cli';
 import type { KvsClient, ShardStats } from '@lolraft/kvs-client';
 import { Command } from 'commander';
 import { type Encoding, inlineText, jsonBytes } from './io.js';

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { open } from 'node:fs/promises';
-import { bytesToJson, commandProcess, type JsonBytes, LocalFileError } from '@lolraft/cli-kit';
+import { bytesToJson, commandProcess, type JsonBytes, LocalFileError } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { argumentBytes } from './argument-bytes.js';
 

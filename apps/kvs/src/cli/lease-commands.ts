@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError, systemClock, waitFor } from '@lolraft/raft-core';
 import { Command } from 'commander';

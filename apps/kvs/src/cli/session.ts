@@ -5,7 +5,7 @@ import {
   processTerminal,
   runCommand,
   withWaitReports,
-} from '@lolraft/cli-kit';
+} from '@lolraft/cli';
 import { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Command, Option } from 'commander';

@@ -11,7 +11,7 @@ import {
   type Survey,
   survey,
   table,
-} from '@lolraft/cli-kit';
+} from '@lolraft/cli';
 import { KvsClient } from '@lolraft/kvs-client';
 import { shardsStatus, withRelay } from '@lolraft/sharding';
 import { Command } from 'commander';

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { commandProcess, EXIT, Fields, parseJson, print, processTerminal } from '@lolraft/cli-kit';
+import { commandProcess, EXIT, Fields, parseJson, print, processTerminal } from '@lolraft/cli';
 import { MAX_RESPONSE_BYTES, type OperationResult } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';

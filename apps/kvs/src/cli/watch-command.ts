@@ -1,4 +1,4 @@
-import { EXIT, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, wholeNumber } from '@lolraft/cli';
 import type { Change, WatchedKeys } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';

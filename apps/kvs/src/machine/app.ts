@@ -1,4 +1,4 @@
-import { complete, WorkBudget, ended, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, ended, type Stepwise } from '@lolraft/app/parts';
 import {
   type Command,
   DEFAULT_MAX_VALUE_BYTES,

@@ -3,7 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Command, Operation } from '@lolraft/kvs-client';
 import { QUOTA_EXCEEDED } from '@lolraft/kvs-client';
 import { AppError } from '@lolraft/raft-core';
-import { MAX_BUDGET_BYTES } from '@lolraft/service-kit/internal';
+import { MAX_BUDGET_BYTES } from '../api/memory/memory-budget.js';
 import { mebibytes } from './quota-use.js';
 import { CHANGE_BYTES } from './history/history.js';
 import { ATTACHMENT_BYTES, LEASE_BYTES } from './leases/leases.js';

@@ -1,4 +1,4 @@
-import { Leadership } from '@lolraft/app-kit';
+import { Leadership } from '@lolraft/app/parts';
 import {
   type Clock,
   DEFAULT_GROUP,

@@ -1,4 +1,4 @@
-import type { Composition } from '@lolraft/node-kit';
+import type { Composition } from '@lolraft/cli/serve';
 import { availableBytes, isFull, quotaProblem, type QuotaUse } from '../machine/quota-use.js';
 
 type MetricSource = ReturnType<NonNullable<Composition['metrics']>>[number];

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { Settings } from '@lolraft/node-kit';
+import type { Settings } from '@lolraft/cli/serve';
 import type { RaftError, StoredState } from '@lolraft/raft-core';
 import { errorMessage, parseStoredGroupName } from '@lolraft/raft-core/internal';
 import { SEGMENT_SUFFIX } from '../machine/values/segment.js';

@@ -1,4 +1,4 @@
-import type { Leadership } from '@lolraft/app-kit';
+import type { Leadership } from '@lolraft/app/parts';
 import type { Clock, RaftGroup } from '@lolraft/raft-core';
 import type { KvsApp } from '../machine/app.js';
 

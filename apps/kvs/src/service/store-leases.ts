@@ -1,4 +1,4 @@
-import { type KeeperOptions, LeaseKeeper, NO_FORWARDING } from '@lolraft/app-kit';
+import { type KeeperOptions, LeaseKeeper, NO_FORWARDING } from '@lolraft/app/parts';
 import {
   decodeResponse,
   type LeaseCheckpointRequest,

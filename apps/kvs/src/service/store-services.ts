@@ -1,4 +1,4 @@
-import type { KeeperOptions } from '@lolraft/app-kit';
+import type { KeeperOptions } from '@lolraft/app/parts';
 import { InitialVersion } from './initial-version.js';
 import { NeededVersion } from './needed-version.js';
 import type { StoreDeps } from './store-deps.js';

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { TimeSlicer, type Stepwise } from '@lolraft/app-kit';
+import { TimeSlicer, type Stepwise } from '@lolraft/app/parts';
 
 /** There is one event loop, so there is one queue for it. */
 let lastTurn: Promise<void> = Promise.resolve();

@@ -1,4 +1,4 @@
-import { ByteReader } from '@lolraft/app-kit';
+import { ByteReader } from '@lolraft/app/parts';
 import { CorruptionError } from '@lolraft/raft-core';
 import { varintLength, writeVarint } from '../machine/tree/bytes.js';
 import type { Store } from '../machine/state/store.js';

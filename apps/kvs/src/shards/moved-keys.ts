@@ -1,4 +1,4 @@
-import { ByteReader, LENGTH_BYTES } from '@lolraft/app-kit';
+import { ByteReader, LENGTH_BYTES } from '@lolraft/app/parts';
 import { leaseRoutingKey } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
 import { varintLength, writeVarint } from '../machine/tree/bytes.js';

@@ -1,4 +1,4 @@
-import { complete, WorkBudget } from '@lolraft/app-kit';
+import { complete, WorkBudget } from '@lolraft/app/parts';
 import { type Command, keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
 import type { ValidationInfo } from '@lolraft/raft-core';
 import {

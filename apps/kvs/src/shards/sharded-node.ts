@@ -1,6 +1,6 @@
-import { AnyClientTransport, readTokenFile } from '@lolraft/cli-kit';
+import { AnyClientTransport, readTokenFile } from '@lolraft/cli';
 import { KvsClient, leaseRoutingKey, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
-import type { Composition, Settings } from '@lolraft/node-kit';
+import type { Composition, Settings } from '@lolraft/cli/serve';
 import {
   ClosedError,
   DEFAULT_GROUP,

@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { KvsClient } from '@lolraft/kvs-client';
-import { checkSettings, serve, type Server } from '@lolraft/node-kit/node';
+import { checkSettings, serve, type Server } from '@lolraft/cli/node';
 import { freePort } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { pino } from 'pino';

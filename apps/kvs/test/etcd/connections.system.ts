@@ -2,7 +2,7 @@ import { ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { connect, type Socket } from 'node:net';
-import { PREFACE } from '@lolraft/service-kit/internal';
+import { PREFACE } from '../../src/api/http2/frames.js';
 import { PROGRAM } from '../support/program.js';
 
 const OPEN_FILES = 256;

@@ -1,7 +1,7 @@
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../src/api/grpc/status.js';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
 
 describe("a failure that stops one node, in etcd's API", () => {

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { checkSettings, serve, type Server } from '@lolraft/node-kit/node';
+import { checkSettings, serve, type Server } from '@lolraft/cli/node';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
 import { freePortRange, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

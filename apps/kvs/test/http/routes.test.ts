@@ -1,6 +1,6 @@
 import { decodeNamedLeases, encodeTtls } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, type GroupId, PermissionDeniedError, type ClientSessionInfo } from '@lolraft/raft-core';
-import { type HttpRequest, HttpServer } from '@lolraft/service-kit';
+import { type HttpRequest, HttpServer } from '@lolraft/node';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';

@@ -1,4 +1,4 @@
-import { Fields } from '@lolraft/cli-kit';
+import { Fields } from '@lolraft/cli';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 import { expect } from 'chai';

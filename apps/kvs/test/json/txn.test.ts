@@ -1,4 +1,4 @@
-import { Fields } from '@lolraft/cli-kit';
+import { Fields } from '@lolraft/cli';
 import { compareKey, deleteKeys, getKey, getRange, MAX_TXN_DEPTH, putKey } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readTokenFile } from '@lolraft/cli-kit';
+import { readTokenFile } from '@lolraft/cli';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { freePorts, isListening, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

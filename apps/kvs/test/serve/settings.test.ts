@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { environmentName as nameOf, type Setting, settingsOf } from '@lolraft/node-kit';
-import { checkSettings as check } from '@lolraft/node-kit/node';
+import { environmentName as nameOf, type Setting, settingsOf } from '@lolraft/cli/serve';
+import { checkSettings as check } from '@lolraft/cli/node';
 import { KVS } from '../../src/node-app.js';
 
 const SETTINGS = settingsOf(KVS);

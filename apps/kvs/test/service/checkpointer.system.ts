@@ -1,4 +1,4 @@
-import { type LeaseCheckpoints, LeaseKeeper } from '@lolraft/app-kit';
+import { type LeaseCheckpoints, LeaseKeeper } from '@lolraft/app/parts';
 import type { Command } from '@lolraft/kvs-client';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import { VirtualClock } from '@lolraft/raft-testkit';

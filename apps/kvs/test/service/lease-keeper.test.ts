@@ -1,4 +1,4 @@
-import { type Expiry, LeaseKeeper, type LeaseInfo } from '@lolraft/app-kit';
+import { type Expiry, LeaseKeeper, type LeaseInfo } from '@lolraft/app/parts';
 import { NotLeaderError, OverloadedError } from '@lolraft/raft-core';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';

@@ -1,4 +1,4 @@
-import { Leadership } from '@lolraft/app-kit';
+import { Leadership } from '@lolraft/app/parts';
 import { type Command, decodeCommand, encodeCommand, leaseRoutingKey } from '@lolraft/kvs-client';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { encodeOrder, type Order, ShardApp } from '@lolraft/sharding';

@@ -1,4 +1,4 @@
-import { checkSettings } from '@lolraft/node-kit/node';
+import { checkSettings } from '@lolraft/cli/node';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KVS } from '../../src/node-app.js';

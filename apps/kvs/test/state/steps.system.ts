@@ -1,4 +1,4 @@
-import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { decodeResponse, encodeCommand, encodeQuery, MAX_TXN_KEYS } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,4 +1,4 @@
-import { callProgram } from '@lolraft/cli-kit';
+import { callProgram } from '@lolraft/cli';
 import { fullProgram } from '../../src/full.js';
 
 /** The exit code and the output of a command. */

@@ -2,7 +2,7 @@ import { rejects } from 'node:assert/strict';
 import { appendFileSync, cpSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { complete } from '@lolraft/app-kit';
+import { complete } from '@lolraft/app/parts';
 import { type Command, encodeCommand, encodeQuery } from '@lolraft/kvs-client';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

@@ -1,4 +1,4 @@
-import { complete, WorkBudget } from '@lolraft/app-kit';
+import { complete, WorkBudget } from '@lolraft/app/parts';
 import type { Command } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';

@@ -1,4 +1,4 @@
-import { EXIT, print, processTerminal, table, type Terminal, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, print, processTerminal, table, type Terminal, wholeNumber } from '@lolraft/cli';
 import { type NamespaceView, NotHeldError, type Quotas } from '@lolraft/lock-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';

@@ -1,4 +1,4 @@
-import { bytesToJson, EXIT, print } from '@lolraft/cli-kit';
+import { bytesToJson, EXIT, print } from '@lolraft/cli';
 import type { Leader, LockClient } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { Interruptions } from './interruptions.js';

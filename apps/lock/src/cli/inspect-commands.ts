@@ -1,4 +1,4 @@
-import { bytesToJson, EXIT, print, table, wholeNumber } from '@lolraft/cli-kit';
+import { bytesToJson, EXIT, print, table, wholeNumber } from '@lolraft/cli';
 import type { ObjectDetails, StakeView } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withClient } from './session.js';

@@ -1,4 +1,4 @@
-import { describeFailure, EXIT, isUserFacing } from '@lolraft/cli-kit';
+import { describeFailure, EXIT, isUserFacing } from '@lolraft/cli';
 import { type Lock, type LockClient, NotAcquiredError } from '@lolraft/lock-client';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { Child, CommandError } from './child.js';

@@ -1,12 +1,6 @@
 import { hostname } from 'node:os';
 import process from 'node:process';
-import {
-  addConnectionOptions,
-  connectionOf,
-  type ConnectionOptions,
-  processTerminal,
-  runCommand,
-} from '@lolraft/cli-kit';
+import { addConnectionOptions, connectionOf, type ConnectionOptions, processTerminal, runCommand } from '@lolraft/cli';
 import { LockClient } from '@lolraft/lock-client';
 import type { Command } from 'commander';
 

@@ -1,4 +1,4 @@
-import { bytesToJson } from '@lolraft/cli-kit';
+import { bytesToJson } from '@lolraft/cli';
 
 export function valueText(bytes: Uint8Array): string {
   const value = bytesToJson(bytes);

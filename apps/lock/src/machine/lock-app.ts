@@ -1,4 +1,4 @@
-import { TimeSlicer } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app/parts';
 import {
   type AppComparison,
   type AppliedCommand,

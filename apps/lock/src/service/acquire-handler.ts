@@ -1,4 +1,4 @@
-import type { Leadership } from '@lolraft/app-kit';
+import type { Leadership } from '@lolraft/app/parts';
 import type { proto } from '@lolraft/lock-client';
 import { type Clock, InternalError, type MethodContext } from '@lolraft/raft-core';
 import type {

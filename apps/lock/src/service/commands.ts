@@ -1,4 +1,4 @@
-import { type Leadership, NO_FORWARDING } from '@lolraft/app-kit';
+import { type Leadership, NO_FORWARDING } from '@lolraft/app/parts';
 import type { MethodContext } from '@lolraft/raft-core';
 import {
   type Command,

@@ -3,7 +3,7 @@ export type { LockGroup } from './lock-group.js';
 export { LockService, type LockServiceDeps, type LockServiceStatus } from './lock-service.js';
 export type { LockMethods } from './methods.js';
 export { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
-export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from '@lolraft/app-kit';
+export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from '@lolraft/app/parts';
 export { lockRoutes, MAX_HTTP_WAIT, type LockHttpOptions } from './http/lock-routes.js';
 export type { LockHttpResponse, LockHttpRequest, LockRoute } from './http/route.js';
 export { lockMetricSource } from './metrics/source.js';

@@ -1,4 +1,4 @@
-import type { KeeperOptions } from '@lolraft/app-kit';
+import type { KeeperOptions } from '@lolraft/app/parts';
 
 export interface LockServiceOptions {
   /**

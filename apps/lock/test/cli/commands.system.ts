@@ -1,6 +1,6 @@
 import { type LockClient as Client, LockClient, type Lock } from '@lolraft/lock-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { callProgram, type Terminal } from '@lolraft/cli-kit';
+import { callProgram, type Terminal } from '@lolraft/cli';
 import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';

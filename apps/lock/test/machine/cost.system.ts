@@ -1,4 +1,4 @@
-import { newTree } from '@lolraft/app-kit';
+import { newTree } from '@lolraft/app/parts';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { type LockApp, MAX_EXPIRY_BATCH, type Want } from '../../src/index.js';

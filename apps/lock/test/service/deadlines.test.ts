@@ -1,4 +1,4 @@
-import { type DeadlineItem, DeadlineHeap } from '@lolraft/app-kit';
+import { type DeadlineItem, DeadlineHeap } from '@lolraft/app/parts';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 

@@ -1,4 +1,4 @@
-import { Leadership } from '@lolraft/app-kit';
+import { Leadership } from '@lolraft/app/parts';
 import { NotLeaderError, type ReadResult } from '@lolraft/raft-core';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';

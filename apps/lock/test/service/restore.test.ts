@@ -1,6 +1,6 @@
 import { lockErrorCode } from '@lolraft/lock-client';
 import { changeSnapshot, type RestoreSource } from '@lolraft/raft-core';
-import { RESTORE_GAP } from '@lolraft/node-kit';
+import { RESTORE_GAP } from '@lolraft/cli/serve';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LOCK_BACKUP } from '../../src/node-app.js';

@@ -1,4 +1,4 @@
-import { parseJson } from '@lolraft/cli-kit';
+import { parseJson } from '@lolraft/cli';
 import { clusterId, type Configuration, InvalidArgumentError, MAX_PRIORITY, type NodeId } from '@lolraft/raft-core';
 import { errorMessage, memberId } from '@lolraft/raft-core/internal';
 

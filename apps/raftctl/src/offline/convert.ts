@@ -1,4 +1,4 @@
-import { EXIT, table } from '@lolraft/cli-kit';
+import { EXIT, table } from '@lolraft/cli';
 import { type ConvertedDirectory, convertDirectory, STORAGE_NAMES } from '@lolraft/data-directory';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Call } from '../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   ENTRY_HEADER_BYTES,

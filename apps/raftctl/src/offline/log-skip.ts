@@ -1,6 +1,6 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   DEFAULT_GROUP,

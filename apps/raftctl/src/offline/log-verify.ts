@@ -1,4 +1,4 @@
-import { EXIT, table } from '@lolraft/cli-kit';
+import { EXIT, table } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   crc32c,

@@ -1,4 +1,4 @@
-import { appendLine, EXIT } from '@lolraft/cli-kit';
+import { appendLine, EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';

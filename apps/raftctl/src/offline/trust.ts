@@ -1,4 +1,4 @@
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import { trustStore } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';

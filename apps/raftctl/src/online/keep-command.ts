@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { type NodeStatus, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, isUserFacing, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, isUserFacing, milliseconds, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
   type MetricsSample,

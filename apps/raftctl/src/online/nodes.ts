@@ -1,4 +1,4 @@
-import { survey, type Survey } from '@lolraft/cli-kit';
+import { survey, type Survey } from '@lolraft/cli';
 import {
   type MemberStatus,
   type NodeStatus,

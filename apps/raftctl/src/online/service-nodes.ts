@@ -1,4 +1,4 @@
-import { serviceStatus, type Survey, table } from '@lolraft/cli-kit';
+import { serviceStatus, type Survey, table } from '@lolraft/cli';
 import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { hostsOf, type ServiceHealth, type ShardMap, shardsStatus } from '@lolraft/sharding';

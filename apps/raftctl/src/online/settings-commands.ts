@@ -1,4 +1,4 @@
-import { EXIT, isUserFacing, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, isUserFacing, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError, type Setting } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, table } from '@lolraft/cli-kit';
+import { EXIT, table } from '@lolraft/cli';
 import {
   freshSnapshot,
   inspectFile,
@@ -8,7 +8,7 @@ import {
   saveFile,
   STANDARD_OUTPUT,
   WAIT_MS,
-} from '@lolraft/node-kit/backup';
+} from '@lolraft/cli/backup';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { openShardState, saveBackup, ShardClient } from '@lolraft/sharding';
 import type { Call, OnlineCall } from '../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli-kit';
+import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { replicationOf } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';

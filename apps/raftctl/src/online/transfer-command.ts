@@ -1,4 +1,4 @@
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { memberId, resolveMember } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

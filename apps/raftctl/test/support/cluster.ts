@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import type { Terminal } from '@lolraft/cli-kit';
+import type { Terminal } from '@lolraft/cli';
 import { openStorage, type StorageName } from '@lolraft/data-directory';
 import {
   type MountingHostOptions,

@@ -1,8 +1,8 @@
 import type { ClassVersion } from '@lolraft/app';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
-import { hosted } from '../class-app/hosted.js';
-import { copyState } from '../class-app/state.js';
-import type { App } from '../class-app/types.js';
+import { hosted } from '../legacy/class-app/hosted.js';
+import { copyState } from '../legacy/class-app/state.js';
+import type { App } from '../legacy/class-app/types.js';
 
 /**
  * A class app as the `previous` version of a declared app, whose `migrate` gets a copy of its `state`.

@@ -1,5 +1,5 @@
 import type { AppStatus } from '@lolraft/app';
-import type { Check } from '@lolraft/health-kit';
+import type { Check } from '@lolraft/node';
 
 /** The problems of a declared app. They omit the app's error messages, which may contain data. */
 export function appNotes(statusOf: () => AppStatus): Check[] {

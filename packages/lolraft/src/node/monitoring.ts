@@ -8,7 +8,7 @@ import {
   type Barrier,
   type StatusCaller,
   type StatusPageOptions,
-} from '@lolraft/health-kit';
+} from '@lolraft/node';
 import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';

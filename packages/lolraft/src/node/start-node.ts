@@ -1,4 +1,4 @@
-import type { Check } from '@lolraft/health-kit';
+import type { Check } from '@lolraft/node';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   RaftNode,

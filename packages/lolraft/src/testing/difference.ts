@@ -11,7 +11,7 @@ import {
   readSnapshot,
 } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, unwrapResponse, type SnapshotSource } from '@lolraft/raft-core';
-import { decodeState } from '../class-app/state.js';
+import { decodeState } from '../legacy/class-app/state.js';
 
 /** A part of the state, and its two values as text. */
 export interface Difference {

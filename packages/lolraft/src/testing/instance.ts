@@ -13,8 +13,8 @@ import {
   textOf,
 } from '@lolraft/app/internal';
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
-import { hosted } from '../class-app/hosted.js';
-import type { App } from '../class-app/types.js';
+import { hosted } from '../legacy/class-app/hosted.js';
+import type { App } from '../legacy/class-app/types.js';
 import { bytesOf, show } from './difference.js';
 import { AppTestError } from './errors.js';
 import { guard } from './guard.js';

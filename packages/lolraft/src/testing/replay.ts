@@ -11,7 +11,7 @@ import {
   settingsOf,
 } from '@lolraft/raft-core';
 import { classifyBatch } from '@lolraft/raft-core/internal';
-import type { App } from '../class-app/types.js';
+import type { App } from '../legacy/class-app/types.js';
 import { type Difference, isSameResult, stateDifference } from './difference.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { checkCode, type Code, describeStep, Instance, type Step } from './instance.js';

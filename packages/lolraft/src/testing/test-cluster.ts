@@ -1,8 +1,8 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { isDeclaredApp, queueOf } from '@lolraft/app/internal';
 import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
-import { AppClient } from '../class-app/client.js';
-import type { App } from '../class-app/types.js';
+import { AppClient } from '../legacy/class-app/client.js';
+import type { App } from '../legacy/class-app/types.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
 import { checkCode, type Code } from './instance.js';

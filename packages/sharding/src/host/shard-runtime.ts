@@ -165,7 +165,7 @@ export class ShardRuntime implements AsyncDisposable {
   }
 
   /**
-   * What a `StatusPage` of `@lolraft/health-kit` shows of the service. It wakes no quiescent shard.
+   * What a `StatusPage` of `@lolraft/node` shows of the service. It wakes no quiescent shard.
    * @throws {InvalidArgumentError}
    */
   statusSource(options: ShardStatusOptions = {}): StatusSource {

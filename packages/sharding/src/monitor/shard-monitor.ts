@@ -7,7 +7,7 @@ import { type ShardMetrics, shardMetrics } from './shard-metrics.js';
 export interface ShardMonitor {
   /** A `MetricSource` of `@lolraft/raft-metrics`. */
   readonly metrics: ShardMetrics;
-  /** A `Placement` of `@lolraft/health-kit`. */
+  /** A `Placement` of `@lolraft/node`. */
   readonly placement: {
     groups(): readonly string[] | undefined;
     hasLostMajority(group: string): boolean;

@@ -4,7 +4,7 @@ import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardRuntime, ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
-import { keyedCodec } from '../../src/keyed/keyed-app.js';
+import { keyedCodec } from '../../src/legacy/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 
 type Value = Record<string, unknown>;

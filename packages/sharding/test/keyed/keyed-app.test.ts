@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, type KeyRange } from '../../src/index.js';
-import { keyedCodec } from '../../src/keyed/keyed-app.js';
+import { keyedCodec } from '../../src/legacy/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 
 /** Any character of Unicode. The unit 'binary' of fast-check means the same, and takes a second to make. */

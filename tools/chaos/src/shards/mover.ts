@@ -1,4 +1,4 @@
-import { connectionOf, EXIT, type Terminal } from '@lolraft/cli-kit';
+import { connectionOf, EXIT, type Terminal } from '@lolraft/cli';
 import { run as raftctl } from '@lolraft/raftctl';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';

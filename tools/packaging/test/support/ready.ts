@@ -1,4 +1,4 @@
-import { probeHealth } from '@lolraft/service-kit';
+import { probeHealth } from '@lolraft/node';
 
 /** Resolves when the node at `url` is ready. @throws if that takes more than a minute. */
 export async function isReady(url: string): Promise<void> {

@@ -1,4 +1,4 @@
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../grpc/status.js';
 
 /**
  * etcd's error texts, which its clients compare. The codes are etcd's too, even if gRPC conventions suggest others.

@@ -1,4 +1,4 @@
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../grpc/status.js';
 import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
 import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
 import { DamagedValueError, isResponseLost } from '../../machine/values/salvage.js';

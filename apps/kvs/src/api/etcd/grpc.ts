@@ -1,12 +1,8 @@
 import type { PeerCertificate } from 'node:tls';
 import { decodeWith, encodeMessage, type MessageType } from '@lolraft/proto-kit';
-import {
-  type GrpcCaller,
-  GrpcError,
-  type GrpcMethod,
-  GrpcServer,
-  type GrpcStreamMethod,
-} from '@lolraft/service-kit/internal';
+import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
+import { GrpcError } from '../grpc/status.js';
+import { GrpcServer } from '../grpc/server.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { grpcResponse } from './paging/encode-response.js';
 import { etcdError } from './errors.js';

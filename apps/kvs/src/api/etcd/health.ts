@@ -1,5 +1,5 @@
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
-import { type HttpResponse, type HttpRequest, jsonHttpResponse, type Route } from '@lolraft/service-kit';
+import { type HttpResponse, type HttpRequest, jsonHttpResponse, type Route } from '@lolraft/node';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods/methods.js';
 import type { Readiness } from '../../service/readiness.js';
 import { STATS_QUERY } from '../../machine/state/stats-query.js';

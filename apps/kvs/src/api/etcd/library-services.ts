@@ -1,12 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { MethodDefinition, ServiceDefinition, UntypedServiceImplementation } from '@grpc/grpc-js';
-import {
-  GrpcError,
-  type GrpcResponseSink,
-  GrpcStatus,
-  type GrpcStreamHandler,
-  type GrpcStreamMethod,
-} from '@lolraft/service-kit/internal';
+import { GrpcError, GrpcStatus } from '../grpc/status.js';
+import type { GrpcResponseSink, GrpcStreamHandler, GrpcStreamMethod } from '../grpc/contract.js';
 
 /** Limit on the requests that are queued while the client has not read earlier responses. */
 const MAX_WAITING = 64;

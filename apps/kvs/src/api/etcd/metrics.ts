@@ -1,5 +1,6 @@
 import type { RaftGroup, RaftHost } from '@lolraft/raft-core';
-import { type HttpResponse, type HttpRequest, MetricsPage, type Route } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest, Route } from '@lolraft/node';
+import { MetricsPage } from '@lolraft/node/prometheus';
 import { QUOTA_GAUGES, type QuotaGauge, quotaMetrics } from '../../service/quota-report.js';
 import { neededBytes, type QuotaUse } from '../../machine/quota-use.js';
 

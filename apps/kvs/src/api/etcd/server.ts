@@ -1,9 +1,9 @@
 import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
-import { type AppSecurity, connectionLimits } from '@lolraft/node-kit';
+import { type AppSecurity, connectionLimits } from '@lolraft/cli/serve';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
-import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
+import { HttpServer, type HttpTls, listenAddress } from '@lolraft/node';
 import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
-import type { GrpcServer } from '@lolraft/service-kit/internal';
+import type { GrpcServer } from '../grpc/server.js';
 import type { NodeMemory } from '../node-memory.js';
 import type { Lessor } from '../../service/local-store.js';
 import { isFull, type QuotaUse } from '../../machine/quota-use.js';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../grpc/status.js';
 import type { NodeMemory } from '../node-memory.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../../service/watch/watch-service.js';

@@ -1,5 +1,5 @@
 import { decodeWith } from '@lolraft/proto-kit';
-import type { GrpcStreamHandler, GrpcStreamMethod } from '@lolraft/service-kit/internal';
+import type { GrpcStreamHandler, GrpcStreamMethod } from '../grpc/contract.js';
 import { LibraryServices } from './library-services.js';
 
 const HEALTH = ['Check', 'Watch', 'List'].map((name) => `/grpc.health.v1.Health/${name}`);

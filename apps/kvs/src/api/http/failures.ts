@@ -1,5 +1,5 @@
 import { asKvsError, CrossShardError, KvsError, type KvsErrorCode, StaleTokenError } from '@lolraft/kvs-client';
-import type { FailureBody } from '@lolraft/service-kit';
+import type { FailureBody } from '@lolraft/node';
 import { isResponseLost } from '../../machine/values/salvage.js';
 
 const STATUS: Readonly<Record<KvsErrorCode, number>> = {

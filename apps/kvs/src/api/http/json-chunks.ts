@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { StringDecoder } from 'node:string_decoder';
-import { bytesToJson } from '@lolraft/cli-kit';
+import { bytesToJson } from '@lolraft/cli';
 import { groupsOf, isLong, slicesOf } from '../response-size.js';
 
 /** The JSON of a short value. Each `Uint8Array` in it is converted by `bytesToJson`. */

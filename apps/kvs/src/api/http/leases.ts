@@ -1,7 +1,7 @@
-import { milliseconds } from '@lolraft/cli-kit';
+import { milliseconds } from '@lolraft/cli';
 import { KvsError, PAGE_KEYS } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { type HttpResponse, json } from '@lolraft/service-kit';
+import { type HttpResponse, json } from '@lolraft/node';
 import type { RouteContext } from './route-context.js';
 
 /** `POST /v1/leases?ttl=30s` */

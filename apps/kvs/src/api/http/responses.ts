@@ -1,5 +1,5 @@
 import { OverloadedError, UnavailableError } from '@lolraft/raft-core';
-import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest } from '@lolraft/node';
 import type { NodeMemory } from '../node-memory.js';
 import { CHUNK_BYTES, isLong, sizeOf, slicesOf } from '../response-size.js';
 import { type Chunks, writeChunks } from '../write-chunks.js';

@@ -1,6 +1,6 @@
-import type { Fields } from '@lolraft/cli-kit';
+import type { Fields } from '@lolraft/cli';
 import type { AccessRole } from '@lolraft/raft-core';
-import type { HttpRequest } from '@lolraft/service-kit';
+import type { HttpRequest } from '@lolraft/node';
 import type { HttpStore } from './http-store.js';
 import type { Responses } from './responses.js';
 

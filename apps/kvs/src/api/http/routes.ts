@@ -1,4 +1,4 @@
-import { Fields } from '@lolraft/cli-kit';
+import { Fields } from '@lolraft/cli';
 import {
   compareKey,
   deleteKey,
@@ -20,7 +20,7 @@ import {
   json,
   refuseAppCall,
   type Route,
-} from '@lolraft/service-kit';
+} from '@lolraft/node';
 import type { NodeMemory } from '../node-memory.js';
 import { keysOf } from '../json/keys.js';
 import { checkJsonLimits } from '../json/scan.js';

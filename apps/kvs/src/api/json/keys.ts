@@ -1,4 +1,4 @@
-import type { Fields } from '@lolraft/cli-kit';
+import type { Fields } from '@lolraft/cli';
 import { type KeyRange, rangeOf, singleKey } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 

@@ -1,4 +1,4 @@
-import { complete, type Stepwise } from '@lolraft/app-kit';
+import { complete, type Stepwise } from '@lolraft/app/parts';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 

@@ -1,4 +1,4 @@
-import type { Fields } from '@lolraft/cli-kit';
+import type { Fields } from '@lolraft/cli';
 import {
   type Compare,
   findTxnExcess,

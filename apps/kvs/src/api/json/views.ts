@@ -1,4 +1,4 @@
-import { bytesToJson } from '@lolraft/cli-kit';
+import { bytesToJson } from '@lolraft/cli';
 import type { Change, KeyValue, OperationResult, TxnResult } from '@lolraft/kvs-client';
 
 /** The JSON form of a key. @param show Converts its bytes. */

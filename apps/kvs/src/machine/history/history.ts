@@ -1,4 +1,4 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
 import { ChangeLog } from './change-log.js';
 import type { Chunk, LoggedChange } from './chunk.js';
 import { encodeDeletion } from '../tree/encode-version.js';

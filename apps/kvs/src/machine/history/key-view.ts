@@ -1,4 +1,4 @@
-import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { type Bounds, compareKeys, type Key, keyBytes, successor, toKey } from '../tree/keys.js';
 import { RevisionView } from './revision-view.js';
 import type { Store } from '../state/store.js';

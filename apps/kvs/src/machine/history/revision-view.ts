@@ -1,4 +1,4 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
 import { type Bounds, type Key, keyBytes, successor, toKey } from '../tree/keys.js';
 import type { Store } from '../state/store.js';
 import type { Version } from '../tree/version.js';

@@ -1,4 +1,4 @@
-import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
+import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app/parts';
 
 /** The approximate memory of an alias. */
 export const ALIAS_BYTES = 192;

@@ -1,6 +1,6 @@
-import { newTree, type Tree } from '@lolraft/app-kit';
+import { newTree, type Tree } from '@lolraft/app/parts';
 
-/** The deadlines of idle leases on the lease clock, in milliseconds: see `Checkpointer` of app-kit. */
+/** The deadlines of idle leases on the lease clock, in milliseconds: see `Checkpointer` of app/parts. */
 export class Checkpoints {
   readonly #deadlines: Tree<number, number>;
   #clock: number;

@@ -1,4 +1,4 @@
-import { newTree, type Tree } from '@lolraft/app-kit';
+import { newTree, type Tree } from '@lolraft/app/parts';
 import type { LeaseInfo } from '@lolraft/kvs-client';
 import { encodeDeletion } from '../tree/encode-version.js';
 import { type Bounds, keyBytes } from '../tree/keys.js';

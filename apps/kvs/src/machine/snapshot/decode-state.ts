@@ -1,4 +1,4 @@
-import { ItemSplitter, TimeSlicer } from '@lolraft/app-kit';
+import { ItemSplitter, TimeSlicer } from '@lolraft/app/parts';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { encodeWithReference } from '../tree/encode-version.js';

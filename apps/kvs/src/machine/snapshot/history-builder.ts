@@ -1,4 +1,4 @@
-import type { TimeSlicer } from '@lolraft/app-kit';
+import type { TimeSlicer } from '@lolraft/app/parts';
 import { MAX_KEY_BYTES } from '@lolraft/kvs-client';
 import type { LoggedChange } from '../history/chunk.js';
 import { setChangeNumber } from '../tree/encode-version.js';

@@ -1,4 +1,4 @@
-import { ByteReader } from '@lolraft/app-kit';
+import { ByteReader } from '@lolraft/app/parts';
 import { CorruptionError } from '@lolraft/raft-core';
 import { encodeRecord } from '../tree/encode-version.js';
 import { type Key, toKey } from '../tree/keys.js';

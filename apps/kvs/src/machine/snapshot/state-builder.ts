@@ -1,4 +1,4 @@
-import { newTree, type TimeSlicer } from '@lolraft/app-kit';
+import { newTree, type TimeSlicer } from '@lolraft/app/parts';
 import {
   MAX_GUARD_NAME_BYTES,
   MAX_GUARDS,

@@ -1,4 +1,4 @@
-import { newTree } from '@lolraft/app-kit';
+import { newTree } from '@lolraft/app/parts';
 import { compareKeys, toKey } from '../tree/keys.js';
 import { isBcrypt } from '../users/bcrypt.js';
 import type { Permission } from '../users/permissions.js';

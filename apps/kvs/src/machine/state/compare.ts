@@ -1,4 +1,4 @@
-import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { type Compare, MAX_TXN_KEYS, MAX_VALUE_BYTES, type Operation, type Relation } from '@lolraft/kvs-client';
 import { crc32c, InvalidArgumentError } from '@lolraft/raft-core';
 import { boundsOf } from '../tree/keys.js';

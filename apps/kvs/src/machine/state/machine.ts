@@ -1,4 +1,4 @@
-import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import {
   type Command,
   type Failure,

@@ -1,4 +1,4 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
 import { type KeyValue, PAGE_BYTES, PAGE_KEYS, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
 import type { ResponseKeys } from './response-keys.js';
 import { boundsOf } from '../tree/keys.js';

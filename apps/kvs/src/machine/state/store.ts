@@ -1,4 +1,4 @@
-import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
+import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app/parts';
 import { firstLeaseFrom, type Retention } from '@lolraft/kvs-client';
 import { invariant } from '@lolraft/raft-core';
 import { encodeRecord, encodeVersion } from '../tree/encode-version.js';

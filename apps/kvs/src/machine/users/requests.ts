@@ -1,4 +1,4 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
 import {
   type Command,
   decodeCommand,

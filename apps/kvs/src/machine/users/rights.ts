@@ -1,4 +1,4 @@
-import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
 import type { Command, Compare, KeyRange, Operation, Query } from '@lolraft/kvs-client';
 import { boundsOf, successor, toKey } from '../tree/keys.js';
 import type { Store } from '../state/store.js';

@@ -1,4 +1,4 @@
-import { newTree, type Tree } from '@lolraft/app-kit';
+import { newTree, type Tree } from '@lolraft/app/parts';
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { type Bounds, compareKeys } from '../tree/keys.js';
 import { type Access, KeySet, type Permission } from './permissions.js';

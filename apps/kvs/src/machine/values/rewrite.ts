@@ -1,4 +1,4 @@
-import { type Stepwise, WorkBudget } from '@lolraft/app-kit';
+import { type Stepwise, WorkBudget } from '@lolraft/app/parts';
 import type { Store } from '../state/store.js';
 import type { Version } from '../tree/version.js';
 import type { Segment } from './segment.js';

@@ -1,4 +1,4 @@
-import { TimeSlicer } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app/parts';
 import { type Checkpoint, CorruptionError, type DurableState, type StoredSnapshot } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { decodeState } from '../snapshot/decode-state.js';

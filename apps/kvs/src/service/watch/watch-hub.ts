@@ -1,4 +1,4 @@
-import type { Stepwise } from '@lolraft/app-kit';
+import type { Stepwise } from '@lolraft/app/parts';
 import { systemClock } from '@lolraft/raft-core';
 import { TimeSlicer } from '@lolraft/raft-core/internal';
 import type { LoggedChange } from '../../machine/history/chunk.js';

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
-import { type Connection, processTerminal } from '@lolraft/cli-kit';
+import { type Connection, processTerminal } from '@lolraft/cli';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
-import type { SnapshotCollector } from '@lolraft/node-kit';
+import type { SnapshotCollector } from '@lolraft/cli/serve';
 import { DeadlineExceededError } from '@lolraft/raft-core';
 import { nameGroup } from '@lolraft/sharding/client';
 

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { ItemSplitter, LENGTH_BYTES } from '@lolraft/app-kit';
-import { LocalFileError } from '@lolraft/cli-kit';
+import { ItemSplitter, LENGTH_BYTES } from '@lolraft/app/parts';
+import { LocalFileError } from '@lolraft/cli';
 import { Version } from '../../machine/tree/version.js';
 
 /** Bytes that are written or read at a time. */

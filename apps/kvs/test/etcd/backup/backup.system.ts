@@ -1,4 +1,4 @@
-import { complete, TimeSlicer } from '@lolraft/app-kit';
+import { complete, TimeSlicer } from '@lolraft/app/parts';
 import type { Command, KeyValue } from '@lolraft/kvs-client';
 import { decodeMessage, scalars } from '@lolraft/proto-kit';
 import { expect } from 'chai';

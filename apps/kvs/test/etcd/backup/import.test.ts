@@ -1,5 +1,5 @@
 import { MAX_KEY_BYTES, MAX_LEASE_TTL } from '@lolraft/kvs-client';
-import { TimeSlicer } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app/parts';
 import { CorruptionError, InvalidArgumentError } from '@lolraft/raft-core';
 import { hashSync } from 'bcryptjs';
 import { expect } from 'chai';

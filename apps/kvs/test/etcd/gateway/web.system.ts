@@ -1,4 +1,4 @@
-import { HttpServer } from '@lolraft/service-kit';
+import { HttpServer } from '@lolraft/node';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type ClientOptions, WebSocket } from 'ws';
-import { MemoryBudget } from '@lolraft/service-kit/internal';
+import { MemoryBudget } from '../../../src/api/memory/memory-budget.js';
 import type { Caller, EtcdSink, EtcdStream } from '../../../src/api/etcd/contract.js';
 import { asEtcdError } from '../../../src/api/etcd/failures.js';
 import { EtcdWebSockets } from '../../../src/api/etcd/gateway/websocket.js';

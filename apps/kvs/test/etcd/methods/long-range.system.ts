@@ -1,7 +1,7 @@
-import { complete, WorkBudget } from '@lolraft/app-kit';
+import { complete, WorkBudget } from '@lolraft/app/parts';
 import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../../src/api/grpc/status.js';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { rejects } from 'node:assert/strict';

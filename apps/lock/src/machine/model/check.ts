@@ -12,7 +12,7 @@ import {
 } from './quotas.js';
 
 /**
- * The most checkpoints that one command sets, and the most that it clears. Equals the batch size of app-kit's
+ * The most checkpoints that one command sets, and the most that it clears. Equals the batch size of the
  * `Checkpointer`.
  */
 export const MAX_CHECKPOINT_BATCH = 1_024;

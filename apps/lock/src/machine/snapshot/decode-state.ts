@@ -1,4 +1,4 @@
-import { ItemSplitter, TimeSlicer } from '@lolraft/app-kit';
+import { ItemSplitter, TimeSlicer } from '@lolraft/app/parts';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS } from './format.js';

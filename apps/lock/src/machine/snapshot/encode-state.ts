@@ -1,4 +1,4 @@
-import { itemPieces } from '@lolraft/app-kit';
+import { itemPieces } from '@lolraft/app/parts';
 import { ByteWriter } from '../codec/byte-writer.js';
 import type { Shape } from '../codec/shape.js';
 import type { RequestId, SessionId } from '../model/ids.js';

@@ -1,4 +1,4 @@
-import { PIECE_BYTES } from '@lolraft/app-kit';
+import { PIECE_BYTES } from '@lolraft/app/parts';
 import { unknownVariant } from '../codec/envelope.js';
 import { result } from '../codec/result-codec.js';
 import { hex128, list, number, optional, struct, text, union } from '../codec/shape.js';
@@ -8,7 +8,7 @@ import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { Claim } from '../state/records.js';
 
 /**
- * The snapshot format. It consists of these items, as `itemPieces` of app-kit writes them:
+ * The snapshot format. It consists of these items, as `itemPieces` of app/parts writes them:
  *
  * | item | holds |
  * |---|---|

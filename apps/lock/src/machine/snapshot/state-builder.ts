@@ -1,5 +1,5 @@
 import { CorruptionError } from '@lolraft/raft-core';
-import { ByteReader, type TimeSlicer } from '@lolraft/app-kit';
+import { ByteReader, type TimeSlicer } from '@lolraft/app/parts';
 import type { Shape } from '../codec/shape.js';
 import { isNamespace } from '../model/ids.js';
 import { isFree } from '../state/grants.js';

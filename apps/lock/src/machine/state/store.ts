@@ -1,4 +1,4 @@
-import { newTree, rank, type Tree } from '@lolraft/app-kit';
+import { newTree, rank, type Tree } from '@lolraft/app/parts';
 import { invariant } from '@lolraft/raft-core';
 import type { RequestId, SessionId } from '../model/ids.js';
 import { compareCompositeKeys, compareStrings, LAST, type CompositeKey, objectKey } from './keys.js';

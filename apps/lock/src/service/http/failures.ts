@@ -1,6 +1,6 @@
 import { kindName, lockErrorCode, lockErrorDetails, type LockErrorCode } from '@lolraft/lock-client';
 import { AppError } from '@lolraft/raft-core';
-import type { FailureBody } from '@lolraft/service-kit';
+import type { FailureBody } from '@lolraft/node';
 
 const STATUS: Readonly<Record<LockErrorCode, number>> = {
   SESSION_GONE: 410,

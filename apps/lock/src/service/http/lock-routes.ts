@@ -1,7 +1,7 @@
 import { KIND_NAMES, proto, sessionBytes, sessionHex, SESSION_BYTES } from '@lolraft/lock-client';
-import { Fields } from '@lolraft/cli-kit';
+import { Fields } from '@lolraft/cli';
 import { InvalidArgumentError, type LeaderHint, type MethodContext, type MethodRole } from '@lolraft/raft-core';
-import { handleAppCall, json } from '@lolraft/service-kit';
+import { handleAppCall, json } from '@lolraft/node';
 import { randomBytes } from 'node:crypto';
 import type { LockService } from '../lock-service.js';
 import { lockFailure } from './failures.js';

@@ -5,7 +5,7 @@ import type { LockGroup } from '../lock-group.js';
 import type { SessionCheckpoints } from './session-keeper.js';
 
 /**
- * The checkpoints of sessions in the replicated state: see `Checkpointer` of app-kit.
+ * The checkpoints of sessions in the replicated state: see `Checkpointer` of app/parts.
  *
  * Every request of a session renews it, so no checkpoint from before an acknowledged request may remain:
  *

@@ -1,4 +1,4 @@
-import { type KeeperOptions, type KeeperDeps, LeaseKeeper } from '@lolraft/app-kit';
+import { type KeeperOptions, type KeeperDeps, LeaseKeeper } from '@lolraft/app/parts';
 import type { Clock, RaftError } from '@lolraft/raft-core';
 import type { ExpireResult, ExpireSessions, LockEvent, SessionId, SessionInfo } from '../../machine/index.js';
 import { MAX_EXPIRY_BATCH } from '../../machine/index.js';

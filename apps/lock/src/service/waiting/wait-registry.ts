@@ -1,4 +1,4 @@
-import { DeadlineHeap } from '@lolraft/app-kit';
+import { DeadlineHeap } from '@lolraft/app/parts';
 import { AbortedError, type Clock, OverloadedError, type Timer } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import type { AcquireResult, LeaveResult, LockEvent, RequestId, SessionId } from '../../machine/index.js';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { commaList, EXIT, table } from '@lolraft/cli-kit';
+import { commaList, EXIT, table } from '@lolraft/cli';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../../command.js';

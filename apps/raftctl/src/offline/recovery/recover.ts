@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { lstat, mkdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { SCHEMES } from '@lolraft/cli-kit';
+import { SCHEMES } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   BUILD_VERSIONS,

@@ -1,4 +1,4 @@
-import { wholeNumber } from '@lolraft/cli-kit';
+import { wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
 import { memberId } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, wholeNumber } from '@lolraft/cli';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   type Configuration,

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type NodeResponse, survey } from '@lolraft/cli-kit';
+import { type NodeResponse, survey } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   type CallOptions,

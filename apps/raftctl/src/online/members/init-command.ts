@@ -1,4 +1,4 @@
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';

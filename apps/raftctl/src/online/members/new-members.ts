@@ -1,4 +1,4 @@
-import type { Connection } from '@lolraft/cli-kit';
+import type { Connection } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
 import { hostsOf, ShardAdmin } from '@lolraft/sharding';

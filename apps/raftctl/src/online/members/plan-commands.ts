@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { decodeText, EXIT, LocalFileError, runToExit } from '@lolraft/cli-kit';
+import { decodeText, EXIT, LocalFileError, runToExit } from '@lolraft/cli';
 import { type Configuration, goalOf, InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';

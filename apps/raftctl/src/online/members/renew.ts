@@ -1,4 +1,4 @@
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { LearnerBehindError, type NodeId, RaftError } from '@lolraft/raft-core';
 import { resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';

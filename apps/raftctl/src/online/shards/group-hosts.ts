@@ -1,4 +1,4 @@
-import type { Connection } from '@lolraft/cli-kit';
+import type { Connection } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 

@@ -1,4 +1,4 @@
-import type { Connection } from '@lolraft/cli-kit';
+import type { Connection } from '@lolraft/cli';
 import { ShardAdmin } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
 import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT } from '@lolraft/cli-kit';
+import { EXIT } from '@lolraft/cli';
 import { type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DIRECTORY, ShardClient } from '@lolraft/sharding';

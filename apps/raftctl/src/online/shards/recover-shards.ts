@@ -1,4 +1,4 @@
-import { commaList, EXIT, table } from '@lolraft/cli-kit';
+import { commaList, EXIT, table } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { describeRange, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';

@@ -1,4 +1,4 @@
-import { EXIT, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, milliseconds, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { DEFAULT_POLICY, type ShardAdmin } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';

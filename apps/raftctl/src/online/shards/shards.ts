@@ -1,4 +1,4 @@
-import { EXIT, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, table, wholeNumber } from '@lolraft/cli';
 import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import {
   describeRange,

@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
-const kit = mutantsOf('packages/health-kit/src/http');
-const health = mutantsOf('packages/health-kit/src/health');
+const kit = mutantsOf('packages/node/src/http');
+const health = mutantsOf('packages/node/src/health');
 const kvs = mutantsOf('apps/kvs/src/api/http');
 const client = mutantsOf('packages/lock-client/src/client');
 const OWN_WRITES = 'HTTP: a node shows the writes that it has acknowledged';

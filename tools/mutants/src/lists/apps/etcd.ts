@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
-const kit = mutantsOf('packages/service-kit/src');
+const kit = mutantsOf('apps/kvs/src/api');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
 const READY = 'kvs: a node does not serve the states that it passes while it catches up';

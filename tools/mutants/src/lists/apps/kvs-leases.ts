@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
-const kit = mutantsOf('packages/app-kit/src');
+const kit = mutantsOf('packages/app/src/parts');
 const EARLY = 'kvs: no key of a lease goes before the time promised to its owner';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
 const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';

@@ -1,6 +1,6 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
-const keeping = mutantsOf('packages/app-kit/src/leases');
+const keeping = mutantsOf('packages/app/src/parts/leases');
 const client = mutantsOf('packages/raft-client/src/leases');
 const EARLY = 'lock: no session ends before the time promised to its client';
 const KVS_EARLY = 'kvs: no key of a lease goes before the time promised to its owner';

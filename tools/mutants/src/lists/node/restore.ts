@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const core = mutantsOf('packages/raft-core/src');
-const kit = mutantsOf('packages/node-kit/src');
+const kit = mutantsOf('packages/cli/src');
 const machine = mutantsOf('apps/lock/src/machine');
 const kvs = mutantsOf('apps/kvs/src');
 const etcd = mutantsOf('apps/kvs/src/api/etcd/backup');

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { KVS } from '@lolraft/kvs';
 import { LOCK, type LockSettings } from '@lolraft/lock';
-import { environmentName, type NodeApp, type Settings, settingsOf } from '@lolraft/node-kit';
-import { checkSettings } from '@lolraft/node-kit/node';
+import { environmentName, type NodeApp, type Settings, settingsOf } from '@lolraft/cli/serve';
+import { checkSettings } from '@lolraft/cli/node';
 import { root } from '../../../src/workspace.js';
 
 /** An app and its deployment files. All apps use the same file names and meet the same requirements. */

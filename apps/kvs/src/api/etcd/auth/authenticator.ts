@@ -1,8 +1,8 @@
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 import { withBackpressure } from '../../large-writes.js';
-import { WorkBudget, TimeSlicer } from '@lolraft/app-kit';
+import { WorkBudget, TimeSlicer } from '@lolraft/app/parts';
 import { decodeNamedLeases } from '@lolraft/kvs-client';
-import type { AppSecurity, HttpCaller } from '@lolraft/node-kit';
+import type { AppSecurity, HttpCaller } from '@lolraft/cli/serve';
 import {
   type AccessRole,
   DEFAULT_GROUP,

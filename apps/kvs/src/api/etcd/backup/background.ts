@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Stepwise } from '@lolraft/app-kit';
+import type { Stepwise } from '@lolraft/app/parts';
 
 /** A step takes about a tenth of a millisecond. */
 const STEPS_PER_TURN = 8;

@@ -1,4 +1,4 @@
-import type { Tree } from '@lolraft/app-kit';
+import type { Tree } from '@lolraft/app/parts';
 import { encodeMessage } from '@lolraft/proto-kit';
 import type { Store } from '../../../machine/state/store.js';
 import { isBcrypt } from '../../../machine/users/bcrypt.js';

@@ -1,4 +1,4 @@
-import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { invariant } from '@lolraft/raft-core';
 import { RevisionView } from '../../../machine/history/revision-view.js';
 import type { Store } from '../../../machine/state/store.js';

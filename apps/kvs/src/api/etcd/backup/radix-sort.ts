@@ -1,4 +1,4 @@
-import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
 
 /** Each pass sorts by two bytes. */
 const RADIX = 2 ** 16;

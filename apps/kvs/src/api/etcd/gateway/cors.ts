@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
-import { HttpError, type RawHttpRequest } from '@lolraft/service-kit';
+import { HttpError, type RawHttpRequest } from '@lolraft/node';
 
 /** The methods and headers that a page from an allowed origin may use. */
 const PREFLIGHT = {

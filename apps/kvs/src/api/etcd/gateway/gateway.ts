@@ -1,15 +1,9 @@
 import type { Writable } from 'node:stream';
-import { complete, type Stepwise } from '@lolraft/app-kit';
+import { complete, type Stepwise } from '@lolraft/app/parts';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
-import {
-  type HttpResponse,
-  type HttpError,
-  type HttpRequest,
-  jsonHttpResponse,
-  type Route,
-} from '@lolraft/service-kit';
-import { ResponseBody } from '@lolraft/service-kit/internal';
+import { type HttpResponse, type HttpError, type HttpRequest, jsonHttpResponse, type Route } from '@lolraft/node';
+import { ResponseBody } from '../../http2/http-call.js';
 import { CHUNK_BYTES } from '../../response-size.js';
 import { Turns } from '../../../service/turns.js';
 import { quoteLargeNumbers } from '../../json/large-numbers.js';

@@ -1,4 +1,4 @@
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 
 /** The HTTP status for each gRPC status, as in grpc-gateway. */
 const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {

@@ -1,4 +1,4 @@
-import { complete, type Stepwise } from '@lolraft/app-kit';
+import { complete, type Stepwise } from '@lolraft/app/parts';
 import { plainBytes } from '@lolraft/proto-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Int64, shapes } from '../wire.js';

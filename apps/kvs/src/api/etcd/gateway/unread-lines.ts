@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from '@lolraft/service-kit/internal';
+import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from '../../http2/timeouts.js';
 import type { Call } from '../../call.js';
 import type { NodeMemory, Reservation } from '../../node-memory.js';
 

@@ -1,16 +1,15 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import { HttpError } from '@lolraft/service-kit';
+import { HttpError } from '@lolraft/node';
 import { type WebSocket, WebSocketServer } from 'ws';
 import {
   CHECK_INTERVAL_MS,
   KEEP_ALIVE_MS,
-  MemoryAccount,
-  type MemoryBudget,
-  Peer,
   REQUEST_TIMEOUT_CHECKS,
   RESPONSE_TIMEOUT_CHECKS,
-} from '@lolraft/service-kit/internal';
+} from '../../http2/timeouts.js';
+import { MemoryAccount, type MemoryBudget } from '../../memory/memory-budget.js';
+import { Peer } from '../../grpc/caller.js';
 import type { Caller, EtcdStream } from '../contract.js';
 import { etcdError } from '../errors.js';
 import { bearer, MAX_STREAM_REQUEST, pathsOf, streamRequests } from './gateway.js';

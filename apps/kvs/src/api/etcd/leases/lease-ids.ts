@@ -1,4 +1,4 @@
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 import type { LocalStore } from '../../../service/local-store.js';
 import { FIRST_ALIASED_ID, leaseIdOf } from '../../../machine/leases/lease-aliases.js';
 import type { Store } from '../../../machine/state/store.js';

@@ -1,8 +1,8 @@
-import { AnyClientTransport } from '@lolraft/cli-kit';
+import { AnyClientTransport } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type NodeId, UnavailableError } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-kit';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 import type { EtcdCall } from '../contract.js';
 import { EtcdError } from '../errors.js';
 

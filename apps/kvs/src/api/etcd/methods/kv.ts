@@ -1,6 +1,6 @@
 import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 import type { Call } from '../../call.js';
 import type { ChangeOptions, LocalStore } from '../../../service/local-store.js';
 import { writes } from '../../../machine/state/check.js';

@@ -1,6 +1,6 @@
 import { prefixEnd, type TxnRequest } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
-import { GrpcStatus } from '@lolraft/service-kit/internal';
+import { GrpcStatus } from '../../grpc/status.js';
 import { boundsOf } from '../../../machine/tree/keys.js';
 import type { Call } from '../../call.js';
 import type { WatchFilter } from '../../../service/watch/watch-sink.js';

@@ -1,6 +1,7 @@
 import { encodeMessage } from '@lolraft/proto-kit';
-import { type HttpResponse, jsonHttpResponse } from '@lolraft/service-kit';
-import { GrpcStatus, type LongMessage } from '@lolraft/service-kit/internal';
+import { type HttpResponse, jsonHttpResponse } from '@lolraft/node';
+import { GrpcStatus } from '../../grpc/status.js';
+import type { LongMessage } from '../../grpc/contract.js';
 import type { Call } from '../../call.js';
 import type { NodeMemory, Reservation } from '../../node-memory.js';
 import { isLong, sizeOf } from '../../response-size.js';

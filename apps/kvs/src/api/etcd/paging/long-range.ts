@@ -1,4 +1,4 @@
-import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { PAGE_BYTES } from '@lolraft/kvs-client';
 import { responseBytes, toKeyValue, viewOf } from '../../../machine/state/key-value.js';
 import { type Batches, KeyView, type Segment } from '../../../machine/history/key-view.js';

@@ -1,6 +1,6 @@
 import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import { InternalError } from '@lolraft/raft-core';
-import type { LongMessage } from '@lolraft/service-kit/internal';
+import type { LongMessage } from '../../grpc/contract.js';
 import type { Reservation } from '../../node-memory.js';
 import { groupsOf, isLong, slicesOf } from '../../response-size.js';
 import { writeVarint } from '../../../machine/tree/bytes.js';

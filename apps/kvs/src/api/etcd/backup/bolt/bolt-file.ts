@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { TimeSlicer } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app/parts';
 import { damaged } from './damage.js';
 import { HEAD_BYTES, hasMagic, META_PAGE_BYTES, readMeta, readNumber, type StoredMeta } from './format.js';
 import { childrenOf, entriesOf, isBranch, type LeafEntry, overflowOf } from './read-page.js';

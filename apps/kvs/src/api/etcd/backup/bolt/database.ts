@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import { runInBackground } from '../background.js';
 import { HEAD_BYTES, IS_BUCKET, PAGE_BYTES, PageKind, writeHeader, writeMeta, writeNumber } from './format.js';
 import type { BoltEntry } from './page-builder.js';

@@ -1,6 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { LocalFileError } from '@lolraft/cli-kit';
-import type { ImportedBackup } from '@lolraft/node-kit';
+import { LocalFileError } from '@lolraft/cli';
+import type { ImportedBackup } from '@lolraft/cli/serve';
 import { encodeState } from '../../../../machine/snapshot/encode-state.js';
 import { BoltFile } from '../bolt/bolt-file.js';
 import { importStore } from './import-store.js';

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import { newTree, type Tree } from '@lolraft/app-kit';
+import { newTree, type Tree } from '@lolraft/app/parts';
 import { compareKeys, toKey } from '../../../../machine/tree/keys.js';
 import { bcryptCostOf, isBcrypt, MAX_BCRYPT_COST } from '../../../../machine/users/bcrypt.js';
 import type { Permission } from '../../../../machine/users/permissions.js';

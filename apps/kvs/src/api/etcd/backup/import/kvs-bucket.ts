@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { newTree, type Tree } from '@lolraft/app-kit';
+import { newTree, type Tree } from '@lolraft/app/parts';
 import type { Retention } from '@lolraft/kvs-client';
 import { compareKeys } from '../../../../machine/tree/keys.js';
 import type { Store } from '../../../../machine/state/store.js';

@@ -1,0 +1,137 @@
+import type {
+  AccessRole,
+  GroupId,
+  GroupOptions,
+  MaybePromise,
+  MountedService,
+  RaftError,
+  RaftHost,
+  StoredState,
+} from '@lolraft/raft-core';
+import type { StatusSource } from '@lolraft/raft-core/internal';
+import type { MetricSource } from '@lolraft/raft-metrics';
+import type { ClientMemory } from '@lolraft/transport-kit';
+import type { TlsOptions } from '@lolraft/transport-kit';
+import type { Barrier, Check, HttpResponse, HttpRequest, Placement, Route } from '@lolraft/node';
+import type { AppBackup } from '../backup/app-backup.js';
+import type { RawSettings } from '../settings/raw-settings.js';
+import type { HttpCaller } from '../http/http-access.js';
+import type { Setting, SettingAlias, Settings } from '../settings/settings.js';
+
+/** An app that a node can run: its settings, and the components that it builds from them. */
+export interface NodeApp<Own extends object = object> {
+  /** Name of the command, such as `kvs`. It is also the default name of a cluster. */
+  readonly name: string;
+  /** Prefix of its environment variables, such as `KVS`. */
+  readonly variables: string;
+  /** Text for the help of `serve`, such as `a replicated key-value server`. */
+  readonly what: string;
+  /** Settings of this app, in addition to those of every app. */
+  readonly settings: readonly Setting<keyof Own & string>[];
+  /** Other flags for settings: of this app, or of every app. */
+  readonly aliases?: readonly SettingAlias<keyof (Settings & Own) & string>[];
+  /**
+   * Checks the app's own settings, and fills in defaults.
+   * @throws {InvalidArgumentError} that names the setting.
+   */
+  check(raw: RawSettings): Own;
+  /**
+   * For an app that places groups on running nodes (see `Composition.placedGroup`): the group that records the
+   * placement of all others. The initial members run it, and joining nodes query it. Undefined if the settings list a
+   * node's groups.
+   */
+  directory?(own: Own): string | undefined;
+  /** How backups hold the state. Without it, `--restore` takes the state as it is. */
+  readonly backup?: AppBackup;
+  /**
+   * Makes the app's parts of this node, without starting them. Import the app's code here, so that commands that run no
+   * node do not load it.
+   */
+  compose(settings: Settings & Own): MaybePromise<Composition>;
+}
+
+/** The app's parts of one node. */
+export interface Composition {
+  /** The app of a group. */
+  group(id: GroupId): Pick<GroupOptions, 'app'>;
+  /**
+   * For an app that places groups on running nodes: the options of a group that is found in storage. The node starts
+   * only with those groups, and keeps running without any. The app bootstraps the first ones in `attach`.
+   */
+  placedGroup?(id: GroupId): GroupOptions;
+  /**
+   * Checks that these settings fit the data directory, before any group starts.
+   * @throws {InvalidArgumentError} that names the setting.
+   */
+  checkStored?(stored: StoredState): void;
+  /** Resolves if the app cannot continue without a restart. The node then ends, as if all groups had failed. */
+  readonly failed?: Promise<RaftError>;
+  /** Size of the largest command in bytes. */
+  readonly maxEntryBytes?: number;
+  /** Whether the app issues writes itself, even on followers. */
+  readonly isWriter?: boolean;
+  /** Whether a node that forwards a write acknowledges it only when it has applied it too. Default: no. */
+  readonly readYourWrites?: boolean;
+  /** A budget that the requests and responses of the node's clients count against. Default: none. */
+  readonly clientMemory?: ClientMemory;
+  /** A query that the app can always answer, at no cost. */
+  readonly barrier: Barrier;
+  /** Services for clients of the app, in addition to the one of every node. Called before clients can connect. */
+  services?(host: RaftHost): readonly MountedService[];
+  /**
+   * Metrics of the app. `/metrics` and the service `lol.metrics.v1.Metrics` show them after those of the node. Called
+   * once, after `services`.
+   */
+  metrics?(): readonly MetricSource[];
+  /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
+  readonly notes?: readonly Check[];
+  /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
+  placement?(): Placement;
+  /**
+   * With `placedGroup`: what the status page shows. Default: the members of the groups that the node runs.
+   * @param showsKeys False if the node restricts who may read data. The page is exempt from that restriction.
+   */
+  statusSource?(showsKeys: boolean): StatusSource;
+  /**
+   * Called once the node has started.
+   * @param http Undefined if the node serves nothing over HTTP.
+   * @param security For other servers that the app runs.
+   * @returns a function that is called before the node stops, while it still serves requests.
+   * @throws to abort the node's start.
+   */
+  attach?(host: RaftHost, http: AppHttp | undefined, security: AppSecurity): MaybePromise<() => MaybePromise<void>>;
+}
+
+/** The node's certificates and access policy, for an app's own servers. */
+export interface AppSecurity {
+  /** Whether an access policy is set. */
+  readonly hasPolicy: () => boolean;
+  /**
+   * Checks that the caller has this role.
+   * @returns the caller's name, such as `token ci`; undefined if there is no policy.
+   * @throws {UnauthenticatedError | PermissionDeniedError}
+   */
+  authorize(role: AccessRole, caller: HttpCaller): string | undefined;
+  /** Undefined if the node uses no TLS. */
+  readonly tls: TlsOptions | undefined;
+  /** Registers a callback for reloaded certificates. */
+  onTls(renew: (tls: TlsOptions) => void): void;
+  /** Logs a warning for the operator. */
+  warn(text: string): void;
+}
+
+/** Lets an app extend the HTTP server of its node. */
+export interface AppHttp {
+  /** Serves these routes on the same port as health and metrics. */
+  mount(routes: readonly Route[]): void;
+  /** Checks that the caller has this role. Else it throws an `UNAUTHENTICATED` or `PERMISSION_DENIED` error. */
+  authorize(role: AccessRole, caller: HttpCaller): void;
+  /**
+   * Forwards the request to another node, with the caller's credentials. Returns undefined if the request has already
+   * been forwarded, or the caller is identified only by a certificate, which this node cannot present.
+   * @param url The other node's HTTP address.
+   * @throws {UnavailableError} if that node does not respond; with outcome `unknown` if it may have received the
+   * request.
+   */
+  passOn?(url: string, request: HttpRequest): Promise<HttpResponse> | undefined;
+}

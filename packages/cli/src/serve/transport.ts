@@ -1,0 +1,58 @@
+import { isGrpcAddress } from '../client/client-transport.js';
+import { AbortedError, InvalidArgumentError, type Transport } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
+import type { ClientMemory } from '@lolraft/transport-kit';
+import { WsTransport } from '@lolraft/transport-ws';
+import { connectionLimits } from './descriptors.js';
+import type { ReloadableTransport, Secrets } from './security.js';
+import type { Settings } from '../settings/settings.js';
+
+/**
+ * Creates the WebSocket or gRPC transport, according to the addresses in the settings.
+ * @throws {InvalidArgumentError} if the addresses mix the two.
+ */
+export async function openTransport(
+  { listen, advertise, members, join = [] }: Settings,
+  { tls, access }: Secrets,
+  onWarning: (warning: string) => void,
+  clientMemory?: ClientMemory,
+): Promise<ReloadableTransport> {
+  const options = {
+    listen,
+    ...(advertise === undefined ? undefined : { advertise }),
+    ...(tls === undefined ? undefined : { tls }),
+    ...(access === undefined ? undefined : { access }),
+    ...(clientMemory === undefined ? undefined : { clientMemory }),
+    onWarning,
+    limits: connectionLimits().transport,
+  };
+  const addresses = [...members.map(({ address }) => address), ...join];
+  if (advertise !== undefined) addresses.push(advertise);
+  const overGrpc = addresses.filter(isGrpcAddress);
+  if (overGrpc.length === 0) return new WsTransport(options);
+  if (overGrpc.length < addresses.length)
+    throw new InvalidArgumentError(
+      `the nodes of a cluster speak WebSockets or gRPC, not both: ${addresses.join(', ')}`,
+    );
+  const { GrpcTransport } = await import('@lolraft/transport-grpc');
+  return new GrpcTransport(options);
+}
+
+/** Lets `signal` abort the transport's start, which may wait long for DNS. The start then throws `AbortedError`. */
+export function abortStartOn<T extends Transport>(signal: AbortSignal, transport: T): T {
+  const start = transport.start.bind(transport);
+  // The host closes the transport too, and reports a failure of that.
+  const close = (): void => void transport.close().catch(() => undefined);
+  return Object.assign(transport, {
+    start: async (...args: Parameters<Transport['start']>): Promise<void> => {
+      const stopListening = onAbort(signal, close);
+      try {
+        await start(...args);
+      } catch (error) {
+        throw signal.aborted ? new AbortedError('not_applied', signal.reason) : error;
+      } finally {
+        stopListening();
+      }
+    },
+  });
+}

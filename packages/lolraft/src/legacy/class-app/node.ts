@@ -1,0 +1,56 @@
+import type { RaftNode } from '@lolraft/raft-core';
+import type { NodeHealth } from '../../node/monitoring.js';
+import { logOf, type NodeOptions } from '../../node/options.js';
+import { startNode, type RunningNode } from '../../node/start-node.js';
+import { AppClient } from './client.js';
+import { hosted } from './hosted.js';
+import type { App } from './types.js';
+
+export interface StartOptions<A extends App> extends NodeOptions {
+  readonly app: A;
+}
+
+/** A running node of a class app, and a client of its cluster. You can call any node. */
+export class AppNode<A extends App> extends AppClient<A> {
+  /** The underlying Raft node, for its status, events and members. */
+  readonly raft: RaftNode<unknown, unknown>;
+
+  readonly #node: RunningNode<unknown, unknown>;
+
+  constructor(node: RunningNode<unknown, unknown>, log: (line: string) => void) {
+    super(node.client, log);
+    this.raft = node.raft;
+    this.#node = node;
+  }
+
+  get id(): string {
+    return this.raft.id;
+  }
+
+  /** The URL of health and metrics, such as `http://127.0.0.1:9464`; undefined without the option `http`. */
+  get httpUrl(): string | undefined {
+    return this.#node.httpUrl;
+  }
+
+  /** The current results of `/livez` and `/readyz`. */
+  health(): NodeHealth {
+    return this.#node.health();
+  }
+
+  /** The metrics of this node, in the text format of Prometheus. */
+  metrics(): string {
+    return this.#node.metrics();
+  }
+
+  /** Hands leadership to another node if this one leads, and stops this node. */
+  override close(): Promise<void> {
+    return this.#node.close();
+  }
+}
+
+/** `start` for a class app. */
+export async function startClassApp<A extends App>(options: StartOptions<A>): Promise<AppNode<A>> {
+  const log = logOf(options);
+  const app = hosted(options.app, log);
+  return new AppNode(await startNode(app, options, app), log);
+}

@@ -1,0 +1,132 @@
+import type { HostEvents, Member } from '@lolraft/raft-core';
+import type { LineLevel } from './log.js';
+
+/** The log line for one host event. `fields` lists all its fields, and is part of the documented format. */
+export interface HostLine<K extends keyof HostEvents = keyof HostEvents> {
+  readonly event: K;
+  readonly level: LineLevel;
+  readonly message: string;
+  readonly fields: readonly string[];
+  /** Extracts the fields. Returns undefined if this line does not apply to the event. */
+  read(event: HostEvents[K]): Readonly<Record<string, unknown>> | undefined;
+}
+
+/** Defines a line, type-checked against its event. */
+function line<K extends keyof HostEvents>(
+  event: K,
+  level: HostLine['level'],
+  message: string,
+  fields: readonly string[],
+  read: HostLine<K>['read'],
+): HostLine<K> {
+  return { event, level, message, fields, read };
+}
+
+const idsOf = (members: readonly Member[]): string[] => members.map(({ id }) => id);
+
+/** All lines that come from events of a host. */
+export const HOST_LINES = [
+  line('state', 'info', 'role', ['group', 'role', 'term', 'leader'], (event) => ({ ...event })),
+  line(
+    'configuration',
+    'info',
+    'configuration',
+    ['group', 'index', 'voters', 'learners', 'from'],
+    ({ group, index, configuration: { voters, outgoing, learners } }) => ({
+      group,
+      index,
+      voters: idsOf(voters),
+      learners: idsOf(learners),
+      ...(outgoing.length > 0 ? { from: idsOf(outgoing) } : undefined),
+    }),
+  ),
+  line('peerUp', 'info', 'peer up', ['peer'], (event) => ({ ...event })),
+  line('peerDown', 'warn', 'peer down', ['peer', 'reason'], (event) => ({ ...event })),
+  line(
+    'memberFound',
+    'warn',
+    'a member is not at the address that the configuration has, and was found at this one',
+    ['member', 'address'],
+    ({ node, address }) => ({ member: node, address }),
+  ),
+  line('messagesDropped', 'debug', 'messages dropped', ['peer', 'messages'], (event) => ({ ...event })),
+  line(
+    'latecomer',
+    'warn',
+    'this data directory is new to a cluster that already exists: it waits for a leader. If this node has lost ' +
+      'its disk, run "raftctl renew" for it. If you are restoring a backup, see docs/runbooks/backup-and-restore.md',
+    ['group', 'peer'],
+    (event) => ({ ...event }),
+  ),
+  line(
+    'bootstrapBlocked',
+    'error',
+    'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
+      'directory, which has no data, start it with --join, and run "raftctl add", or "raftctl renew" if it is a ' +
+      'member that lost its disk. For a new cluster, give all members ' +
+      'empty directories and the same name, token, members, bootstrap and backup to restore',
+    ['group', 'peer'],
+    (event) => ({ ...event }),
+  ),
+  line('peerFault', 'error', 'a peer broke the protocol', ['group', 'peer', 'why'], (event) => ({ ...event })),
+  line('diskSlow', 'warn', 'slow disk', ['milliseconds'], ({ milliseconds }) => ({
+    milliseconds: Math.round(milliseconds),
+  })),
+  line('diskFull', 'error', 'the reserve of disk space is reached: writes are refused', [], ({ full }) =>
+    full ? {} : undefined,
+  ),
+  line('diskFull', 'info', 'the disk has free space again', [], ({ full }) => (full ? undefined : {})),
+  line('snapshotTaken', 'info', 'snapshot taken', ['group', 'index', 'size', 'milliseconds'], (event) => ({
+    ...event,
+    milliseconds: Math.round(event.milliseconds),
+  })),
+  line('snapshotProgress', 'debug', 'snapshot on its way', ['group', 'from', 'index', 'received', 'size'], (event) => ({
+    ...event,
+  })),
+  line('snapshotServed', 'debug', 'snapshot served', ['group', 'peer', 'bytes'], (event) => ({ ...event })),
+  line('snapshotInstalled', 'info', 'snapshot installed', ['group', 'index', 'size'], ({ group, index, size }) => ({
+    group,
+    index,
+    size,
+  })),
+  line(
+    'snapshotFailed',
+    'warn',
+    'a snapshot failed, and is tried again if needed',
+    ['group', 'what', 'err'],
+    ({ group, what, error }) => ({ group, what, err: error }),
+  ),
+  line('diverged', 'error', 'replicas differ', ['group', 'index', 'repairing', 'why'], ({ message, ...event }) => ({
+    ...event,
+    why: message,
+  })),
+  line('repaired', 'info', 'the replica agrees with the majority again', ['group', 'index'], ({ group, index }) => ({
+    group,
+    index,
+  })),
+  line(
+    'digestFailed',
+    'warn',
+    'the state cannot be compared',
+    ['group', 'index', 'err'],
+    ({ group, index, error }) => ({
+      group,
+      index,
+      err: error,
+    }),
+  ),
+  line('groupChanged', 'info', 'group', ['group', 'change'], (event) => ({ ...event })),
+  line(
+    'groupMissing',
+    'warn',
+    'a peer considers this node a member of a group that does not run here',
+    ['group', 'peer', 'state'],
+    (event) => ({ ...event }),
+  ),
+  line('stopped', 'info', 'this node was removed from the group', ['group', 'code'], ({ group, error }) =>
+    error.code === 'REMOVED' ? { group, code: error.code } : undefined,
+  ),
+  line('stopped', 'fatal', 'the group has stopped on this node', ['group', 'code', 'err'], ({ group, error }) =>
+    error.code === 'REMOVED' ? undefined : { group, code: error.code, err: error },
+  ),
+] as const;

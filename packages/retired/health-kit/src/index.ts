@@ -1,0 +1,2 @@
+/** @deprecated Import `@lolraft/node`. */
+export * from '@lolraft/node';

@@ -1,0 +1,2 @@
+/** @deprecated Import `@lolraft/cli/backup`. */
+export * from '@lolraft/cli/backup';

@@ -1,0 +1,2 @@
+/** @deprecated Import `@lolraft/cli/node`. */
+export * from '@lolraft/cli/node';
