@@ -1,6 +1,6 @@
 // Starts a node.
 export { start } from './start.js';
-export type { NodeHealth } from './node/monitoring.js';
+export type { NodeHealth } from './node/start-host.js';
 export type { NodeOptions } from './node/options.js';
 export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js';
 

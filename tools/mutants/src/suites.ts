@@ -113,7 +113,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
-  'packages/node': [{ project: 'packages/node', only: /^(http|health)\b/ }],
+  'packages/node': [
+    { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
+    { project: 'packages/node', only: /^(http|health)\b/ },
+  ],
   'packages/cli': [
     { project: 'packages/cli', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/disks\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },

@@ -1,4 +1,12 @@
-import { changeSnapshot, openResource, RESTORE_GAP, type RestoreSource } from '@lolraft/raft-core';
+import {
+  changeSnapshot,
+  openResource,
+  RESTORE_GAP,
+  type RestoreSource,
+  DEFAULT_GROUP,
+  type StoredState,
+} from '@lolraft/raft-core';
+import { parseStoredGroupName } from '@lolraft/raft-core/internal';
 import type { Settings } from '../settings/settings.js';
 import type { AppBackup } from './app-backup.js';
 import { asSnapshot, importFile } from './import-file.js';
@@ -46,16 +54,14 @@ async function* stateIn(file: string): AsyncGenerator<Uint8Array, void, undefine
   }
 }
 
-/**
- * A warning if the node does not use the backup that it was given.
- * @param lastIndex of the log in the data directory, before the start.
- */
+/** A warning if the node does not use the backup that it was given. */
 export function ignoredRestore(
   { restore: file, restoreIndex = RESTORE_GAP, join }: Pick<Settings, 'restore' | 'restoreIndex' | 'join'>,
-  lastIndex: number,
+  { groups }: StoredState,
 ): string | undefined {
   if (file === undefined) return undefined;
   if (join !== undefined) return `${file} is not used: a node that joins gets its state from the leader`;
+  const lastIndex = groups.find(({ group }) => parseStoredGroupName(group).group === DEFAULT_GROUP)?.lastIndex ?? 0;
   // The node restores the file now, or waits for the leader's state.
   if (lastIndex === 0) return undefined;
   if (lastIndex < Math.min(restoreIndex, RESTORE_GAP))

@@ -1,16 +1,7 @@
-import {
-  type ClusterOption,
-  DEFAULT_GROUP,
-  IdentityMismatchError,
-  type RestoreSource,
-  type StoredState,
-} from '@lolraft/raft-core';
+import { type ClusterOption, DEFAULT_GROUP, IdentityMismatchError, type StoredState } from '@lolraft/raft-core';
 import type { Settings } from '../settings/settings.js';
 
-type RestoreSettings = Pick<
-  Settings,
-  'restore' | 'join' | 'initial' | 'members' | 'dataDir' | 'bootstrap' | 'clusterId'
->;
+type RestoreSettings = Pick<Settings, 'restore' | 'join' | 'initial' | 'dataDir' | 'bootstrap'>;
 
 /** Whether the node bootstraps from the backup by itself, if its data directory is empty. */
 function restoresAutomatically({ restore, join, initial, bootstrap }: RestoreSettings): boolean {
@@ -33,33 +24,13 @@ export function refuseStartWithoutBackup(settings: RestoreSettings, { groups }: 
 }
 
 /**
- * Prepares the restore of an app that places its groups, and so creates them only after its host has started.
- * @returns Whether the host must start with the first group. The cluster id then depends on the backup, as it does
- * without shards, so members with different backups never form one cluster.
- * @throws {RaftError | LocalFileError} if the backup cannot be read. The data directory is not bound yet.
- */
-export async function preparePlacedRestore(
-  settings: RestoreSettings,
-  { groups, removed = [] }: StoredState,
-  restore: RestoreSource,
-): Promise<boolean> {
-  if (!restoresAutomatically(settings) || groups.length + removed.length > 0) return false;
-  if (settings.members.length > 1) return true;
-  // A sole member creates its groups later, so that it can first listen for a service that exists.
-  const chunks = restore()[Symbol.asyncIterator]();
-  while ((await chunks.next()).done !== true);
-  return false;
-}
-
-/**
  * The cluster of a node with placed groups, if the settings cannot confirm it. The id of a restored cluster depends on
  * the backup, which is not read again, and only the first group shows that there was one.
  */
 export function clusterOfPlacedRestore(
-  { restore, join, clusterId }: RestoreSettings,
+  { restore }: RestoreSettings,
   { identity, groups, removed = [] }: StoredState,
 ): ClusterOption | undefined {
-  if (join !== undefined || clusterId !== undefined) return undefined;
   if (identity === undefined || groups.length + removed.length === 0) return undefined;
   return restore !== undefined || removed.includes(DEFAULT_GROUP) ? { id: identity.cluster } : undefined;
 }

@@ -1,18 +1,7 @@
-import type {
-  AccessRole,
-  GroupId,
-  GroupOptions,
-  MaybePromise,
-  MountedService,
-  RaftError,
-  RaftHost,
-  StoredState,
-} from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-core/internal';
-import type { MetricSource } from '@lolraft/raft-metrics';
-import type { ClientMemory } from '@lolraft/transport-kit';
-import type { TlsOptions } from '@lolraft/transport-kit';
-import type { Barrier, Check, HttpResponse, HttpRequest, Placement, Route } from '@lolraft/node';
+import type { HttpRequest, HttpResponse, Route } from '@lolraft/node';
+import type { AppParts } from '@lolraft/node/internal';
+import type { AccessRole, MaybePromise, RaftError, RaftHost } from '@lolraft/raft-core';
+import type { ClientMemory, TlsOptions } from '@lolraft/transport-kit';
 import type { AppBackup } from '../backup/app-backup.js';
 import type { RawSettings } from '../settings/raw-settings.js';
 import type { HttpCaller } from '../http/http-access.js';
@@ -51,19 +40,7 @@ export interface NodeApp<Own extends object = object> {
 }
 
 /** The app's parts of one node. */
-export interface Composition {
-  /** The app of a group. */
-  group(id: GroupId): Pick<GroupOptions, 'app'>;
-  /**
-   * For an app that places groups on running nodes: the options of a group that is found in storage. The node starts
-   * only with those groups, and keeps running without any. The app bootstraps the first ones in `attach`.
-   */
-  placedGroup?(id: GroupId): GroupOptions;
-  /**
-   * Checks that these settings fit the data directory, before any group starts.
-   * @throws {InvalidArgumentError} that names the setting.
-   */
-  checkStored?(stored: StoredState): void;
+export interface Composition extends AppParts {
   /** Resolves if the app cannot continue without a restart. The node then ends, as if all groups had failed. */
   readonly failed?: Promise<RaftError>;
   /** Size of the largest command in bytes. */
@@ -74,24 +51,6 @@ export interface Composition {
   readonly readYourWrites?: boolean;
   /** A budget that the requests and responses of the node's clients count against. Default: none. */
   readonly clientMemory?: ClientMemory;
-  /** A query that the app can always answer, at no cost. */
-  readonly barrier: Barrier;
-  /** Services for clients of the app, in addition to the one of every node. Called before clients can connect. */
-  services?(host: RaftHost): readonly MountedService[];
-  /**
-   * Metrics of the app. `/metrics` and the service `lol.metrics.v1.Metrics` show them after those of the node. Called
-   * once, after `services`.
-   */
-  metrics?(): readonly MetricSource[];
-  /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
-  readonly notes?: readonly Check[];
-  /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
-  placement?(): Placement;
-  /**
-   * With `placedGroup`: what the status page shows. Default: the members of the groups that the node runs.
-   * @param showsKeys False if the node restricts who may read data. The page is exempt from that restriction.
-   */
-  statusSource?(showsKeys: boolean): StatusSource;
   /**
    * Called once the node has started.
    * @param http Undefined if the node serves nothing over HTTP.

@@ -79,19 +79,6 @@ export interface ReloadCallbacks {
   readonly access: readonly ((policy: AccessPolicy) => void)[];
 }
 
-/** The current problems with the watched certificate and access files. */
-export class FileProblems {
-  #problems: readonly string[] = [];
-
-  get text(): string | undefined {
-    return this.#problems.length === 0 ? undefined : this.#problems.join('; ');
-  }
-
-  set(problems: readonly string[]): void {
-    this.#problems = problems;
-  }
-}
-
 export interface SecretsWatcher {
   close(): Promise<void>;
 }
@@ -105,7 +92,7 @@ export function watchSecrets(
   settings: Settings,
   { access: first }: Secrets,
   reloads: ReloadCallbacks,
-  problems: FileProblems,
+  onProblem: (problem: string | undefined) => void,
   log: Logger,
 ): SecretsWatcher | undefined {
   const files = [settings.tlsCert, settings.tlsKey, settings.tlsCa, settings.accessFile].filter(
@@ -138,7 +125,7 @@ export function watchSecrets(
     () => {
       // Reload independently, so that an invalid certificate cannot keep a revoked token valid.
       const found = [problemOf(reloadAccess), problemOf(reloadTls)].filter((problem) => problem !== undefined);
-      problems.set(found);
+      onProblem(found.length === 0 ? undefined : found.join('; '));
       if (found.length > 0) return Promise.reject(new InvalidArgumentError(found.join('; ')));
       log.info({ files }, 'certificates and access file read anew');
       return Promise.resolve();

@@ -7,16 +7,27 @@ import { connectionLimits } from './descriptors.js';
 import type { ReloadableTransport, Secrets } from './security.js';
 import type { Settings } from '../settings/settings.js';
 
-/**
- * Creates the WebSocket or gRPC transport, according to the addresses in the settings.
- * @throws {InvalidArgumentError} if the addresses mix the two.
- */
+/** @throws {InvalidArgumentError} if the addresses mix WebSockets and gRPC. */
+export function usesGrpc({ advertise, members, join = [] }: Settings): boolean {
+  const addresses = [...members.map(({ address }) => address), ...join];
+  if (advertise !== undefined) addresses.push(advertise);
+  const overGrpc = addresses.filter(isGrpcAddress);
+  if (overGrpc.length === 0) return false;
+  if (overGrpc.length < addresses.length)
+    throw new InvalidArgumentError(
+      `the nodes of a cluster speak WebSockets or gRPC, not both: ${addresses.join(', ')}`,
+    );
+  return true;
+}
+
+/** Creates the WebSocket or gRPC transport, according to the addresses in the settings. */
 export async function openTransport(
-  { listen, advertise, members, join = [] }: Settings,
+  settings: Settings,
   { tls, access }: Secrets,
   onWarning: (warning: string) => void,
   clientMemory?: ClientMemory,
 ): Promise<ReloadableTransport> {
+  const { listen, advertise } = settings;
   const options = {
     listen,
     ...(advertise === undefined ? undefined : { advertise }),
@@ -26,14 +37,7 @@ export async function openTransport(
     onWarning,
     limits: connectionLimits().transport,
   };
-  const addresses = [...members.map(({ address }) => address), ...join];
-  if (advertise !== undefined) addresses.push(advertise);
-  const overGrpc = addresses.filter(isGrpcAddress);
-  if (overGrpc.length === 0) return new WsTransport(options);
-  if (overGrpc.length < addresses.length)
-    throw new InvalidArgumentError(
-      `the nodes of a cluster speak WebSockets or gRPC, not both: ${addresses.join(', ')}`,
-    );
+  if (!usesGrpc(settings)) return new WsTransport(options);
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
   return new GrpcTransport(options);
 }

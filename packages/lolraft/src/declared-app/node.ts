@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
 import { DEFAULT_GROUP, type RaftNode } from '@lolraft/raft-core';
-import type { NodeHealth } from '../node/monitoring.js';
+import type { NodeHealth } from '../node/start-host.js';
 import { idOf } from '../node/network.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
@@ -85,7 +85,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       await app.close();
       if (isTemporary) await rm(folder, { recursive: true, force: true });
     },
-    wantsSnapshotOnClose: () => node.raft.status().appliedIndex > 0,
+    wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0,
     metrics: appMetrics(() => app.localStatus()),
     notes: appNotes(() => app.localStatus()),
   });

@@ -1,31 +1,16 @@
+import { type ClusterRule, type Membership, type Peer, probePeers } from '@lolraft/node/internal';
 import {
   clusterIdOf,
   IdentityMismatchError,
   InvalidArgumentError,
-  RaftError,
-  type CallOptions,
-  type ClusterOption,
   type MemberOption,
   type StoredState,
 } from '@lolraft/raft-core';
 import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
-import { fetchClusterName, fetchStatus, type PeerCluster } from '../cluster-check.js';
+import { checkFolderName } from './folder-name.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
-
-/** How long a peer has to report its cluster. */
-const PROBE_TIMEOUT_MS = 1_000;
-
-/** The cluster that a node starts in. */
-export interface Membership {
-  readonly cluster: ClusterOption;
-  readonly initial: 'new' | 'existing';
-  readonly members: readonly MemberOption[];
-}
-
-interface Peer extends PeerCluster {
-  readonly hasBootstrapped: boolean;
-}
+import type { Stores } from './stores.js';
 
 /** Whether no leader has written to this storage. It may hold a restored backup, which binds no member to a store. */
 function isEmpty({ groups }: StoredState): boolean {
@@ -44,17 +29,23 @@ function hasBootstrapped(peers: readonly Peer[], id: string): boolean {
  * and its first members. So if `members` has grown since, the options describe a second, empty cluster. The core does
  * not bootstrap that one; this class joins the first one instead, or says what to do.
  */
-export class ClusterIdentity {
+export class ClusterIdentity implements ClusterRule {
+  readonly name: string;
+  readonly members: readonly MemberOption[];
+  readonly #group: string;
   readonly #options: NodeOptions;
   readonly #network: Network;
-  readonly #storageName: string;
+  readonly #stores: Stores;
   /** The cluster id derived from the options. */
   readonly #ownId: string;
 
-  constructor(options: NodeOptions, network: Network, storageName: string) {
+  constructor(options: NodeOptions, network: Network, stores: Stores, group: string) {
+    this.name = options.cluster;
+    this.members = network.members;
+    this.#group = group;
     this.#options = options;
     this.#network = network;
-    this.#storageName = storageName;
+    this.#stores = stores;
     this.#ownId = this.#idOf(network.members);
   }
 
@@ -65,14 +56,15 @@ export class ClusterIdentity {
   async resolve(stored: StoredState): Promise<Membership | undefined> {
     const { join = false, bootstrap, restore, clusterId } = this.#options;
     const { identity, groups } = stored;
+    if (groups.length > 0) await checkFolderName(this.#stores, this.name);
     if (identity !== undefined && identity.node !== this.#network.id)
       throw new IdentityMismatchError(
-        `${this.#storageName} belongs to node ${identity.node}, not to ${this.#network.id}: change id or folder`,
+        `${this.#stores.name} belongs to node ${identity.node}, not to ${this.#network.id}: change id or folder`,
       );
     if (clusterId !== undefined) {
       if (identity === undefined || identity.cluster === clusterId) return this.#existing(clusterId);
       throw new IdentityMismatchError(
-        `${this.#storageName} belongs to another cluster than the option clusterId names. After "raftctl recover", ` +
+        `${this.#stores.name} belongs to another cluster than the option clusterId names. After "raftctl recover", ` +
           'the survivor needs the folder of --into, and each other node an empty one',
       );
     }
@@ -85,9 +77,11 @@ export class ClusterIdentity {
     return identity === undefined ? await this.#forNewStorage() : await this.#forUsedStorage(identity.cluster, stored);
   }
 
-  /** Whether the cluster `id` was bootstrapped automatically with this name, and with all or some of `members`. */
-  followsFromOptions(id: string): boolean {
-    return id === this.#ownId || this.beganWithFewer(id);
+  /** A cluster of an older build has no name, but its id follows from the options. */
+  refusalOf({ clusterName, clusterId }: Peer): string | undefined {
+    if (clusterName === this.name || clusterId === this.#ownId || this.beganWithFewer(clusterId)) return undefined;
+    const other = clusterName === undefined ? 'another service' : `the cluster "${clusterName}"`;
+    return `runs ${other}, not "${this.name}": correct the option members, or stop that node`;
   }
 
   /** Whether the cluster `id` began with some but not all of `members`. */
@@ -102,8 +96,8 @@ export class ClusterIdentity {
       stored.groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length === 0);
     if (waitsForState) return;
     if (!wasRestored(stored))
-      throw new InvalidArgumentError(`restore needs a new folder, but ${this.#storageName} is in use by a cluster`);
-    logOf(this.#options)(`${file} is not read: ${this.#storageName} was restored before. Remove the option restore`);
+      throw new InvalidArgumentError(`restore needs a new folder, but ${this.#stores.name} is in use by a cluster`);
+    logOf(this.#options)(`${file} is not read: ${this.#stores.name} was restored before. Remove the option restore`);
   }
 
   async #forNewStorage(): Promise<Membership> {
@@ -130,26 +124,17 @@ export class ClusterIdentity {
     if (join && (await this.#probePeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
     throw new IdentityMismatchError(
-      `${this.#storageName} was made with another cluster name or other members. Use the cluster and members with ` +
+      `${this.#stores.name} was made with another cluster name or other members. Use the cluster and members with ` +
         'which the cluster began, and change members with raftctl. If this node has moved, set the option address. ' +
         `After "raftctl init", keep bootstrap: 'manual'. After "raftctl recover", set the option clusterId`,
     );
   }
 
-  /**
-   * Asks the members why the core does not bootstrap the cluster `id` without `peer`.
-   * @returns Undefined if that cluster exists by now, so that the node only joins it.
-   */
-  async explainBlock(id: string, peer: string): Promise<{ advice: string; mustStop: boolean } | undefined> {
-    const peers = await this.#probePeers();
-    if (hasBootstrapped(peers, id)) return undefined;
-    const conflict = this.#conflictWith(peers, id);
+  /** Asks the members why the core does not bootstrap the cluster `id`. Undefined if they show no conflict. */
+  async explainBlock(id: string): Promise<{ advice: string; mustStop: boolean } | undefined> {
+    const advice = this.#conflictWith(await this.#probePeers(), id);
     // A restored node stays up: otherwise the members without the backup would miss it, and bootstrap an empty cluster.
-    if (conflict !== undefined) return { advice: conflict, mustStop: id === this.#ownId };
-    const advice =
-      `another cluster has responded at the address of ${peer}, so this node does not bootstrap without ${peer}. ` +
-      'Give all nodes the same cluster, members, bootstrap and restore';
-    return { advice, mustStop: false };
+    return advice === undefined ? undefined : { advice, mustStop: id === this.#ownId };
   }
 
   #refuseConflict(peers: readonly Peer[]): void {
@@ -174,7 +159,7 @@ export class ClusterIdentity {
     if (older !== undefined)
       return (
         `${older.address} runs this cluster with fewer members, so this node stops and starts no second one. ` +
-        `Delete ${this.#storageName}, which has no data, start the node again, and run "raftctl add"`
+        `Delete ${this.#stores.name}, which has no data, start the node again, and run "raftctl add"`
       );
     const { cluster } = this.#options;
     const what =
@@ -182,7 +167,7 @@ export class ClusterIdentity {
         ? `a cluster "${cluster}" that began with other members or from a backup`
         : `another cluster than "${cluster}"`;
     return (
-      `${other.address} runs ${what}, so this node stops and does not bootstrap. Delete ${this.#storageName}, which ` +
+      `${other.address} runs ${what}, so this node stops and does not bootstrap. Delete ${this.#stores.name}, which ` +
       'has no data. To restore a backup, give every first member the same file as restore. To add this node to that ' +
       'cluster, set join: true and run "raftctl add". For a new cluster, give all nodes the same cluster and members'
     );
@@ -195,12 +180,12 @@ export class ClusterIdentity {
 
   #existing(id: string): Membership {
     const cluster = { id, name: this.#options.cluster };
-    return { cluster, initial: 'existing', members: this.#network.members };
+    return { cluster, initial: 'existing', members: this.members };
   }
 
   #inSmallerCluster(id: string): Membership {
     const first = this.#initialMembersOf(id) ?? [];
-    const added = this.#network.members.filter((member) => !first.includes(member));
+    const added = this.members.filter((member) => !first.includes(member));
     logOf(this.#options)(
       `this cluster began with ${first.map((member) => member.id).join(', ')}, ` +
         'and the option members adds no node to it. ' +
@@ -212,7 +197,7 @@ export class ClusterIdentity {
 
   /** The members with which the cluster `id` began, if they are some but not all of `members`. */
   #initialMembersOf(id: string): readonly MemberOption[] | undefined {
-    return initialMembersOf(id, this.#network.members, (subset) => this.#idOf(subset));
+    return initialMembersOf(id, this.members, (subset) => this.#idOf(subset));
   }
 
   /** The addresses tell apart two clusters with one name, such as a test's and the real one. */
@@ -224,30 +209,8 @@ export class ClusterIdentity {
     return clusterIdOf(this.#named(members), members);
   }
 
-  /** Leaves out peers that do not respond: at a first start, that is normal. */
-  async #probePeers(): Promise<Peer[]> {
-    const { credential } = this.#options;
-    const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), PROBE_TIMEOUT_MS);
-    const options = { signal: timeout.signal, ...(credential !== undefined && { credential }) };
-    const peers = await Promise.all(this.#network.peers.map((address) => this.#probe(address, options)));
-    clearTimeout(timer);
-    return peers.filter((peer) => peer !== undefined);
-  }
-
-  async #probe(address: string, options: CallOptions): Promise<Peer | undefined> {
-    try {
-      const connection = await this.#network.clientTransport.connect(address, options);
-      try {
-        const { clusterId, leader, lastIndex, snapshotIndex } = await fetchStatus(connection, options);
-        const clusterName = await fetchClusterName(connection, options);
-        return { address, clusterId, clusterName, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
-      } finally {
-        await connection.close();
-      }
-    } catch (error) {
-      if (error instanceof RaftError || options.signal?.aborted === true) return undefined;
-      throw error;
-    }
+  #probePeers(): Promise<Peer[]> {
+    const { peers: addresses, clientTransport: clients } = this.#network;
+    return probePeers({ addresses, clients, group: this.#group, credential: this.#options.credential });
   }
 }

@@ -1,109 +1,89 @@
-import type { RaftClient } from '@lolraft/raft-client';
-import type { RaftNode } from '@lolraft/raft-core';
+import type { Health } from '@lolraft/node';
+import { endOnSignal, type RunningNode } from '@lolraft/node/internal';
+import type { RaftHost } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { endOnSignal } from './end-on-signal.js';
-import type { Monitoring } from './monitoring.js';
-import type { Stores } from './stores.js';
 
 /** Milliseconds for which a node serves after a signal that the program handles, if the program does not close it. */
-const DRAIN_TIMEOUT = 30_000;
-/** Milliseconds that a shutdown waits for its snapshot. */
-const SNAPSHOT_TIMEOUT = 10_000;
+const GRACE_PERIOD = 30_000;
 
-export interface ShutdownDeps {
-  readonly raft: Pick<RaftNode<unknown, unknown>, 'host' | 'shutdown' | 'status' | 'checkpoint'>;
-  readonly client: RaftClient;
-  readonly monitoring: Monitoring;
-  readonly stores: Stores;
-  readonly wantsSnapshot: () => boolean;
-  readonly closeApp: () => Promise<void>;
+interface ShutdownDeps {
+  /** Starts the node. `signal` fires at SIGINT or SIGTERM. */
+  readonly run: (signal: AbortSignal) => Promise<RunningNode>;
+  /** Frees what the node itself does not close. */
+  readonly release: (hasStarted: boolean) => Promise<void>;
+  readonly health: Health;
   readonly log: (line: string) => void;
 }
 
-/** The graceful shutdown of a node, by `close` or by a signal. */
+/** Ends a node inside a user's program, by `close` or by a signal, also while it starts. */
 export class Shutdown {
   readonly #deps: ShutdownDeps;
-  readonly #cleanups: (() => void)[] = [];
-  readonly #clientCleanups: (() => void)[] = [];
+  readonly #signalled = new AbortController();
+  readonly #starting: Promise<RunningNode>;
+  readonly #stopListening: (() => void) | undefined;
+  readonly #cleanups: (() => unknown)[] = [];
+  #graceTimer: NodeJS.Timeout | undefined;
   #stopping: Promise<void> | undefined;
+  #closing: Promise<void> | undefined;
 
-  constructor(deps: ShutdownDeps) {
+  constructor(deps: ShutdownDeps, onSignals: boolean) {
     this.#deps = deps;
+    this.#starting = deps.run(this.#signalled.signal);
+    // After `stop`, the client stays open: its calls would reject, and crash the program before the signal ends it.
+    if (onSignals)
+      this.#stopListening = endOnSignal({
+        stop: () => this.#logged(this.#stop()),
+        drain: () => this.#logged(this.#drain()),
+      });
   }
 
-  /** Runs `cleanup` once the node has stopped. */
-  after(cleanup: () => void): void {
-    this.#cleanups.push(cleanup);
+  /** Never settles if a signal is ending the process, because a rejection would crash the program first. */
+  async started(): Promise<RaftHost> {
+    const node = await this.#node();
+    if (this.#stopping !== undefined) await new Promise(() => undefined);
+    if (node === undefined) await this.#stop();
+    return (await this.#starting).host;
   }
 
-  /** Runs `cleanup` before the client closes. */
-  onClose(cleanup: () => void): void {
-    this.#clientCleanups.push(cleanup);
-  }
-
-  onSignals(): void {
-    // The client stays open: its calls would reject, and the program would crash before the signal ends it.
-    const stop = (): Promise<void> => this.#logged(this.#stop());
-    this.after(endOnSignal({ stop, drain: () => this.#logged(this.#drain()) }));
+  onClose(cleanup: () => unknown): void {
+    this.#cleanups.unshift(cleanup);
   }
 
   /** Idempotent. */
-  async close(): Promise<void> {
-    try {
-      await this.#stop();
-    } finally {
-      for (const cleanup of this.#clientCleanups.splice(0)) cleanup();
-      await this.#deps.client.close();
-    }
+  close(): Promise<void> {
+    return (this.#closing ??= this.#stop().finally(() => Promise.all(this.#cleanups.map((cleanup) => cleanup()))));
+  }
+
+  /** Undefined if the start has failed, which `started` reports. */
+  #node(): Promise<RunningNode | undefined> {
+    return this.#starting.catch(() => undefined);
   }
 
   async #drain(): Promise<void> {
-    const { raft, monitoring, log } = this.#deps;
-    monitoring.drain();
-    const timer = setTimeout(() => {
-      log(`this node closes, ${DRAIN_TIMEOUT / 1_000} s after the signal: call node.close() in your signal handler`);
+    const { health, log } = this.#deps;
+    this.#signalled.abort();
+    health.drain();
+    this.#graceTimer = setTimeout(() => {
+      log(`this node closes, ${GRACE_PERIOD / 1_000} s after the signal: call node.close() in your signal handler`);
       void this.#logged(this.close());
-    }, DRAIN_TIMEOUT).unref();
-    this.after(() => clearTimeout(timer));
-    await raft.host.handOver();
+    }, GRACE_PERIOD).unref();
+    await (await this.#node())?.host.handOver();
   }
 
   #stop(): Promise<void> {
-    this.#stopping ??= this.#stopNode();
-    return this.#stopping;
+    return (this.#stopping ??= this.#stopNode());
   }
 
   async #stopNode(): Promise<void> {
-    const { raft, monitoring, stores, wantsSnapshot } = this.#deps;
-    monitoring.drain();
+    this.#signalled.abort();
+    this.#deps.health.drain();
+    const node = await this.#node();
     try {
-      if (raft.status().failure === undefined && wantsSnapshot()) await this.#snapshot();
-      await raft.shutdown();
+      await node?.close();
     } finally {
-      for (const cleanup of this.#cleanups) cleanup();
-      await monitoring.close();
-      await this.#deps.closeApp();
-      await stores.removeTemporary();
-    }
-  }
-
-  /**
-   * Hands over leadership first, so that the cluster does not wait for the snapshot. If the snapshot fails, the log
-   * still has all data.
-   */
-  async #snapshot(): Promise<void> {
-    const { raft, log } = this.#deps;
-    let timer: NodeJS.Timeout | undefined;
-    try {
-      await raft.host.handOver();
-      await new Promise((resolve, reject) => {
-        timer = setTimeout(() => reject(new Error(`it took over ${SNAPSHOT_TIMEOUT} ms`)), SNAPSHOT_TIMEOUT);
-        raft.checkpoint().then(resolve, reject);
-      });
-    } catch (error) {
-      log(`no snapshot at this shutdown, so the next start may take longer: ${errorMessage(error)}`);
-    } finally {
-      clearTimeout(timer);
+      clearTimeout(this.#graceTimer);
+      this.#stopListening?.();
+      await this.#deps.release(node !== undefined);
     }
   }
 

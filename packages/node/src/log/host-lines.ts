@@ -100,10 +100,16 @@ export const HOST_LINES = [
     ...event,
     why: message,
   })),
-  line('repaired', 'info', 'the replica agrees with the majority again', ['group', 'index'], ({ group, index }) => ({
-    group,
-    index,
-  })),
+  line(
+    'repaired',
+    'info',
+    'the replica agrees with the majority again',
+    ['group', 'index', 'why'],
+    ({ message, ...event }) => ({
+      ...event,
+      why: message,
+    }),
+  ),
   line(
     'digestFailed',
     'warn',

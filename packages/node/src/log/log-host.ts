@@ -1,22 +1,60 @@
-import type { HostEvents, RaftHost } from '@lolraft/raft-core';
-import type { Log } from './log.js';
+import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { type Log, notice } from './log.js';
 import { HOST_LINES, type HostLine } from './host-lines.js';
 
 const MAX_REMEMBERED = 1024;
 
+/** Milliseconds without a leader before a node warns. */
+const NO_LEADER_WARNING = 5_000;
+/** Events whose `info` line is a notice: always, or if it follows a warning of the named event. */
+const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
+  peerUp: 'peerDown',
+  snapshotInstalled: 'snapshotFailed',
+  diskFull: true,
+  repaired: true,
+  stopped: true,
+};
+
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
-  for (const line of HOST_LINES) listen(host, log, line as HostLine);
+  const warned = new Set<string>();
+  const isRepeated = repetitions(host.events);
+  for (const line of HOST_LINES as readonly HostLine[])
+    host.events.on(line.event, (event) => {
+      const { level, message } = line;
+      const fields = line.read(event);
+      if (fields === undefined) return;
+      const subject = String(fields['peer'] ?? fields['group']);
+      const follows = level === 'info' && NOTICES[line.event];
+      if (level === 'warn' && warned.size < MAX_REMEMBERED) warned.add(`${line.event} ${subject}`);
+      if (follows === true || warned.delete(`${follows} ${subject}`)) notice(log, fields, message);
+      // A peer may repeat its fault with every message.
+      else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields), '') ? 'debug' : level](fields, message);
+    });
   logRefusals(host, log);
 }
 
-function listen<K extends keyof HostEvents>({ events }: Pick<RaftHost, 'events'>, log: Log, line: HostLine<K>): void {
-  // A peer may repeat its fault with every message.
-  const isRepeated = line.event === 'peerFault' ? repetitions(events) : undefined;
-  events.on(line.event, (event) => {
-    const fields = line.read(event);
-    if (fields === undefined) return;
-    log[isRepeated?.(JSON.stringify(fields), '') === true ? 'debug' : line.level](fields, line.message);
+/** Warns if this node is a member of `group`, and knows no leader of it for some seconds. */
+export function logMissingLeader(host: RaftHost, group: GroupId, log: Log): void {
+  const connected = new Set<string>([host.id]);
+  const timer = setTimeout(() => {
+    const { leader, failure, membership } = host.groups.get(group)?.status() ?? {};
+    if ((leader ?? failure) !== undefined || membership === undefined || membership.members.length === 0) return;
+    const missing = membership.members.filter(({ id }) => !connected.has(hostOfReplica(id)));
+    const peers = missing.map(({ id, address }) => `${id} (${address})`).join(', ');
+    log.warn(
+      { group, why: peers === '' ? undefined : `not connected with ${peers}` },
+      'there is no leader yet, and writes wait',
+    );
+  }, NO_LEADER_WARNING).unref();
+  let hadLeader = false;
+  host.events.on('peerUp', ({ peer }) => void connected.add(peer));
+  host.events.on('peerDown', ({ peer }) => void connected.delete(peer));
+  host.events.on('state', (state) => {
+    if (state.group !== group) return;
+    if (hadLeader) timer.refresh();
+    hadLeader = state.leader !== undefined;
   });
 }
 

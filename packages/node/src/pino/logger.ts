@@ -1,6 +1,6 @@
 import { type DestinationStream, type Logger, pino, stdTimeFunctions } from 'pino';
 import { LogOutput } from './log-output.js';
-import { REDACTED, SECRET_FIELDS, withoutCredentials } from './secrets.js';
+import { REDACTED, SECRET_FIELDS, withoutCredentials } from '../log/secrets.js';
 
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];

@@ -43,6 +43,11 @@ export class RaftNode<C, R, Q = C, A = R> {
     this.#codec = codec;
   }
 
+  /** @internal Wraps a host that runs the default group. */
+  static of<C, R, Q, A>(host: RaftHost, codec: AppCodec<C, R, Q, A>): RaftNode<C, R, Q, A> {
+    return new RaftNode(host, codec);
+  }
+
   /** See `RaftHost.start`. */
   static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
     const { app, restore, services = [], ...hostOptions } = options;

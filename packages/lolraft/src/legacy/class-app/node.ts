@@ -1,5 +1,5 @@
 import type { RaftNode } from '@lolraft/raft-core';
-import type { NodeHealth } from '../../node/monitoring.js';
+import type { NodeHealth } from '../../node/start-host.js';
 import { logOf, type NodeOptions } from '../../node/options.js';
 import { startNode, type RunningNode } from '../../node/start-node.js';
 import { AppClient } from './client.js';

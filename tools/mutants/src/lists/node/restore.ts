@@ -40,12 +40,12 @@ export const RESTORE: readonly Mutant[] = [
     'this.#spool.truncate(position);',
     'this.#spool.truncate(Math.max(position, this.#spool.position));',
   ),
-  kit(
+  mutantsOf('packages/node/src')(
     'a-sharded-cluster-has-one-id-for-all-backups',
     'rule 19: members with different backups form no cluster',
-    'backup/restore-start',
-    'if (settings.members.length > 1) return true;',
-    '',
+    'run/run-node',
+    'members.length > 1',
+    'members.length < 0',
   ),
   core(
     'a-node-with-a-backup-joins-an-earlier-restore',

@@ -14,9 +14,9 @@ export const START: readonly Mutant[] = [
   node(
     'a-waiting-app-joins-the-cluster-of-another-app',
     'rule 19: a node takes part only in its own cluster',
-    'manual-bootstrap',
-    'if (peer.clusterName === name ||',
-    'if (peer.clusterName !== undefined ||',
+    'identity',
+    'if (clusterName === this.name ||',
+    'if (clusterName !== undefined ||',
   ),
   node(
     'a-folder-opens-under-any-cluster-name',

@@ -29,6 +29,8 @@ function onSignal(signal: NodeJS.Signals): void {
 
 async function stopAndExit(signal: NodeJS.Signals): Promise<void> {
   await Promise.all([...targets].map((target) => target.stop()));
+  // The kernel drops a signal to process 1 of a container that has no handler for it.
+  if (process.pid === 1) process.exit(0);
   process.kill(process.pid, signal);
 }
 
@@ -40,34 +42,6 @@ function listen(wanted: boolean): void {
     if (wanted) process.prependListener(signal, onSignal);
   }
   if (wanted) process.on('removeListener', onRemoveListener);
-}
-
-/**
- * Runs a wait that SIGINT and SIGTERM abort. If the signal ends the process, `release` runs first, and the result never
- * settles: a rejection would crash the program before the signal ends it.
- */
-export async function abortOnSignal<T>(
-  wait: (signal: AbortSignal) => Promise<T>,
-  release: () => Promise<void>,
-): Promise<T> {
-  const controller = new AbortController();
-  const waiting = wait(controller.signal);
-  return await new Promise((resolve) => {
-    let endsProcess = false;
-    const unregister = endOnSignal({
-      stop: async () => {
-        endsProcess = true;
-        controller.abort();
-        await Promise.allSettled([waiting]);
-        await Promise.allSettled([release()]);
-      },
-      drain: async () => controller.abort(),
-    });
-    void Promise.allSettled([waiting]).then(() => {
-      unregister();
-      if (!endsProcess) resolve(waiting);
-    });
-  });
 }
 
 /** Notifies `target` of the first SIGINT or SIGTERM. Returns a function that unregisters it. */

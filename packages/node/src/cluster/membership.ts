@@ -1,0 +1,96 @@
+import {
+  AbortedError,
+  type ClusterOption,
+  DEFAULT_GROUP,
+  type InitOptions,
+  type MemberOption,
+  type RaftHost,
+  type StoredState,
+  UnavailableError,
+  waitForInit,
+} from '@lolraft/raft-core';
+import { type Log, notice } from '../log/log.js';
+import { checkedTransport, fetchPeer, type Peer } from './probe.js';
+
+/** The cluster that a node starts in. */
+export interface Membership {
+  readonly cluster: ClusterOption;
+  readonly initial: 'new' | 'existing';
+  readonly members: readonly MemberOption[];
+}
+
+/** How a node finds its cluster. `start` and `serve` derive the id of a new one differently. */
+export interface ClusterRule {
+  readonly name: string;
+  /** The initial members; empty for a node that only has `join`. */
+  readonly members: readonly MemberOption[];
+  /** The addresses of some members, without their ids. */
+  readonly join?: readonly string[] | undefined;
+  /** The id that a manual bootstrap must give the cluster. */
+  readonly clusterId?: string | undefined;
+  /** @returns Undefined if the manual bootstrap decides. @throws {RaftError} that says which option to change. */
+  resolve(stored: StoredState): Promise<Membership | undefined>;
+  /** Why a waiting node must not join the cluster of this peer. */
+  refusalOf?(peer: Peer): string | undefined;
+}
+
+/** Members have an `initialStore` only if they come from the record of a manual bootstrap. */
+export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
+  return members.some(({ initialStore }) => initialStore !== undefined);
+}
+
+/**
+ * The manual bootstrap: waits until the node has a cluster, by `raftctl init`, from another member, or from its storage.
+ * @throws {AbortedError} once `signal` fires.
+ */
+export async function waitForCluster(
+  rule: ClusterRule,
+  options: Omit<InitOptions, 'members'> & { readonly group: string; readonly signal: AbortSignal },
+  log: Log,
+): Promise<Membership> {
+  const { id, group, signal } = options;
+  const { name, members, clusterId } = rule;
+  const logged = new Set<string>();
+  const clients = checkedTransport(options.clients, options.credential, async (connection, call, address) => {
+    try {
+      const refusal = rule.refusalOf?.(await fetchPeer(connection, address, group, call));
+      const line = `${address} ${refusal}`;
+      if (refusal !== undefined && !logged.has(line)) log.error({}, line);
+      logged.add(line);
+      return refusal;
+    } catch (error) {
+      // The peer waits too. It closes its connections when it gets a cluster.
+      if (error instanceof UnavailableError) return undefined;
+      throw error;
+    }
+  });
+  const endpoint = (members.find((member) => member.id === id) ?? members[0])?.address;
+  const waiting =
+    'no member has a cluster yet, or none responds. If this node has lost its data, read ' +
+    `docs/runbooks/damaged-directory.md. Only for a new cluster, run once: raftctl init --endpoints ${endpoint}`;
+  const found = await waitForInit({
+    ...options,
+    name,
+    members,
+    clusterId,
+    clients,
+    onConflict: ({ code, message }) => log.error({ code }, message),
+    onWaiting: () => notice(log, {}, waiting),
+  });
+  if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+  return { ...found, cluster: { ...found.cluster, name } };
+}
+
+/** Logs the command that adds this node, for each group that it is waiting to join. */
+export function logWaiting(host: RaftHost, { members }: Membership, { join }: ClusterRule, log: Log): void {
+  // The record names this node, so it need not be added.
+  if (isBootstrapRecord(members)) return;
+  const others = join ?? members.filter(({ id }) => id !== host.id).map(({ address }) => address);
+  for (const { id: member, group, membership } of host.status()) {
+    if (membership.members.length > 0) continue;
+    const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
+    const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join()}`;
+    const ifMember = `if this node is a member that lost its disk: raftctl renew ${member}${groupFlag}`;
+    notice(log, { group, hint: ifMember }, `waits to be added to the cluster: ${command}`);
+  }
+}

@@ -1,0 +1,109 @@
+// How a node reports its identity and its cluster's name, and how clients and other nodes request them.
+import type { CallOptions, ClientConnection, ClientTransport, MountedService, RaftHost } from '@lolraft/raft-core';
+import { groupId, IdentityMismatchError, ProtocolError, RaftError } from '@lolraft/raft-core/client/internal';
+
+interface TextMethod {
+  readonly service: string;
+  readonly method: string;
+}
+
+const NAME: TextMethod = { service: 'lol.cluster.v1.Cluster', method: 'Name' };
+const IDENTITY: TextMethod = { service: 'lol.node.v1.Node', method: 'Identity' };
+
+interface Identity {
+  readonly id: string;
+  readonly clusterId: string;
+  /** False if the node only intends to bootstrap that cluster, or does not run the group. */
+  readonly hasBootstrapped: boolean;
+}
+
+/** The node at an address. */
+export interface Peer extends Identity {
+  readonly address: string;
+  readonly clusterName: string | undefined;
+}
+
+function textService({ service, method }: TextMethod, text: string): MountedService {
+  const handle = async (): Promise<Uint8Array> => new TextEncoder().encode(text);
+  return { name: service, methods: { [method]: { kind: 'unary', role: 'read', handle } } };
+}
+
+/** Undefined if the node lacks the method. */
+async function fetchText(node: ClientConnection, method: TextMethod, call: CallOptions): Promise<string | undefined> {
+  try {
+    const response = await node.call({ type: 'invoke', ...method, payload: new Uint8Array() }, call);
+    if (response.type !== 'invoke') throw new ProtocolError(`a node did not return its ${method.method}`);
+    return new TextDecoder().decode(response.value);
+  } catch (error) {
+    if (error instanceof RaftError && error.code === 'METHOD_NOT_FOUND') return undefined;
+    throw error;
+  }
+}
+
+export function clusterNameService(name: string): MountedService {
+  return textService(NAME, name);
+}
+
+/** For a node with placed groups. A status request needs a group, and such a node may run none. */
+export function identityService({ id, clusterId }: RaftHost): MountedService {
+  return textService(IDENTITY, `${id} ${clusterId}`);
+}
+
+/** Undefined if the node was not started by `start`, or runs a build without the service. @throws {RaftError} */
+export function fetchClusterName(node: ClientConnection, call: CallOptions): Promise<string | undefined> {
+  return fetchText(node, NAME, call);
+}
+
+/** The node must run `group`, or `identityService`. @throws {RaftError} */
+export async function fetchIdentity(node: ClientConnection, group: string, call: CallOptions): Promise<Identity> {
+  try {
+    const response = await node.call({ type: 'status', group: groupId(group) }, call);
+    if (response.type !== 'status') throw new ProtocolError('a node did not return its status');
+    const { id, clusterId, leader, lastIndex, snapshotIndex } = response.status;
+    return { id, clusterId, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
+  } catch (error) {
+    if (!(error instanceof RaftError) || !['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code)) throw error;
+    const [id, clusterId] = (await fetchText(node, IDENTITY, call))?.split(' ') ?? [];
+    if (id === undefined || clusterId === undefined) throw error;
+    return { id, clusterId, hasBootstrapped: false };
+  }
+}
+
+/** @throws {RaftError} */
+export async function fetchPeer(
+  node: ClientConnection,
+  address: string,
+  group: string,
+  call: CallOptions,
+): Promise<Peer> {
+  return { address, ...(await fetchIdentity(node, group, call)), clusterName: await fetchClusterName(node, call) };
+}
+
+/**
+ * Checks each connection before its first call. A connection ends with its node, so a cluster that takes an address
+ * over later is checked too.
+ */
+export function checkedTransport(
+  transport: ClientTransport,
+  credential: string | undefined,
+  problemOf: (connection: ClientConnection, options: CallOptions, address: string) => Promise<string | undefined>,
+): ClientTransport {
+  return {
+    checkAddress: (address) => transport.checkAddress?.(address),
+    connect: async (address, options) => {
+      const connection = await transport.connect(address, options);
+      try {
+        const problem = await problemOf(
+          connection,
+          { ...options, ...(credential !== undefined && { credential }) },
+          address,
+        );
+        if (problem !== undefined) throw new IdentityMismatchError(`${address} ${problem}`);
+        return connection;
+      } catch (error) {
+        await connection.close();
+        throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,9 @@
+// What `start` and the `serve` commands share. Not a public API: any release may change it.
+export type { ClusterRule, Membership } from './cluster/membership.js';
+export { clusterNameService, type Peer } from './cluster/probe.js';
+export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
+export { textLog } from './log/text-log.js';
+export { endOnSignal } from './run/end-on-signal.js';
+export type { AppParts, Composition } from './run/composition.js';
+export { Monitoring } from './run/monitoring.js';
+export { runNode, type RunningNode, type RunOptions } from './run/run-node.js';

@@ -1,0 +1,19 @@
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import type { Log, WriteLine } from './log.js';
+import { withoutCredentials } from './secrets.js';
+
+/** A log that prints warnings, errors and notices, each as one line: `message (field: value): cause`. */
+export function textLog(print: (line: string) => void): Log {
+  const write: WriteLine = ({ err, why, reason, group, ...others }, message) => {
+    const fields = Object.entries({ group: group === DEFAULT_GROUP ? undefined : group, ...others })
+      .flatMap(([name, value]) => (value === undefined ? [] : `${name}: ${errorMessage(value)}`))
+      .join(', ');
+    const cause = err ?? why ?? reason;
+    const line = message + (fields && ` (${fields})`) + (cause === undefined ? '' : `: ${errorMessage(cause)}`);
+    // A peer chooses part of this text, and must not forge a line.
+    print(withoutCredentials(line).replaceAll(/\p{Cc}/gu, ' '));
+  };
+  const omit: WriteLine = () => undefined;
+  return { trace: omit, debug: omit, info: omit, notice: write, warn: write, error: write, fatal: write };
+}

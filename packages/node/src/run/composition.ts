@@ -1,0 +1,59 @@
+import type {
+  GroupId,
+  GroupOptions,
+  HostOptions,
+  MaybePromise,
+  MountedService,
+  RaftHost,
+  StoredState,
+} from '@lolraft/raft-core';
+import type { StatusSource } from '@lolraft/raft-core/internal';
+import type { MetricSource } from '@lolraft/raft-metrics';
+import type { Barrier } from '../health/catch-up.js';
+import type { Check } from '../health/check.js';
+import type { Placement } from '../health/placement.js';
+
+/** The app's parts of one node. */
+export interface AppParts {
+  /** The app of a group. */
+  group(id: GroupId): Pick<GroupOptions, 'app'>;
+  /**
+   * For an app that places groups on running nodes: the options of a group that is found in storage. The node starts
+   * only with those groups, and keeps running without any. The app bootstraps the first ones in `attach`.
+   */
+  placedGroup?(id: GroupId): GroupOptions;
+  /**
+   * Checks that these settings fit the data directory, before any group starts.
+   * @throws {InvalidArgumentError} that names the setting.
+   */
+  checkStored?(stored: StoredState): void;
+  /** A query that the app can always answer, at no cost. */
+  readonly barrier: Barrier;
+  /** Services for clients of the app, in addition to the one of every node. Called before clients can connect. */
+  services?(host: RaftHost): readonly MountedService[];
+  /**
+   * Metrics of the app. `/metrics` and the service `lol.metrics.v1.Metrics` show them after those of the node. Called
+   * once, after `services`.
+   */
+  metrics?(): readonly MetricSource[];
+  /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
+  readonly notes?: readonly Check[];
+  /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
+  placement?(): Placement;
+  /**
+   * With `placedGroup`: what the status page shows. Default: the members of the groups that the node runs.
+   * @param showsKeys False if the node restricts who may read data. The page is exempt from that restriction.
+   */
+  statusSource?(showsKeys: boolean): StatusSource;
+}
+
+/** What `runNode` needs once it knows its cluster. */
+export interface Composition {
+  readonly app: AppParts;
+  readonly host: Pick<HostOptions, 'transport' | 'forward' | 'consensus' | 'compaction' | 'limits' | 'settings'>;
+  /**
+   * Called once the host has started. A throw aborts the start.
+   * @returns a function that is called after the handover of a shutdown, while the host still serves requests.
+   */
+  attach(host: RaftHost): MaybePromise<() => MaybePromise<void>>;
+}

@@ -1,0 +1,85 @@
+import type { MountedService, RaftHost } from '@lolraft/raft-core';
+import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
+import { MetricsService } from '@lolraft/raft-metrics/service';
+import type { Check } from '../health/check.js';
+import { Health } from '../health/health.js';
+import { healthRoutes } from '../health/routes.js';
+import type { Route } from '../http/route.js';
+import { HttpServer, type HttpServerOptions } from '../http/server.js';
+import type { Log } from '../log/log.js';
+import { groupStatusSource, type StatusCaller } from '../status-page/group-source.js';
+import { StatusPage } from '../status-page/status-page.js';
+import type { AppParts } from './composition.js';
+
+interface MonitoringOptions {
+  readonly id: string;
+  readonly statusPage: boolean | undefined;
+  /** Whether the node restricts who may read data. The status page then shows no keys. */
+  readonly isRestricted: boolean;
+  /** Replaces the plain `/metrics`, such as by one with the metrics of the process. */
+  readonly metricsPage?: (Disposable & { readonly route: Route; attach(source: MetricSource): void }) | undefined;
+}
+
+/** The health, metrics and status page of a node. It exists before the host, because a waiting node is alive. */
+export class Monitoring {
+  /** Problems that an operator should see, and with which the node stays ready. */
+  readonly notes: Check[] = [];
+  readonly health = new Health({ notes: this.notes });
+  /** Undefined before `listen`. */
+  http: HttpServer | undefined;
+  readonly #options: MonitoringOptions;
+  readonly #page: StatusPage | undefined;
+  #counted: CountedMetrics | undefined;
+  #sources: readonly MetricSource[] = [];
+  #hasStarted = false;
+
+  constructor(options: MonitoringOptions) {
+    this.#options = options;
+    this.#page = options.statusPage === true ? new StatusPage({ node: options.id, health: this.health }) : undefined;
+  }
+
+  /** @throws {RaftError} if the address is wrong or in use. */
+  async listen(options: Pick<HttpServerOptions, 'listen' | 'tls' | 'maxConnections'>, log: Log): Promise<void> {
+    const type = 'text/plain; version=0.0.4; charset=utf-8';
+    const plain: Route = {
+      method: 'GET',
+      path: '/metrics',
+      handle: () => ({ status: 200, type, body: this.metrics() }),
+    };
+    const page = this.#page?.route;
+    this.http = await HttpServer.start({
+      ...options,
+      // Avoid 404 before an app has mounted its routes: there it means that a key or a lease does not exist.
+      isStarting: () => !this.#hasStarted,
+      routes: [...healthRoutes(this.health), this.#options.metricsPage?.route ?? plain, ...(page ? [page] : [])],
+      onError: (err) => log.error({ err }, 'a request over HTTP failed'),
+    });
+    log.info({ url: this.http.url }, 'health and metrics');
+    if (page !== undefined) log.info({ url: this.http.url + page.path }, 'status page');
+  }
+
+  /** Begins to count, and returns the service for `raftctl metrics`. @param sources the metrics of the app. */
+  countMetrics(host: RaftHost, sources: readonly MetricSource[]): MountedService {
+    this.#counted = new CountedMetrics(host);
+    this.#sources = [this.#counted, ...sources];
+    for (const source of this.#sources) this.#options.metricsPage?.attach(source);
+    return new MetricsService(host, { metrics: this.#counted, sources }).mounted;
+  }
+
+  /** Call it once the host and its app have started. */
+  attach(host: RaftHost, app: AppParts, caller: StatusCaller): void {
+    this.health.attach(host, app.barrier, app.placement?.());
+    this.#page?.attach(host, app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
+    this.#hasStarted = true;
+  }
+
+  /** The metrics of the host and the app, in the text format of Prometheus. */
+  metrics(): string {
+    return this.#sources.map(prometheusText).join('');
+  }
+
+  async close(): Promise<void> {
+    for (const part of [this.health, this.#options.metricsPage, this.#counted, this.#page]) part?.[Symbol.dispose]();
+    await this.http?.close();
+  }
+}

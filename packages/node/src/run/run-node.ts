@@ -1,0 +1,164 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  type ClientTransport,
+  DEFAULT_GROUP,
+  groupId,
+  type GroupOptions,
+  type MaybePromise,
+  RaftHost,
+  type RaftStorage,
+  type RestoreSource,
+  type SnapshotStore,
+  type StoredState,
+  type Transport,
+} from '@lolraft/raft-core';
+import {
+  type ClusterRule,
+  isBootstrapRecord,
+  logWaiting,
+  type Membership,
+  waitForCluster,
+} from '../cluster/membership.js';
+import { identityService } from '../cluster/probe.js';
+import { followMovedMembers } from '../cluster/search.js';
+import { logHost, logMissingLeader } from '../log/log-host.js';
+import type { Log } from '../log/log.js';
+import type { AppParts, Composition } from './composition.js';
+import { drainHost } from './drain.js';
+import type { Monitoring } from './monitoring.js';
+
+export interface RunOptions {
+  readonly id: string;
+  readonly cluster: ClusterRule;
+  /** The groups to run. If the app places its groups: only the one that records their placement. */
+  readonly groups: readonly string[];
+  /** The node closes these three, also if its start fails. `tornEnd` is that of `openStorage`. */
+  readonly storage: RaftStorage & { readonly tornEnd?: object | undefined };
+  readonly snapshots: SnapshotStore | undefined;
+  readonly monitoring: Monitoring;
+  /** How this node calls the others. */
+  readonly clients: ClientTransport;
+  readonly credential?: string | undefined;
+  /** Creates the transport that listens during the manual bootstrap. */
+  readonly waitingTransport: () => MaybePromise<Transport>;
+  /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
+  readonly backup: {
+    readonly file: string | undefined;
+    open(stored: StoredState): MaybePromise<RestoreSource | undefined>;
+  };
+  readonly compose: (membership: Membership, restore: RestoreSource | undefined) => Promise<Composition>;
+  /** Milliseconds that a shutdown waits before its handover, and at most for pending calls after it. */
+  readonly drainDelay: number;
+  readonly drainTimeout: number;
+  readonly log: Log;
+  /** Ends the wait of the manual bootstrap. */
+  readonly signal: AbortSignal;
+}
+
+export interface RunningNode {
+  readonly host: RaftHost;
+  /** Reports "not ready", transfers leadership, lets calls finish, and closes everything. Idempotent. */
+  readonly close: () => Promise<void>;
+}
+
+/**
+ * Finds the cluster of a node, and starts its host, app, log and monitoring.
+ * @throws {RaftError} that says what to do. Nothing is left running then.
+ */
+export async function runNode(options: RunOptions): Promise<RunningNode> {
+  const { id, cluster, storage, snapshots, monitoring, clients, credential, backup, log, signal } = options;
+  const [group = DEFAULT_GROUP] = options.groups;
+  let host: RaftHost | undefined;
+  try {
+    if (storage.tornEnd !== undefined)
+      log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
+    const stored = await storage.load();
+    let membership = await cluster.resolve(stored);
+    const restore = await backup.open(stored);
+    if (membership === undefined) {
+      const wait = { id, group, storage, clients, credential, restore, signal, transport: options.waitingTransport };
+      membership = await waitForCluster(cluster, wait, log);
+      if (restore !== undefined && stored.groups.length === 0 && !isBootstrapRecord(membership.members))
+        log.warn(
+          {},
+          `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
+        );
+    }
+    const composition = await options.compose(membership, restore);
+    const { app } = composition;
+    const placed = app.placedGroup?.bind(app);
+    app.checkStored?.(stored);
+    host = await RaftHost.start({
+      id,
+      ...membership,
+      ...composition.host,
+      groups: await initialGroups(options.groups, app, membership, stored, restore),
+      ...(placed && { storedGroups: placed }),
+      storage,
+      ...(snapshots && { snapshots }),
+      problems: monitoring.notes,
+      services: (starting) => {
+        // A peer may be refused, or a group may stop, before the start resolves.
+        logHost(starting, log);
+        logMissingLeader(starting, groupId(group), log);
+        monitoring.notes.push(...(app.notes ?? []));
+        return [
+          ...(app.services?.(starting) ?? []),
+          monitoring.countMetrics(starting, app.metrics?.() ?? []),
+          ...(placed ? [identityService(starting)] : []),
+        ];
+      },
+    });
+    const detach = await composition.attach(host);
+    monitoring.attach(host, app, { transport: clients, credential });
+    logWaiting(host, membership, cluster, log);
+    return running(host, group, detach, options);
+  } catch (error) {
+    await Promise.all([monitoring.close(), ...(host ? [host] : [storage, snapshots]).map((each) => each?.close())]);
+    throw error;
+  }
+}
+
+/** The groups with which the host starts. An app that places its groups creates them later. */
+async function initialGroups(
+  groups: readonly string[],
+  app: AppParts,
+  { initial, members }: Membership,
+  { groups: kept, removed = [] }: StoredState,
+  restore: RestoreSource | undefined,
+): Promise<Record<string, GroupOptions>> {
+  if (app.placedGroup === undefined)
+    return Object.fromEntries(groups.map((id) => [id, { ...app.group(groupId(id)), ...(restore && { restore }) }]));
+  const isAutomatic = initial === 'new' && !isBootstrapRecord(members) && kept.length + removed.length === 0;
+  if (restore === undefined || !isAutomatic) return {};
+  // The cluster id then depends on the backup, so members with different backups never form one cluster.
+  if (members.length > 1) return { [DEFAULT_GROUP]: { ...app.placedGroup(DEFAULT_GROUP), restore } };
+  // A sole member first listens for a service that exists. It reads the backup now, while its storage is not bound.
+  for await (const _ of restore());
+  return {};
+}
+
+function running(host: RaftHost, group: string, detach: () => MaybePromise<void>, options: RunOptions): RunningNode {
+  const { cluster, monitoring, clients, credential, log } = options;
+  const search = new AbortController();
+  if (cluster.join !== undefined)
+    followMovedMembers(host, { addresses: cluster.join, group, clients, credential, signal: search.signal }).catch(
+      (err: unknown) => log.error({ err }, 'the search for moved members failed'),
+    );
+  const shutDown = async (): Promise<void> => {
+    monitoring.health.drain();
+    search.abort();
+    try {
+      if ([...host.groups.values()].some(({ failure }) => failure === undefined)) {
+        if (options.drainDelay > 0) await sleep(options.drainDelay);
+        await drainHost(host, options.drainTimeout, log);
+      }
+      await detach();
+    } finally {
+      // Unlike `close`, this stores a state that only this node has.
+      await host.shutdown().finally(() => monitoring.close());
+    }
+  };
+  let closing: Promise<void> | undefined;
+  return { host, close: () => (closing ??= shutDown()) };
+}
