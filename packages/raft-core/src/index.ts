@@ -195,6 +195,7 @@ export { EntryKind, type Entry, type Proposal } from './model/entry.js';
 export * from './model/entry-batch.js';
 export { EntryDraft } from './model/entry-draft.js';
 export type * from './model/state.js';
+export type { ProblemCheck } from './node/calls/host-problems.js';
 export type { Notes } from './model/notes.js';
 export { crc32c } from './model/crc32c.js';
 

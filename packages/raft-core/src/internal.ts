@@ -55,5 +55,4 @@ export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note
 export { isCheckpoint } from './model/snapshot-record.js';
 export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
 export { kindOfTag } from './ports/snapshot-names.js';
-export { reportProblemsInStatus } from './status/status-notes.js';
 export { complete, type Stepwise } from './internal/stepwise.js';

@@ -484,6 +484,8 @@ export interface NodeStatus {
   readonly divergence?: DivergenceStatus;
   /** Only for a declared app whose code has previous versions. */
   readonly appVersions?: AppVersions;
+  /** The failed checks of the host option `problems`, if any. Only in the response to a status request. */
+  readonly problems?: readonly { readonly name: string; readonly text: string }[];
 }
 
 export interface AppVersions {

@@ -7077,6 +7077,9 @@ export namespace lol {
             /** Only for a declared app whose code has previous versions. */
             appVersions?: (lol.v1.AppVersions.$Properties|null);
 
+            /** The failed checks of the host; at most 256. */
+            problems: lol.v1.HostProblem.$Properties[];
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7185,6 +7188,9 @@ export namespace lol {
                 /** Only for a declared app whose code has previous versions. */
                 appVersions?: (lol.v1.AppVersions.$Properties|null);
 
+                /** The failed checks of the host; at most 256. */
+                problems?: (lol.v1.HostProblem.$Properties[]|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7219,8 +7225,72 @@ export namespace lol {
               settings?: lol.v1.Setting.$Shape[]|null;
               divergence?: lol.v1.DivergenceStatus.$Shape|null;
               appVersions?: lol.v1.AppVersions.$Shape|null;
+              problems?: lol.v1.HostProblem.$Shape[]|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of a HostProblem.
+         * @deprecated Use lol.v1.HostProblem.$Properties instead.
+         */
+        interface IHostProblem extends lol.v1.HostProblem.$Properties {
+        }
+
+        /** Represents a HostProblem. */
+        class HostProblem {
+
+            /**
+             * Constructs a new HostProblem.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.HostProblem.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** HostProblem name. */
+            name: string;
+
+            /** HostProblem text. */
+            text: string;
+
+            /**
+             * Encodes the specified HostProblem message. Does not implicitly {@link lol.v1.HostProblem.verify|verify} messages.
+             * @param message HostProblem message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.HostProblem.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a HostProblem message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.HostProblem & lol.v1.HostProblem.$Shape} HostProblem
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.HostProblem & lol.v1.HostProblem.$Shape;
+        }
+
+        namespace HostProblem {
+
+            /** Properties of a HostProblem. */
+            interface $Properties {
+
+                /** HostProblem name */
+                name?: (string|null);
+
+                /** HostProblem text */
+                text?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a HostProblem. */
+            type $Shape = lol.v1.HostProblem.$Properties;
         }
 
         /**

@@ -3102,6 +3102,7 @@ class lol_v1_NodeStatus {
     this.settings = [];
     this.divergence = null;
     this.appVersions = null;
+    this.problems = [];
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3135,6 +3136,7 @@ class lol_v1_NodeStatus {
     if ((v = m.settings) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_Setting.encode(v[i], w.uint32(210).fork(), depth + 1).ldelim();
     if ((v = m.divergence) != null) lol_v1_DivergenceStatus.encode(v, w.uint32(218).fork(), depth + 1).ldelim();
     if ((v = m.appVersions) != null) lol_v1_AppVersions.encode(v, w.uint32(226).fork(), depth + 1).ldelim();
+    if ((v = m.problems) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_HostProblem.encode(v[i], w.uint32(234).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3171,6 +3173,36 @@ class lol_v1_NodeStatus {
         case 210: m.settings.push(lol_v1_Setting.decode(r, r.size(), depth + 1)); break;
         case 218: m.divergence = lol_v1_DivergenceStatus.decode(r, r.size(), depth + 1, m.divergence); break;
         case 226: m.appVersions = lol_v1_AppVersions.decode(r, r.size(), depth + 1, m.appVersions); break;
+        case 234: m.problems.push(lol_v1_HostProblem.decode(r, r.size(), depth + 1)); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_HostProblem {
+  constructor(properties) {
+    this.name = "";
+    this.text = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.text) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_HostProblem();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.text = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3709,6 +3741,7 @@ const lol_v1 = {
   SnapshotStatus: lol_v1_SnapshotStatus,
   NodeRole: lol_v1_NodeRole,
   NodeStatus: lol_v1_NodeStatus,
+  HostProblem: lol_v1_HostProblem,
   AppVersions: lol_v1_AppVersions,
   DivergenceStatus: lol_v1_DivergenceStatus,
   VersionRange: lol_v1_VersionRange,

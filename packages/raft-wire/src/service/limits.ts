@@ -30,5 +30,7 @@ export const MAX_SETTINGS = 256;
 export const MAX_SETTING_NAME = 128;
 /** Maximum characters in a setting's string value. */
 export const MAX_SETTING_TEXT = 1024;
+/** Maximum problems in a status. Further ones are dropped. */
+export const MAX_PROBLEMS = 256;
 /** Failure messages are truncated to this many bytes. */
 export const MAX_FAILURE_BYTES = 4096;

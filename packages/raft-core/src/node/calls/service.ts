@@ -19,6 +19,7 @@ import type { Events, HostEvents } from '../events.js';
 import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
+import { type ProblemCheck, withProblems } from './host-problems.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
@@ -37,6 +38,7 @@ export class Service {
   readonly #clock: Clock;
   readonly #isClosed: () => boolean;
   readonly #mounts: () => Mounts;
+  readonly #problems: readonly ProblemCheck[];
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -45,7 +47,9 @@ export class Service {
     clock: Clock,
     isClosed: () => boolean,
     mounts: () => Mounts,
+    problems: readonly ProblemCheck[],
   ) {
+    this.#problems = problems;
     this.#mounts = mounts;
     this.#group = group;
     this.#driver = driver;
@@ -83,7 +87,7 @@ export class Service {
           .then((info) => ({ type: 'session', ...info }));
       }
       case 'status':
-        return Promise.resolve({ type: 'status', status: group.status() });
+        return Promise.resolve({ type: 'status', status: withProblems(group.status(), this.#problems) });
       case 'changeMembership': {
         const { changes, expected, force } = request;
         return group

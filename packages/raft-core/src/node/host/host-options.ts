@@ -13,6 +13,7 @@ import type { RaftStorage } from '../../ports/storage.js';
 import type { Transport } from '../../ports/transport.js';
 import { checkFitsInMessage } from '../message-size.js';
 import type { ForwardOptions } from '../calls/forwarder.js';
+import type { ProblemCheck } from '../calls/host-problems.js';
 import { bootstrapConfiguration, type ClusterOption, type MemberOption } from '../bootstrap/bootstrap.js';
 import { hostLimits, type HostLimits } from '../limits.js';
 import type { RestoreSource } from '../bootstrap/restore.js';
@@ -84,6 +85,8 @@ export interface HostOptions {
    * with a `NotLeaderError` that names the leader.
    */
   readonly forward?: ForwardOptions;
+  /** Checks that run at each status request. Everyone who may read the status sees their text. */
+  readonly problems?: readonly ProblemCheck[] | undefined;
   readonly clock?: Clock;
   readonly consensus?: Partial<ConsensusOptions>;
   readonly limits?: Partial<HostLimits>;
@@ -102,6 +105,7 @@ export interface CheckedHostOptions {
   readonly storage: RaftStorage;
   readonly snapshots: SnapshotStore | undefined;
   readonly forward: ForwardOptions | undefined;
+  readonly problems: readonly ProblemCheck[];
   readonly clock: Clock;
   readonly consensus: ConsensusOptions;
   readonly limits: HostLimits;
@@ -130,6 +134,7 @@ const HOST_OPTIONS: OptionNames<HostOptions & { readonly services?: unknown }> =
   compaction: true,
   settings: true,
   forward: true,
+  problems: true,
   clock: true,
   consensus: true,
   limits: true,
@@ -145,6 +150,15 @@ function checkCluster(cluster: ClusterOption): void {
   const { name, token } = cluster;
   if (typeof name !== 'string' || name.length === 0 || typeof token !== 'string')
     throw new InvalidArgumentError('cluster needs a name and a token, both strings, or the id of a cluster to join');
+}
+
+function checkedProblems(checks: readonly ProblemCheck[] = []): readonly ProblemCheck[] {
+  const isCheck = (check?: Partial<ProblemCheck>): boolean =>
+    typeof check?.name === 'string' && typeof check.problem === 'function';
+  const input: unknown = checks;
+  if (!Array.isArray(input) || !checks.every(isCheck))
+    throw new InvalidArgumentError('problems must be a list of objects with a name and a method problem');
+  return [...checks];
 }
 
 /** Validates a group's options, and fills in the host's defaults. @throws {InvalidArgumentError} */
@@ -210,6 +224,7 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
     storage: options.storage,
     snapshots: options.snapshots,
     forward: options.forward,
+    problems: checkedProblems(options.problems),
     clock: options.clock ?? systemClock(),
     consensus: consensusOptions({
       ...options.consensus,

@@ -164,6 +164,7 @@ export class RaftHost {
       options.clock,
       () => this.#closed,
       () => this.#mounts,
+      options.problems,
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {
