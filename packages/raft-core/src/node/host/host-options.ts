@@ -85,7 +85,7 @@ export interface HostOptions {
    * with a `NotLeaderError` that names the leader.
    */
   readonly forward?: ForwardOptions;
-  /** Checks that run at each status request. Everyone who may read the status sees their text. */
+  /** A list that is read at each status request. Everyone who may read the status sees their text. */
   readonly problems?: readonly ProblemCheck[] | undefined;
   readonly clock?: Clock;
   readonly consensus?: Partial<ConsensusOptions>;
@@ -158,7 +158,7 @@ function checkedProblems(checks: readonly ProblemCheck[] = []): readonly Problem
   const input: unknown = checks;
   if (!Array.isArray(input) || !checks.every(isCheck))
     throw new InvalidArgumentError('problems must be a list of objects with a name and a method problem');
-  return [...checks];
+  return checks;
 }
 
 /** Validates a group's options, and fills in the host's defaults. @throws {InvalidArgumentError} */
