@@ -1,4 +1,4 @@
-import { type ClusterOption, DEFAULT_GROUP, IdentityMismatchError, type StoredState } from '@lolraft/raft-core';
+import { IdentityMismatchError, type StoredState } from '@lolraft/raft-core';
 import type { Settings } from '../settings/settings.js';
 
 type RestoreSettings = Pick<Settings, 'restore' | 'join' | 'initial' | 'dataDir' | 'bootstrap'>;
@@ -21,16 +21,4 @@ export function refuseStartWithoutBackup(settings: RestoreSettings, { groups }: 
       `${settings.restore} cannot be restored: the data directory ${settings.dataDir} was made by a start without ` +
         'it, for another cluster. The directory has no data: delete it, and start the node again',
     );
-}
-
-/**
- * The cluster of a node with placed groups, if the settings cannot confirm it. The id of a restored cluster depends on
- * the backup, which is not read again, and only the first group shows that there was one.
- */
-export function clusterOfPlacedRestore(
-  { restore }: RestoreSettings,
-  { identity, groups, removed = [] }: StoredState,
-): ClusterOption | undefined {
-  if (identity === undefined || groups.length + removed.length === 0) return undefined;
-  return restore !== undefined || removed.includes(DEFAULT_GROUP) ? { id: identity.cluster } : undefined;
 }

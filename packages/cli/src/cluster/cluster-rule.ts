@@ -8,7 +8,7 @@ import {
   type StoredState,
 } from '@lolraft/raft-core';
 import { initialMembersOf } from '@lolraft/raft-core/internal';
-import { clusterOfPlacedRestore, refuseStartWithoutBackup } from '../backup/restore-start.js';
+import { refuseStartWithoutBackup } from '../backup/restore-start.js';
 import type { Settings } from '../settings/settings.js';
 
 /** Whether the node waits for its cluster. `join`, and `clusterId` without members, never bootstrap anyway. */
@@ -19,7 +19,6 @@ export function isManual({ bootstrap, members }: Settings): boolean {
 /** Initial members derive the cluster id from their settings. A joining node requests it from the members. */
 export function clusterRule(
   settings: Settings,
-  isPlaced: boolean,
   calls: Pick<SearchOptions, 'clients' | 'signal'>,
   log: Log,
 ): ClusterRule {
@@ -34,10 +33,7 @@ export function clusterRule(
       return mayAddGroups ? { id: clusterId ?? identity.cluster } : undefined;
     }
     if (join !== undefined) return { id: await clusterToJoin(stored, search, settings.joinTimeout, log) };
-    if (clusterId !== undefined) return { id: clusterId };
-    return (
-      (isPlaced ? clusterOfPlacedRestore(settings, stored) : undefined) ?? namedCluster(settings, stored, search, log)
-    );
+    return clusterId === undefined ? namedCluster(settings, stored, search, log) : { id: clusterId };
   };
   return {
     name: settings.clusterName.trim(),

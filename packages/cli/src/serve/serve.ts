@@ -48,13 +48,12 @@ export async function serve<Own extends object>(
   const { id, groups, restore: file, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const clients = new AnyClientTransport(secrets.tls);
-  const isPlaced = app.directory?.(initialSettings) !== undefined;
   const opened = await openResources(initialSettings, secrets, log);
   let settings = initialSettings;
   let parts: Composition | undefined;
   const { host, close } = await runNode({
     id,
-    cluster: clusterRule(settings, isPlaced, { clients, signal }, log),
+    cluster: clusterRule(settings, { clients, signal }, log),
     groups,
     ...opened,
     clients,

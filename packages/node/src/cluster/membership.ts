@@ -40,6 +40,16 @@ export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
 }
 
 /**
+ * The cluster of a node with placed groups. The id of a restored cluster depends on the backup, which is not read
+ * again, and only the first group shows that there was one. So the options cannot always confirm the stored id.
+ */
+export function placedCluster(cluster: ClusterOption, stored: StoredState, hasBackup: boolean): ClusterOption {
+  const { identity, groups, removed = [] } = stored;
+  if ('id' in cluster || identity === undefined || groups.length + removed.length === 0) return cluster;
+  return hasBackup || removed.includes(DEFAULT_GROUP) ? { id: identity.cluster, name: cluster.name } : cluster;
+}
+
+/**
  * The manual bootstrap: waits until the node has a cluster, by `raftctl init`, from another member, or from its storage.
  * @throws {AbortedError} once `signal` fires.
  */

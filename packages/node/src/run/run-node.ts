@@ -17,6 +17,7 @@ import {
   isBootstrapRecord,
   logWaiting,
   type Membership,
+  placedCluster,
   waitForCluster,
 } from '../cluster/membership.js';
 import { identityService } from '../cluster/probe.js';
@@ -93,7 +94,10 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       ...membership,
       ...composition.host,
       groups: await initialGroups(options.groups, app, membership, stored, restore),
-      ...(placed && { storedGroups: placed }),
+      ...(placed && {
+        storedGroups: placed,
+        cluster: placedCluster(membership.cluster, stored, backup.file !== undefined),
+      }),
       storage,
       ...(snapshots && { snapshots }),
       problems: monitoring.notes,
