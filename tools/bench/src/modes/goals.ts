@@ -75,7 +75,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
       ...(await againstOlder('floor, writes/s', 'shop', at(256), 'floor-shop')),
       ...(await againstEtcd('floor with strings', moduleSide('floor-strings'), at(64, 256))),
       ...(await againstEtcd('floor on SQLite', moduleSide('floor-sqlite'), at(256))),
-      ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(256))),
+      ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(1, 256))),
     ];
   },
   async unused(options) {
