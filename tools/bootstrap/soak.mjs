@@ -151,8 +151,8 @@ function steps(scale) {
     },
     {
       name: 'upgrade-apps',
-      what: 'rolling upgrades and downgrades of declared apps from the released 121e1bc4, under load',
-      command: npm('tools/compatibility/test/rolling.system.ts'),
+      what: 'rolling upgrades and downgrades of each kind of service from the released 121e1bc4, under load',
+      command: npm('tools/compatibility/test/rolling.system.ts', 'tools/integration/test/upgrade.release.ts'),
       prepare: () => releasedPrograms('121e1bc4'),
       resultLines: /writes|passed,|FAILED/,
     },
