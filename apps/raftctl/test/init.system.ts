@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   changeSnapshot,
   type ClientTransport,
@@ -348,7 +349,7 @@ describe('raftctl trust', () => {
     await cluster.stop('n3');
     cpSync(original, copy, { recursive: true });
     expect(await runOnce(copy), 'nothing tells it from the original').to.equal(undefined);
-    expect((await runOnce(original))?.message).to.include('raftctl trust');
+    expect(withAdvice(await runOnce(original))).to.include('raftctl trust');
 
     expect((await cluster.ctl(['trust', original])).err).to.include('--yes');
     expect(await cluster.json(['trust', original, '--yes'])).to.include({ wasRefused: true });

@@ -35,9 +35,9 @@ export { table } from './client/table.js';
 /** @internal */
 export { exitOnOutputError, print, processTerminal } from './client/terminal.js';
 /** @internal */
-export { isHealthy, responseToJson, statusTable } from './client/status/status-table.js';
+export { isHealthy, responseToJson, statusTable, statusWarnings } from './client/status/status-table.js';
 /** @internal */
-export { survey, type NodeResponse, type StatusClient, type Survey } from '@lolraft/raft-core/internal';
+export { survey, type NodeResponse, type StatusClient, type Survey } from '@lolraft/raft-client/internal';
 /** @internal */
 export { bytesFromJson } from './client/json-bytes.js';
 /** @internal */

@@ -37,22 +37,8 @@ export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
 export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';
 export { TimeSlicer } from './internal/time-slicer.js';
-export { survey, type NodeResponse, type StatusClient, type Survey } from './status/survey.js';
-export {
-  clustersOf,
-  findOriginal,
-  oldCopies,
-  oldCopyNote,
-  REFUSED_BUT_RUNNING,
-  replicationOf,
-  SECOND_HISTORY_ADVICE,
-  secondHistoryText,
-  serverNotes,
-} from './status/findings.js';
-export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, StatusSource } from './status/report.js';
-export { diskFullProblem, divergenceProblem, handshakeProblem, lagProblems } from './status/problems.js';
-export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note.js';
 export { isCheckpoint } from './model/snapshot-record.js';
 export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
 export { kindOfTag } from './ports/snapshot-names.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
+export type { Reason } from './model/reason.js';

@@ -57,7 +57,7 @@ describe('opening a directory', function () {
       const { message } = await refusal(open(at), 'CORRUPTION');
       expect(message)
         .to.match(new RegExp(`has no ${part}`))
-        .and.to.match(/remove nothing: see docs\/runbooks\/damaged-directory\.md/);
+        .and.to.match(/remove nothing.*\[DAMAGED_DIRECTORY /);
     }
   });
 

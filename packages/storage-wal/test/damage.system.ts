@@ -15,7 +15,7 @@ function expectRefusal(opened: Opened, what: string): void {
   expect(refusedForDamage(opened), `${what}: ${JSON.stringify(opened).slice(0, 300)}`).to.equal(true);
   if ('error' in opened)
     expect(opened.error.message, what).to.match(
-      /If more than one node is damaged .* remove nothing.*`raftctl renew (n1|ID)`.*`--join`|Put each back/,
+      /If more than one node is damaged .* remove nothing.*\[DAMAGED_DIRECTORY (n1|ID)\]|Put each back/,
     );
 }
 

@@ -58,7 +58,7 @@ describe('opening a directory', function () {
       await openAndClose(at);
       await rm(path.join(at, part), { recursive: true });
       const { message } = await refusal(open(at), 'CORRUPTION');
-      expect(message, part).to.match(/remove nothing: see docs\/runbooks\/damaged-directory\.md/);
+      expect(message, part).to.match(/remove nothing.*\[DAMAGED_DIRECTORY /);
     }
   });
 

@@ -8,6 +8,7 @@ import {
   processTerminal,
   serviceStatus,
   statusTable,
+  statusWarnings,
   type Survey,
   survey,
   table,
@@ -20,6 +21,7 @@ import { addClientOptions, type ClientOptions, reportFailure } from './session.j
 function show(found: Survey, json: boolean): void {
   if (!json) print(statusTable(found));
   else for (const response of found.answers) print(JSON.stringify(responseToJson(response)));
+  if (!json) for (const line of statusWarnings(found)) processTerminal.note(`kvs: ${line}`);
 }
 
 const INTERVAL_MS = 500;

@@ -1,4 +1,4 @@
-import { formatQuotaNote } from '@lolraft/raft-core/internal';
+import { formatQuotaNote } from '@lolraft/raft-client/internal';
 import type { Store } from './state/store.js';
 
 /** History keeps this fraction of the quota even in a full store, so that watches and paged ranges can continue. */

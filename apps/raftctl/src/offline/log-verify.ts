@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { EXIT, table } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
@@ -70,7 +71,7 @@ export async function logVerify(call: Call<VerifyFlags>, directory: string): Pro
       ]),
       ...(problems.length === 0
         ? ['all of it is sound']
-        : [...problems.map((problem) => `wrong: ${problem}`), damageAdvice(owner.node)]),
+        : [...problems.map((problem) => `wrong: ${problem}`), damageAdvice(owner.node)].map(withAdvice)),
     ],
     () => ({ ...owner, sound: problems.length === 0, groups, problems }),
   );

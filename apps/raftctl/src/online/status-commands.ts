@@ -1,6 +1,6 @@
-import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli';
+import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, statusWarnings, table } from '@lolraft/cli';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { replicationOf } from '@lolraft/raft-core/internal';
+import { replicationOf } from '@lolraft/raft-client/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
@@ -72,6 +72,7 @@ async function status(call: OnlineCall): Promise<number> {
     ],
     () => ({ nodes: nodes.answers.map(responseToJson), shards: shards?.health }),
   );
+  if (call.options.json !== true) for (const line of statusWarnings(nodes)) call.terminal.note(`raftctl: ${line}`);
   return isHealthy ? EXIT.ok : EXIT.failed;
 }
 

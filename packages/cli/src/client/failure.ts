@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import type { Outcome } from '@lolraft/raft-core';
 
 /** An expected error, such as a `RaftError`. Its message is shown to the user without a stack trace. */
@@ -22,7 +23,8 @@ export function isUserFacing(error: unknown): error is UserFacingError {
 
 /** Formats an error as one line of text or JSON. */
 export function describeFailure(program: string, error: UserFacingError, json: boolean): string {
-  const { code, message, outcome, retryable } = error;
+  const { code, outcome, retryable } = error;
+  const message = withAdvice(error);
   if (json) return JSON.stringify({ error: { code, message, outcome, retryable } });
   return `${program}: ${message}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import path from 'node:path';
 import process from 'node:process';
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { commandProcess } from './command-process.js';
 import { EXIT } from './exit.js';
 
@@ -37,7 +38,7 @@ export const processTerminal: Terminal = {
     if (stdout.writableNeedDrain) await once(stdout, 'drain');
   },
   note(line) {
-    commandProcess().stderr.write(`${line}\n`);
+    commandProcess().stderr.write(`${withAdvice(line)}\n`);
   },
   get isWatched() {
     return commandProcess().stderr.isTTY === true;

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { type Survey, survey } from '@lolraft/raft-core/internal';
+import { type Survey, survey } from '@lolraft/raft-client/internal';
 
 const FIRST_REPORT_MS = 1_000;
 const REPORT_INTERVAL_MS = 2_000;

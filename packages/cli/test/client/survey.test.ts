@@ -9,7 +9,15 @@ import {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { isHealthy, responseToJson, statusTable, survey, type StatusClient, waitingFor } from '../../src/index.js';
+import {
+  isHealthy,
+  responseToJson,
+  statusTable,
+  statusWarnings,
+  survey,
+  type StatusClient,
+  waitingFor,
+} from '../../src/index.js';
 
 const MEMBERS: readonly MemberStatus[] = ['n1', 'n2', 'n3'].map((id) => ({
   id: nodeId(id),
@@ -215,6 +223,49 @@ describe('a status survey', () => {
     const found = await survey(client({ ...ALL, 'ws://n2:1': other }), ['ws://n1:1']);
     expect(statusTable(found)).to.match(/^the nodes belong to different clusters: n1, n3 to abab\w+; n2 to cdcd/m);
     expect(isHealthy(found.answers)).to.equal(false);
+  });
+
+  it('fails for the same faults in every combination, of members and of other endpoints', async () => {
+    const { snapshot } = status('n1');
+    const oldCopy = { id: nodeId('n9'), address: '', role: 'voter', connected: false, oldCopy: true } as const;
+    const harmless: Partial<NodeStatus>[] = [
+      {},
+      { role: 'leader' },
+      { id: nodeId('n8'), role: 'leader' },
+      { leader: undefined, commitIndex: 99_999 },
+      { snapshot: { ...snapshot, failure: 'why' }, disk: { state: 'full', pendingWrites: 0, oldest: 0 } },
+    ];
+    const faults: (Partial<NodeStatus> | undefined)[] = [
+      undefined,
+      { failure: 'why' },
+      { clusterId: 'other' },
+      { id: nodeId('n7'), divergence: { index: 1, repairing: false, message: 'why' } },
+      { snapshot: { ...snapshot, activity: 'unreadable' } },
+      { leader: undefined, snapshot: { ...snapshot, blocksReplica: true } },
+      { peers: [{ ...oldCopy, versions: undefined, replication: undefined }] },
+    ];
+    const all = [...harmless, ...faults];
+    for (const changes of all.flatMap((n1) => all.flatMap((n2) => all.map((n4) => [n1, n2, {}, n4])))) {
+      const nodes = changes.flatMap((change, i) =>
+        change ? [[`ws://n${i + 1}:1`, status(`n${i + 1}`, change)] as const] : [],
+      );
+      const { answers } = await survey(client(Object.fromEntries(nodes)), ['ws://n3:1', 'ws://n4:1']);
+      const expected =
+        changes.some((each) => each?.role === 'leader') && !changes.some((each) => faults.includes(each));
+      expect(isHealthy(answers), JSON.stringify(changes)).to.equal(expected);
+    }
+  });
+
+  it('warns of what the status page shows, outside the table', async () => {
+    const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { leader: undefined }) }), ['ws://n1:1']);
+    expect(statusWarnings(found)[0]).to.match(/^n2 does not follow the leader: /);
+    expect(statusTable(found)).not.to.match(/^n2 .*leader/m);
+  });
+
+  it('shows a problem once if a node also sends it as a setting', async () => {
+    const problems = ['a', 'b'].map((name) => ({ name, text: name }));
+    const n2 = status('n2', { problems, settings: [{ name: 'notes', value: 'a; b' }] });
+    expect(statusTable(await survey(client({ ...ALL, 'ws://n2:1': n2 }), ['ws://n1:1']))).to.match(/^n2 .* {2}a; b$/m);
   });
 
   it('promises no election if a voter runs with another data directory', async () => {

@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   AppFailedError,
   ClosedError,
@@ -86,7 +87,7 @@ export class Health implements Disposable {
     return [
       // A response proves that the event loop runs.
       ok('event-loop'),
-      { name: 'storage', problem: storage?.message },
+      { name: 'storage', problem: storage && withAdvice(storage) },
       ...runChecks(this.#options.live),
     ];
   }
@@ -143,9 +144,10 @@ function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup
         : 'no leader is known';
   const lagProblem = lag.problem(performance.now(), appliedIndex, commitIndex);
   const applyProblem = catchUp.isDone ? lagProblem : 'the node is not known to have what the leader had committed';
-  const own = [result('running', failure)];
+  const own = [result('running', failure && withAdvice(failure))];
   // A replica that continues to serve stays ready, because all nodes may report the same divergence.
-  if (divergence !== undefined) own.push({ ...result('replica', divergence.message), isNote: !divergence.repairing });
+  if (divergence !== undefined)
+    own.push({ ...result('replica', withAdvice(divergence.message)), isNote: !divergence.repairing });
   else if (catchUp.awaitsComparison) own.push(result('replica', 'its first results are not compared yet'));
   return { status, own, shared: [result('leader', leaderProblem), result('applied', applyProblem)] };
 }

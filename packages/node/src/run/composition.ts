@@ -7,7 +7,7 @@ import type {
   RaftHost,
   StoredState,
 } from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-core/internal';
+import type { StatusSource } from '@lolraft/raft-client/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';

@@ -7,7 +7,8 @@ import {
   type RaftHost,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { onAbort, type Problem, raceAbort, type StatusSource, survey } from '@lolraft/raft-core/internal';
+import { type ProblemText, type StatusSource, survey } from '@lolraft/raft-client/internal';
+import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { groupReport } from './group-report.js';
 
 /** How a node requests the status of the other members. With an access policy, it needs the role `read`. */
@@ -18,12 +19,16 @@ export interface StatusCaller {
 
 /** Each group costs one request for each member. */
 const MAX_GROUPS = 64;
-const TOO_MANY: Problem = {
+const TOO_MANY: ProblemText = {
   severity: 'unknown',
   text: `only the first ${MAX_GROUPS} groups of this node are checked`,
   advice: 'run "raftctl status --group NAME" for the others',
 };
-const NO_GROUP: Problem = { severity: 'unknown', text: 'this node runs no group', advice: 'open the page of a member' };
+const NO_GROUP: ProblemText = {
+  severity: 'unknown',
+  text: 'this node runs no group',
+  advice: 'open the page of a member',
+};
 
 /** What a `StatusPage` shows of a host without shards: the survey of `raftctl status`, for each of its groups. */
 export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusSource {

@@ -1,6 +1,6 @@
-import type { Problem } from '@lolraft/raft-core/internal';
+import type { ProblemText } from '@lolraft/raft-client/internal';
 
-type OfNode = Pick<Problem, 'node' | 'detail'>;
+type OfNode = Pick<ProblemText, 'node' | 'detail'>;
 
 const compare = (a = '', b = ''): number => a.localeCompare(b, 'en', { numeric: true });
 
@@ -28,7 +28,7 @@ export function mergeDetails(items: readonly OfNode[]): string {
 }
 
 /** Lists each problem once. Those with a `node` come last, in an order that is the same on every node. */
-export function mergeProblems(problems: readonly Problem[]): Problem[] {
+export function mergeProblems(problems: readonly ProblemText[]): ProblemText[] {
   // Several groups report the same problem of a node.
   const distinct = [...new Map(problems.map((problem) => [problem.text, problem])).values()];
   const ofNodes = distinct.filter(({ node }) => node !== undefined);

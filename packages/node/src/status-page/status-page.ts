@@ -1,19 +1,20 @@
 import { checkOptionNames, InvalidArgumentError, type RaftHost, REQUIRED, systemClock } from '@lolraft/raft-core';
 import {
   type ClusterReport,
-  hostOfReplica,
   type MemberRow,
-  type Problem,
+  noteProblem,
+  type ProblemText,
+  Progress,
   type StatusSource,
-} from '@lolraft/raft-core/internal';
+} from '@lolraft/raft-client/internal';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Check } from '../health/check.js';
 import type { Health } from '../health/health.js';
 import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../http/route.js';
 import { Activity } from './activity.js';
 import { mergeProblems } from './merge.js';
-import { noteProblem } from './node-notes.js';
 import { SharedSurvey } from './shared-survey.js';
-import { Stalls } from './stalls.js';
+import { stallProblems } from './stalls.js';
 import { pageHeaders, renderPage } from './view/page.js';
 
 export interface StatusPageOptions {
@@ -25,14 +26,14 @@ export interface StatusPageOptions {
   readonly notes?: readonly Check[];
 }
 
-const NOT_STARTED: Problem = {
+const NOT_STARTED: ProblemText = {
   severity: 'unknown',
   text: 'this node is starting, or waits for its cluster',
   advice:
     'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs ' +
     '"raftctl init", once. If this node has lost its data, read docs/runbooks/damaged-directory.md',
 };
-const OVERDUE: Problem = {
+const OVERDUE: ProblemText = {
   severity: 'unknown',
   text: 'not all nodes have responded yet',
   advice: 'wait a few seconds. A node that hangs is then shown as down',
@@ -62,10 +63,10 @@ export class StatusPage implements Disposable {
   attach(host: RaftHost, source: StatusSource): void {
     if (this.#attached !== undefined) throw new InvalidArgumentError('a status page shows one host: attach it once');
     const clock = systemClock();
-    const stalls = new Stalls();
+    const progress = new Progress();
     const survey = new SharedSurvey(async (signal) => {
       const report = this.#withOwnChecks(await source(signal));
-      return { ...report, problems: [...report.problems, ...stalls.problems(report, clock.now())] };
+      return { ...report, problems: [...report.problems, ...stallProblems(progress, report, clock.now())] };
     }, clock);
     this.#attached = { host, survey, activity: new Activity(host.events, clock) };
   }
@@ -77,7 +78,7 @@ export class StatusPage implements Disposable {
       ...notes.map((note) => ({ name: note.name, problem: note.problem() })),
     ];
     // Every source covers the checks of groups, for all nodes.
-    const own = results.flatMap(({ name, problem }): Problem[] =>
+    const own = results.flatMap(({ name, problem }): ProblemText[] =>
       problem === undefined || name.startsWith('group/') || report.coveredChecks?.includes(name) === true
         ? []
         : [noteProblem(node, problem)],

@@ -1,11 +1,10 @@
 import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
-import type { ClusterReport } from '@lolraft/raft-core/internal';
+import { type ClusterReport, noteProblem, Progress } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupReport } from '../../src/status-page/group-report.js';
 import { mergeProblems } from '../../src/status-page/merge.js';
-import { noteProblem } from '../../src/status-page/node-notes.js';
-import { Stalls } from '../../src/status-page/stalls.js';
+import { stallProblems } from '../../src/status-page/stalls.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
@@ -84,11 +83,11 @@ describe('the problems of a group', () => {
 
   it('include a snapshot that hangs or restarts, but not one that advances', () => {
     const countsOf = (...steps: (readonly [activity: string, received: number])[]): string => {
-      const stalls = new Stalls();
+      const progress = new Progress();
       const reports = steps.map(([activity, received]) =>
         reportWith({ n3: { appliedIndex: 0, snapshot: { activity, received } } }),
       );
-      return reports.map((report, i) => stalls.problems(report, i * 40_000).length).join();
+      return reports.map((report, i) => stallProblems(progress, report, i * 40_000).length).join();
     };
     expect(countsOf(['installing', 0], ['installing', 0], ['installing', 0])).to.equal('0,0,1');
     expect(countsOf(['fetching', 9], ['idle', 0], ['fetching', 5])).to.equal('0,0,1');

@@ -1,10 +1,10 @@
 import { runInNewContext } from 'node:vm';
-import type { ClusterReport, Problem, ShardRow } from '@lolraft/raft-core/internal';
+import { type ClusterReport, type ProblemText, Progress, type ShardRow } from '@lolraft/raft-client/internal';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { SharedSurvey } from '../../src/status-page/shared-survey.js';
-import { Stalls } from '../../src/status-page/stalls.js';
+import { stallProblems } from '../../src/status-page/stalls.js';
 import { html } from '../../src/status-page/view/html.js';
 import { renderPage } from '../../src/status-page/view/page.js';
 
@@ -31,10 +31,10 @@ describe('the survey of the status page', () => {
   });
 
   it('reports a backlog only while the replica makes no progress', () => {
-    const stalls = new Stalls();
+    const progress = new Progress();
     const counts = [1, 2, 2, 3].map(
       (applied, i) =>
-        stalls.problems({ ...HEALTHY, backlogs: [{ node: 'n1', group: 'g', applied }] }, i * 6_000).length,
+        stallProblems(progress, { ...HEALTHY, backlogs: [{ node: 'n1', group: 'g', applied }] }, i * 6_000).length,
     );
     expect(counts).to.deep.equal([0, 0, 1, 0]);
   });
@@ -69,7 +69,7 @@ describe('the HTML of the status page', () => {
   it('stays small with 1,000 shards and problems, and keeps the worst problem', () => {
     const row = { from: '""', state: 'healthy', leader: 'n1', hosts: 'n1', replicas: '1 of 1', size: '0 B' } as const;
     const shards = Array.from({ length: 1_000 }, (_, i): ShardRow => ({ ...row, group: `g${i}` }));
-    const problems = shards.map((_, i): Problem => ({ severity: i === 500 ? 'error' : 'warning', text: `p${i}` }));
+    const problems = shards.map((_, i): ProblemText => ({ severity: i === 500 ? 'error' : 'warning', text: `p${i}` }));
     const render = (page: number): string =>
       renderPage({
         node: 'n1',

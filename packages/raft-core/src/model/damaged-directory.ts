@@ -1,17 +1,17 @@
 import { CorruptionError } from './errors.js';
+import { withReason } from './reason.js';
 
 /**
  * Recovery instructions for a damaged or lost data directory, with the warning first.
  * @param node The id of the directory's node, if known.
  */
 export function damageAdvice(node = 'ID'): string {
-  return (
-    'If more than one node is damaged or has lost its directory, remove nothing: ' +
-    'see docs/runbooks/damaged-directory.md. ' +
-    `If it is this one alone: move the directory away, run \`raftctl renew ${node}\`, and meanwhile start the node ` +
-    'with an empty directory, and with `--join` and the address of another member (in an app, `join: true`). ' +
-    'If the command has ended before the node is up, run it again (for a voter, with `--voter`). ' +
-    'Do not start it with what is left, nor with an older copy: both may break promises that it has made.'
+  return withReason(
+    'If more than one node is damaged or has lost its directory, remove nothing. If it is this one alone: move the ' +
+      `directory away, renew ${node} by a membership change, and meanwhile let it join with an empty directory. ` +
+      'Do not start it with what is left, nor with an older copy: both may break promises that it has made',
+    'DAMAGED_DIRECTORY',
+    node,
   );
 }
 

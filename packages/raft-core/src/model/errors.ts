@@ -1,5 +1,6 @@
 import { errorMessage } from '../internal/error-message.js';
 import { copyBytes } from './copy-bytes.js';
+import { withReason } from './reason.js';
 
 /**
  * What a caller knows about a call that failed:
@@ -306,12 +307,14 @@ export class DataLossError extends RaftError {
   constructor(holder: string, index: number) {
     super(
       'DATA_LOSS',
-      `${holder} has committed entries up to ${index} that this node, which was elected, has not got: ` +
-        'data directories were lost or are old copies. Remove no directory. ' +
-        `Stop all nodes, keep a copy of the directory of ${holder}, ` +
-        'and make a cluster of it with "raftctl recover" (docs/runbooks/damaged-directory.md). ' +
-        `Only if the data of ${holder} is a leftover that nobody needs, such as an earlier attempt to restore: ` +
-        `stop ${holder} and remove its directory. Then start the stopped nodes again`,
+      withReason(
+        `${holder} has committed entries up to ${index} that this node, which was elected, has not got: ` +
+          'data directories were lost or are old copies. Remove no directory. ' +
+          `Stop all nodes, keep a copy of the directory of ${holder}, and recover a cluster from it. ` +
+          `Only if the data of ${holder} is a leftover that nobody needs, such as an earlier attempt to restore: ` +
+          `stop ${holder} and remove its directory. Then start the stopped nodes again`,
+        'LOST_ENTRIES',
+      ),
     );
   }
 }

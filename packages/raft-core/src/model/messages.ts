@@ -264,7 +264,7 @@ export const MAX_NAMED_GROUPS = 1_000;
 export const PeerTopic = {
   /** `RaftApp.describeCode`. */
   Description: 1,
-  /** The digests of a replica at a check entry: see `docs/comparison-reference.md`. */
+  /** The digests of a replica at a check entry. */
   Digests: 2,
   /** Asks the leader to compare the state soon. It has no response. */
   StateCheck: 3,

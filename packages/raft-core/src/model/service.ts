@@ -345,7 +345,7 @@ export interface PeerStatus {
   readonly connected: boolean;
   /** The cluster versions that the peer supported when it last connected. Undefined if it never has. */
   readonly versions: VersionRange | undefined;
-  /** The peer's data directory is rejected, because this node has seen a later start of it. Use `raftctl renew`. */
+  /** The peer's data directory is rejected, because this node has seen a later start of it. Renew the member. */
   readonly oldCopy?: boolean;
   /** Undefined if the responding node is not the leader. */
   readonly replication:
@@ -494,11 +494,11 @@ export interface AppVersions {
   readonly oldestNeeded: number;
 }
 
-/** See `docs/comparison.md`. */
+/** How a replica differs from others, or from its own log. */
 export interface DivergenceStatus {
   /** The first index at which the replicas may differ. */
   readonly index: number;
-  /** Whether the node has stopped serving, and waits for the snapshot of a peer or for `raftctl keep`. */
+  /** Whether the node has stopped serving, and waits for the snapshot of a peer or for `keepState`. */
   readonly repairing: boolean;
   /** A human-readable description of the difference and the remedy. */
   readonly message: string;

@@ -16,7 +16,7 @@ export type SettingUnit =
   | 'phi'
   | 'factor';
 
-/** The valid values of a setting. Drives validation, listings and the content of `docs/tuning.md`. */
+/** The valid values of a setting. Drives validation, listings and the documentation. */
 export type SettingDefinition =
   /** From `min` to `max`, inclusive. A `max` of `Infinity` allows disabling the limit. */
   | {

@@ -78,12 +78,12 @@ export interface HostEvents {
     readonly what: 'take' | 'fetch' | 'read' | 'serve' | 'delete';
     readonly error: unknown;
   };
-  /** A replica of the group differs from the others, or from its own log: see `docs/comparison.md`. */
+  /** A replica of the group differs from the others, or from its own log. */
   diverged: {
     readonly group: GroupId;
     /** The first index at which the replicas may differ. */
     readonly index: number;
-    /** Whether this node has stopped serving, and waits for the snapshot of a peer or for `raftctl keep`. */
+    /** Whether this node has stopped serving, and waits for the snapshot of a peer or for `keepState`. */
     readonly repairing: boolean;
     /** A complete text for the log: what differs, and what to do. */
     readonly message: string;

@@ -155,7 +155,7 @@ export interface RaftApp {
   prepareEntry?(payload: Uint8Array): Uint8Array;
 
   /**
-   * Called at the first leader of a group that was restored from a backup, or made by `raftctl recover`. Returns a
+   * Called at the first leader of a group that was restored from a backup, or made by a forced recovery. Returns a
    * command that is applied before every new one, and is not validated. With it, the app can skip numbers that the lost
    * cluster may have given out. If that leader fails, the next one may be asked; only one command is applied.
    */

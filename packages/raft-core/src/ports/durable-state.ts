@@ -1,7 +1,7 @@
 import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 
 /**
- * Makes the app's own files the base of its log (`docs/state-on-disk.md`). The node compacts its log up to a
+ * Makes the app's own files the base of its log. The node compacts its log up to a
  * checkpoint, which only refers to these files. It calls `RaftApp.snapshot` only for a follower or a backup.
  *
  * A start calls `open` if the base of the log is a checkpoint, and `RaftApp.install` otherwise. `install` must replace
@@ -54,7 +54,7 @@ export interface Checkpoint extends Pick<SnapshotSource, 'read' | 'release'> {
   readonly files?: CheckpointFiles | undefined;
 }
 
-/** What `open` needs, so that `raftctl log verify` and `raftctl recover` can check it without the app. */
+/** What `open` needs, so that offline tools can check it without the app. */
 export interface CheckpointFiles {
   /** The path of their folder. It is checked only if it lies directly in `state` of the data directory. */
   readonly folder: string;

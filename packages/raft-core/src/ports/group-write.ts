@@ -13,8 +13,7 @@ const FRESH: HardState = { term: 0, votedFor: undefined };
  * group.
  *
  * Rejects invalid writes, so that a bug above the port cannot corrupt the disk: a gap in the log, a decreasing term, a
- * second vote in one term, or an entry or snapshot whose term exceeds the hard state's (rules 1, 3 and 14 of
- * docs/safety.md).
+ * second vote in one term, or an entry or snapshot whose term exceeds the hard state's (rules 1, 3 and 14).
  *
  * @throws {InvalidArgumentError} if `write` contradicts `before`. The storage must then write nothing.
  */

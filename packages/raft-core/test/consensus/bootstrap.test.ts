@@ -704,7 +704,7 @@ describe('an old copy of a store', () => {
     expect([...net.node('b').state.outdated]).to.deep.equal([storeOf('c')]);
     const [stop] = net.node('c').of('stop');
     expect(stop?.error.code).to.equal('STORE_REFUSED');
-    expect(stop?.error.message).to.include('old copy').and.to.include('raftctl renew c');
+    expect(stop?.error.message).to.include('old copy').and.to.include('[OLD_COPY c]');
 
     // Still rejected after its start count has caught up with the original's.
     net.crash('c');

@@ -1,5 +1,5 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-core/internal';
+import type { StatusSource } from '@lolraft/raft-client/internal';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';

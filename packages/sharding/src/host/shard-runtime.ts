@@ -7,7 +7,7 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import type { ClusterReport, StatusSource } from '@lolraft/raft-core/internal';
+import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';

@@ -1,7 +1,7 @@
+import { Progress, type Remaining } from '@lolraft/raft-client/internal';
 import type { Clock } from '@lolraft/raft-core';
 import type { Move } from '../directory/shard-map.js';
 import type { ServiceView } from '../survey/service-view.js';
-import { Progress, type Remaining } from './progress.js';
 
 /** Milliseconds. Longer than an election and the retry of a step. */
 export const MAX_MOVE_STALL = 30_000;

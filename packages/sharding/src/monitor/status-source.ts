@@ -4,19 +4,20 @@ import {
   lagProblems,
   type MemberRow,
   type MoveRow,
-  type Problem,
+  type ProblemText,
   type ShardRow,
   type StatusSource,
-} from '@lolraft/raft-core/internal';
-import { noteLines, policyLines, sizeText } from '../admin/health-text.js';
+} from '@lolraft/raft-client/internal';
+import { noteLines, policyLines } from '../admin/health-text.js';
 import type { Survey } from '../directory/map-service.js';
 import { groupOf, lastFrom, type ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
+import { quotaText, sizeText } from '../survey/diagnose.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
 import type { HostReport, ReplicaReport, Reports } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
 import type { Stalled, StalledTransfers } from './stalled-transfers.js';
-import { ownAddressProblem, quotaText, statusProblems } from './status-problems.js';
+import { ownAddressProblem, statusProblems } from './status-problems.js';
 
 export interface ShardStatusOptions {
   /**
@@ -38,7 +39,7 @@ type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
 
 const MAX_KEY_LENGTH = 48;
 const WORST_FIRST: readonly ShardRow['state'][] = ['unavailable', 'under-replicated', 'healthy'];
-const INFERRED_MAP: Problem = {
+const INFERRED_MAP: ProblemText = {
   severity: 'unknown',
   text: 'the directory has not confirmed the shard map',
   advice: 'check that this host reaches the hosts of the directory',

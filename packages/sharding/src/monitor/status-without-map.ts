@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type MemberStatus, MethodNotFoundError } from '@lolraft/raft-core';
-import type { ClusterReport, MemberRow, Problem } from '@lolraft/raft-core/internal';
+import type { ClusterReport, MemberRow, ProblemText } from '@lolraft/raft-client/internal';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import { fetchReport } from '../directory/map-service.js';
 import { ownAddressProblem } from './status-problems.js';
@@ -47,7 +47,7 @@ async function surveyMember(
   client: RaftClient,
   { id, address, role }: MemberStatus,
   self: string,
-): Promise<{ row: MemberRow; problem?: Problem }> {
+): Promise<{ row: MemberRow; problem?: ProblemText }> {
   const row: MemberRow = { id, address, role, state: 'up' };
   try {
     await fetchReport(client, address, TIMEOUT);

@@ -18,6 +18,8 @@ export interface HostHealth {
   readonly learnerOf: readonly string[];
   /** Whether it has missed a recovery of the directory. It may have writes that the service lacks. */
   readonly isExcluded: boolean;
+  /** The groups in which its replica differs from others, and how the first one does. */
+  readonly divergence?: { readonly groups: readonly string[]; readonly message: string } | undefined;
 }
 
 export interface GroupHealth {
@@ -74,6 +76,7 @@ export function healthOf({ map, reports }: ServiceView): ServiceHealth {
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),
     isExcluded: isExcluded(view.reports[id]),
+    divergence: divergenceOf(view, id),
   }));
   const moves = map.moves.map((move) => {
     const { round, next } = view.leader(move.target)?.standing?.coming ?? {};
@@ -81,6 +84,12 @@ export function healthOf({ map, reports }: ServiceView): ServiceHealth {
   });
   const shards = map.epoch === 0 ? [] : shardsOf(map, ALL_KEYS);
   return { map, hosts, groups, moves, unserved: shards.flatMap((shard) => unservedParts(view, shard)) };
+}
+
+function divergenceOf(view: ServiceView, host: string): HostHealth['divergence'] {
+  const replicas = view.host(host)?.replicas.filter(({ divergence }) => divergence !== undefined) ?? [];
+  const message = replicas[0]?.divergence;
+  return message === undefined ? undefined : { groups: replicas.map(({ group }) => group), message };
 }
 
 function isExcluded(report: Reports[string] | undefined): boolean {

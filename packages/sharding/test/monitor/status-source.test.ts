@@ -1,4 +1,4 @@
-import type { ClusterReport, StatusSource } from '@lolraft/raft-core/internal';
+import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { type NodeResponse, survey } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import {
@@ -72,7 +73,7 @@ export class ClusterInit {
       const isDue = problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME;
       if (!hasNoted && isDue && this.#problem !== undefined) {
         hasNoted = true;
-        this.#call.terminal.note(`raftctl: waiting: ${this.#problem.message}`);
+        this.#call.terminal.note(`raftctl: waiting: ${withAdvice(this.#problem)}`);
       }
       await sleep(RETRY_MS);
     }

@@ -1,5 +1,5 @@
 import { isHealthy } from './status-table.js';
-import { type NodeResponse, type StatusClient, survey, type Survey } from '@lolraft/raft-core/internal';
+import { type NodeResponse, type StatusClient, survey, type Survey } from '@lolraft/raft-client/internal';
 
 /** The fields that a sharded service adds to the status of one group. */
 export interface ShardsStatus {

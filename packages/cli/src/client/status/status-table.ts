@@ -1,16 +1,13 @@
-import type { NodeId, NodeStatus } from '@lolraft/raft-core';
 import {
-  clustersOf,
-  findOriginal,
+  diagnose,
+  failsStatus,
   type NodeResponse,
-  oldCopies,
-  oldCopyNote,
-  REFUSED_BUT_RUNNING,
-  SECOND_HISTORY_ADVICE,
-  secondHistoryText,
-  serverNotes,
+  type Problem,
+  problemLine,
   type Survey,
-} from '@lolraft/raft-core/internal';
+  withAdvice,
+} from '@lolraft/raft-client/internal';
+import type { MembershipStatus } from '@lolraft/raft-core';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
 import { table } from '../table.js';
@@ -25,17 +22,28 @@ const STORE_DIGITS = 8;
 /** Formats one row per node, then the membership, then the leader's replication progress. */
 export function statusTable({ answers, best }: Survey): string {
   const membership = best?.membership;
-  const refused = oldCopies(answers);
-  const rows = table([HEADER, ...answers.map((response) => row(response, best, refused))]);
-  const lines = membership === undefined ? [] : membershipLines(membership);
-  const clusters = clustersOf(answers);
-  const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
-  const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
-  const original = findOriginal(answers);
-  if (original !== undefined) warning.push(`${secondHistoryText(original)}: ${SECOND_HISTORY_ADVICE}`);
-  return [rows, ...warning, ...lines, ...appVersionLines(answers), ...(best === undefined ? [] : peerLines(best))].join(
-    '\n',
-  );
+  const { problems } = diagnose(answers);
+  const rows = answers.map((each) => [...row(each, membership), notesAt(each.endpoint, problems).join('; ')]);
+  return [
+    table([HEADER, ...rows]),
+    ...notesAt(undefined, problems),
+    ...(membership === undefined ? [] : membershipLines(membership)),
+    ...appVersionLines(answers),
+    ...(best === undefined ? [] : peerLines(best)),
+  ].join('\n');
+}
+
+function notesAt(endpoint: string | undefined, problems: readonly Problem[]): string[] {
+  const own = problems.filter((problem) => problem.endpoint === endpoint);
+  // An old copy explains the other problems, such as why the node is down.
+  const oldCopy = own.filter(({ kind }) => kind === 'oldCopy');
+  return [...new Set((oldCopy.length > 0 ? oldCopy : own).flatMap(({ note }) => note ?? []))];
+}
+
+/** @internal The problems that the table lacks, for standard error: scripts search the table for words like "leader". */
+export function statusWarnings({ answers, best }: Survey): string[] {
+  const problems = best === undefined ? [] : diagnose(answers).problems;
+  return problems.filter(({ note }) => note === undefined).map(problemLine);
 }
 
 /** Which versions of a declared app the code must have. A node that does not respond may need more. */
@@ -50,8 +58,7 @@ function appVersionLines(responses: readonly NodeResponse[]): string[] {
   return [`version ${inForce} of the app is in force in this group: ${needed}`];
 }
 
-function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
-  const membership = best?.membership;
+function row(response: NodeResponse, membership: MembershipStatus | undefined): string[] {
   if ('error' in response) {
     const member = membership?.members.find(({ id }) => id === response.id);
     const known = [
@@ -60,15 +67,9 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
     ];
-    const { code, message } = response.error;
+    const { code } = response.error;
     const isRefused = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
-    const isOldCopy = response.id !== undefined && refused.has(response.id);
-    const note = isOldCopy
-      ? oldCopyNote(response.id, best)
-      : code === 'UNAUTHENTICATED'
-        ? `${message}: pass a token (--token-file)`
-        : message;
-    return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', '', note];
+    return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', ''];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
     response.status;
@@ -85,42 +86,17 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
     String(appliedIndex),
     String(lastIndex),
     snapshot.activity === 'idle' ? String(snapshotIndex) : `${snapshotIndex}, ${snapshot.activity}`,
-    failure ??
-      (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
-      divergence?.message ??
-      [diskNote(response.status), snapshotNote(response.status), ...serverNotes(response.status)]
-        .filter(Boolean)
-        .join('; '),
   ];
-}
-
-function snapshotNote({ role, snapshot: { failure = '', blocksReplica } }: NodeStatus): string {
-  return blocksReplica === true
-    ? `${role === 'leader' ? 'a follower' : 'it'} waits for a snapshot: ${failure}`
-    : failure;
-}
-
-function diskNote({ disk }: NodeStatus): string {
-  return disk === undefined || disk.state === 'ok' ? '' : `the disk is ${disk.state}`;
 }
 
 /** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
 export function responseToJson(response: NodeResponse): object {
   if ('status' in response) return response;
   const { endpoint, id, error } = response;
-  return { endpoint, id, error: { code: error.code, message: error.message } };
-}
-
-function hasUsableState({ failure, divergence, snapshot }: NodeStatus): boolean {
-  return (failure ?? divergence) === undefined && snapshot.activity !== 'unreadable' && snapshot.blocksReplica !== true;
+  return { endpoint, id, error: { code: error.code, message: withAdvice(error) } };
 }
 
 /** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has its state. */
 export function isHealthy(responses: readonly NodeResponse[]): boolean {
-  return (
-    clustersOf(responses).size === 1 &&
-    oldCopies(responses).size === 0 &&
-    responses.every((response) => 'status' in response && hasUsableState(response.status)) &&
-    responses.some((response) => 'status' in response && response.status.role === 'leader')
-  );
+  return !diagnose(responses).problems.some(failsStatus);
 }

@@ -1,4 +1,4 @@
-import type { MemberRow, MoveRow, ShardRow } from '@lolraft/raft-core/internal';
+import type { MemberRow, MoveRow, ShardRow } from '@lolraft/raft-client/internal';
 import { type Content, type Html, html } from './html.js';
 
 type State = MemberRow['state'] | ShardRow['state'];

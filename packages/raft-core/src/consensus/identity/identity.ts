@@ -3,6 +3,7 @@ import type { NodeId, StoreId } from '../../model/ids.js';
 import { StoreRefusedError } from '../../model/errors.js';
 import type { StoreRefused } from '../../model/messages.js';
 import type { Notes } from '../../model/notes.js';
+import { withReason } from '../../model/reason.js';
 import { hasRecord } from './bootstrap.js';
 import { seatOf } from './seats.js';
 import type { ConsensusState, Leadership } from '../state.js';
@@ -71,9 +72,10 @@ export function refuseOutdated(s: ConsensusState, peer: NodeId): void {
  * copy must not stop an original.
  */
 export function reportMutualRefusal(s: ConsensusState, peer: NodeId): void {
-  const why =
-    "it and this node take each other's data directory for an old copy: remove nothing, and read " +
-    'docs/runbooks/damaged-directory.md';
+  const why = withReason(
+    "it and this node take each other's data directory for an old copy: remove nothing",
+    'CLUSTER_CONFLICT',
+  );
   s.emit({ type: 'peerFault', peer, why });
 }
 
@@ -118,20 +120,26 @@ export function stopPermanently(s: ConsensusState, refusal: Notes['refusal']): v
 /** The error of a permanently stopped group. */
 export function refusalOf(s: ConsensusState): StoreRefusedError {
   const { node, store } = s.identity;
-  const trust = 'stop every other process of this node, run "raftctl trust DIRECTORY", and start it again';
+  const trust = 'stop every other process of this node, mark its directory as trusted, and start it again';
   if (s.refusal === 'secondCluster')
     return new StoreRefusedError(
-      `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
-        'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
-        'Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: ' +
-        `stop the older one, ${trust}`,
+      withReason(
+        `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
+          'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
+          'Remove no directory. Only to keep a second cluster: ' +
+          `stop the older one, ${trust}`,
+        'SECOND_CLUSTER',
+      ),
     );
   if (s.refusal === 'copy')
     return new StoreRefusedError(
-      `this data directory (${store}) is a copy: ` +
-        `another process of ${node} was running with the original. To try out ` +
-        'a copy, make a cluster of its own with "raftctl recover". ' +
-        `Only if the original has not run since this copy was made: ${trust}`,
+      withReason(
+        `this data directory (${store}) is a copy: ` +
+          `another process of ${node} was running with the original. To try out ` +
+          'a copy, recover it into a cluster of its own. ' +
+          `Only if the original has not run since this copy was made: ${trust}`,
+        'RUNNING_COPY',
+      ),
       true,
     );
   return storeRefusedError(
@@ -143,15 +151,8 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
 }
 
 function storeRefusedError({ identity: { node } }: ConsensusState, why: string, isOldCopy = false): StoreRefusedError {
-  return new StoreRefusedError(
-    `${why}. If other nodes have lost their directories too, remove nothing, ` +
-      'and read docs/runbooks/damaged-directory.md. ' +
-      `Otherwise stop ${node} and run "raftctl renew ${node}". While that waits, ` +
-      `start ${node} with an empty directory ` +
-      `and --join added to its command (in an app, join: true; with the manual bootstrap, its usual command). If ` +
-      `the command has ended before, start ${node} and run it again (for a voter, with --voter). With shards, one ` +
-      'command repairs all groups of the node, and automatic management repairs an empty directory by itself: ' +
-      'check "raftctl status" first. With --groups, each group needs its own, with --group',
-    isOldCopy,
-  );
+  const text =
+    `${why}. If other nodes have lost their directories too, remove nothing. Otherwise stop ${node}, renew it by a ` +
+    'membership change, and meanwhile let it join with an empty directory';
+  return new StoreRefusedError(withReason(text, isOldCopy ? 'OLD_COPY' : 'LOST_DIRECTORY', node), isOldCopy);
 }

@@ -5,6 +5,7 @@ import { clusterId, nodeId, storeId, type ClusterId, type NodeId } from '../../m
 import { sha256Hex } from '../../model/sha256.js';
 import type { SnapshotRecord } from '../../model/state.js';
 import { CLUSTER_VERSION } from '../../model/versions.js';
+import { withReason } from '../../model/reason.js';
 import type { RaftStorage, StoredState } from '../../ports/storage.js';
 import { wasRestored } from './restore.js';
 
@@ -158,8 +159,12 @@ export async function establishIdentity(
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored ` +
-        `snapshots give ${cluster}: use the settings it was bootstrapped with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
+      withReason(
+        `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored ` +
+          `snapshots give ${cluster}: use the settings it was bootstrapped with, ` +
+          "or set initial to 'existing' and name the cluster by its id",
+        'OTHER_CLUSTER_ID',
+      ),
     );
   }
   await storage.bind({ cluster, node: options.id });

@@ -1,7 +1,7 @@
 import { ProtocolError } from '../../model/errors.js';
 import type { ClientConnection, CallOptions } from '../../ports/transport.js';
 
-/** The service of a node that waits for `raftctl init`. A node that has a cluster does not have it. */
+/** The service of a node that waits for the manual bootstrap. A node that has a cluster does not have it. */
 export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
 
 /** The cluster id in the handshakes of a waiting node. */

@@ -15,6 +15,7 @@ import { drawIncarnation } from '../../model/incarnation.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
 import { sha256Hex } from '../../model/sha256.js';
 import { BUILD_VERSIONS } from '../../model/versions.js';
+import { withReason } from '../../model/reason.js';
 import type { Clock } from '../../ports/clock.js';
 import type { MountedService } from '../../ports/mounted-service.js';
 import type { RaftStorage, StoredGroup } from '../../ports/storage.js';
@@ -90,7 +91,7 @@ export interface Initialized {
 }
 
 /**
- * The explicit bootstrap: a node with an empty storage waits until `raftctl init` is sent to it, or until one of its
+ * The explicit bootstrap: a node with an empty storage waits until it receives an init request, or until one of its
  * `members` has a cluster. It never bootstraps by itself. A node with data does not wait.
  * @throws {AbortedError} once `signal` fires.
  * @throws {IdentityMismatchError | InvalidArgumentError}
@@ -207,8 +208,7 @@ class InitWaiter {
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError =>
       new UnavailableError(
-        `${id} has no cluster yet. If it has lost its data, read docs/runbooks/damaged-directory.md. ` +
-          'Only for a new cluster, run "raftctl init"',
+        withReason(`${id} has no cluster yet, and waits to be initialized`, 'NOT_INITIALIZED'),
         'not_applied',
       );
     const ignore = (): void => undefined;
@@ -341,7 +341,7 @@ class InitWaiter {
       );
       return response.type === 'status' && response.status.id === peer.id ? response.status : undefined;
     } catch (error) {
-      // The member is down, or waits too. `raftctl init` reports other causes.
+      // The member is down, or waits too. An init request reports other causes.
       if (error instanceof RaftError) return undefined;
       throw error;
     }
@@ -361,9 +361,11 @@ class InitWaiter {
     const [caller] = this.#recentCallers();
     if (caller !== undefined)
       throw new IdentityMismatchError(
-        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. ` +
-          `If ${id} has lost its data, read ` +
-          'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
+        withReason(
+          `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. ` +
+            `If ${id} has lost its data, keep that cluster. For a new cluster, stop the old one first`,
+          'CLUSTER_CONFLICT',
+        ),
       );
     await this.#checkSpace();
     const nodes = await Promise.all(
@@ -399,8 +401,11 @@ class InitWaiter {
       if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
       if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
         throw new InvalidArgumentError(
-          `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
-            'that have the role read (docs/membership.md)',
+          withReason(
+            `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
+              'that have the role read',
+            'PEER_DENIES_READ',
+          ),
         );
       const reason =
         peer.id === own.id

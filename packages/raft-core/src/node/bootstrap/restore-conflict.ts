@@ -1,6 +1,7 @@
 import type { NodeStatus } from '../../model/service.js';
 import { IdentityMismatchError } from '../../model/errors.js';
 import { sha256Hex } from '../../model/sha256.js';
+import { withReason } from '../../model/reason.js';
 import type { WaitingNode } from './init-service.js';
 import { RESTORE_GAP } from './restore.js';
 
@@ -8,7 +9,7 @@ import { RESTORE_GAP } from './restore.js';
 const RANDOM_DIGITS = 24;
 
 /**
- * The id of a cluster from `raftctl init`. A node can check it against its own backup, with no stored state.
+ * The id of a cluster from the manual bootstrap. A node can check it against its own backup, with no stored state.
  * @param random At least `RANDOM_DIGITS` hexadecimal digits.
  * @param restored The digest of the backup; empty without one.
  */
@@ -39,21 +40,29 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
   const origin = restored === '' || isSameBackup ? '' : `, which did not begin with the backup of ${id}`;
   const keep = isBound
     ? `start ${id} without the backup`
-    : `run "raftctl ${member === undefined ? 'add' : 'renew'}" for ${id} once the cluster has a leader`;
+    : `${member === undefined ? 'add' : 'renew'} ${id} once the cluster has a leader`;
+  const reason = member === undefined ? 'RESTORE_NEEDS_ADD' : 'RESTORE_NEEDS_RENEW';
   // The advice that deletes nothing comes first.
   return new IdentityMismatchError(
-    `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
-      `To keep that cluster, ${keep}. If it has lost directories, remove nothing, and read ` +
-      `docs/runbooks/damaged-directory.md. Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
-      'other node that has that cluster, start them with empty data directories, and run "raftctl init"',
+    withReason(
+      `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
+        `To keep that cluster, ${keep}. If it has lost directories, remove nothing. ` +
+        `Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
+        'other node that has that cluster, start them with empty data directories, and initialize them',
+      isBound ? 'RESTORE_CONFLICT' : reason,
+      id,
+    ),
   );
 }
 
 /** For a node with a backup that `peer` has dialled, and that cannot ask `peer` about its cluster. */
 export function uncheckedCluster(id: string, peer: string): IdentityMismatchError {
   return new IdentityMismatchError(
-    `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. So ${id} restores ` +
-      `nothing, and waits. To join that cluster, start ${id} without the backup, or correct its members. Only if it ` +
-      `is an earlier attempt to restore: stop ${peer}, empty its data directory, and run "raftctl init"`,
+    withReason(
+      `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. So ${id} restores ` +
+        `nothing, and waits. To join that cluster, start ${id} without the backup, or correct its members. Only if it ` +
+        `is an earlier attempt to restore: stop ${peer}, empty its data directory, and initialize the cluster`,
+      'RESTORE_CONFLICT',
+    ),
   );
 }

@@ -3,7 +3,7 @@ import { EntryKind } from '../../model/entry.js';
 import type { AppComparison } from '../../ports/app.js';
 import { hashBytes } from './hashes.js';
 
-/** A no-op entry with a payload (`docs/protocol.md`). A request for digests is a mark, and its response a report. */
+/** A no-op entry with a payload. A request for digests is a mark, and its response a report. */
 export type Check = Mark | Report | Keep;
 
 /** Every replica ends its digest of results here, and with `withState` also digests its state. */

@@ -27,7 +27,7 @@ import { asVote } from './tally.js';
 /** A replica that is further behind its log than this skips scans, in milliseconds of log time. */
 const MAX_SCAN_LAG = 10_000;
 
-/** Compares this node's replica with the reports in its log, also in a replay (`docs/comparison.md`, rule 23). */
+/** Compares this node's replica with the reports in its log, also in a replay (rule 23). */
 export class Comparison {
   results: ResultDigest;
   readonly scanner: StateScanner;

@@ -1,12 +1,15 @@
+import { withReason } from '../../model/reason.js';
+
 const CAUSES =
   'Check that all nodes run the same code, also in previous, and that commands use no clock, random numbers, outside ' +
   'state or deep recursion.';
-const REPLAY_ADVICE =
+const REPLAY_ADVICE = withReason(
   'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
-  'Commands must use no clock or random numbers. ' +
-  'After a stack overflow, start node with a larger --stack-size. During development, delete the data folder instead.';
+    'Commands must use no clock or random numbers. During development, delete the data folder instead',
+  'REPLAY_DIFFERS',
+);
 
-export const DECIDE = 'If the alarm stays, run "raftctl keep" for the leader. See docs/comparison.md.';
+export const DECIDE = withReason('If the alarm stays, keep the state of the leader', 'DIVERGED');
 export const RECOMPUTED = 'its state was kept, but a replay has computed it anew. Its last results may have changed.';
 export const SERVES = 'Nothing is overwritten, and it goes on serving.';
 export const DISPUTED = `the replicas differ, and no majority agrees. ${SERVES} A failover changes results. ${CAUSES}`;
@@ -19,6 +22,6 @@ export function difference(isState: boolean, index: number, mark: number, refere
   const what = isState ? 'another state' : 'other results';
   const range = `between index ${index} and ${mark}`;
   if (reference === undefined)
-    return `the replay of its log gives ${what} than the log records, ${range}. ${REPLAY_ADVICE}`;
+    return `the replay of its log gives ${what} than the log records, ${range}. ${REPLAY_ADVICE}.`;
   return `its replica has ${what} than the ${reference}, ${range}. ${CAUSES}`;
 }

@@ -94,7 +94,7 @@ export class RaftGroup {
   }
 
   /**
-   * Opens, keeps alive or closes a session at the leader. Pass 0 as `session` to open one. See `docs/guarantees.md`
+   * Opens, keeps alive or closes a session at the leader. Pass 0 as `session` to open one. See `WriteOptions`
    * for what a session guarantees.
    * @throws {RaftError} such as `TooManySessionsError` and `SessionExpiredError`.
    */

@@ -8,6 +8,7 @@ import {
 import type { NodeId } from '../../model/ids.js';
 import type { ConfigurationChange } from '../../model/membership.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
+import { withReason } from '../../model/reason.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import { hashText } from '../comparison/check-entry.js';
 import { intervalOf } from '../comparison/deps.js';
@@ -52,6 +53,8 @@ export function refuseRemoval(driver: GroupDriver, changes: readonly Configurati
     .find(mayBeOnly);
   return (
     id &&
-    new ChangeInProgressError(`replicas differ, and ${id} may have the only right state: first run "raftctl keep"`)
+    new ChangeInProgressError(
+      withReason(`replicas differ, and ${id} may have the only right state: first keep one`, 'DIVERGED'),
+    )
   );
 }

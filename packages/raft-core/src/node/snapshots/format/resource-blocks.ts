@@ -2,6 +2,7 @@ import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { MANIFEST_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import { withReason } from '../../../model/reason.js';
 import type { SavedSnapshot } from '../../../ports/snapshots.js';
 
 /**
@@ -109,7 +110,7 @@ function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   throw new UnknownEntryError(
     version > MANIFEST_VERSION && version !== STORE_FILE_MARK
       ? `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`
-      : 'this file is not a backup, and only its own node can use it: save a snapshot with "raftctl snapshot save"',
+      : withReason('this file is not a backup, and only its own node can use it', 'NOT_A_BACKUP'),
   );
 }
 

@@ -33,4 +33,9 @@ export class Progress {
     }
     return this.#now - task.progressAt;
   }
+
+  /** Whether a task of this round has ever had a value of the measure. */
+  hasMeasured(name: string, measure: string): boolean {
+    return this.#current.get(name)?.minimums.has(measure) === true;
+  }
 }

@@ -1,25 +1,13 @@
-// What the status page shows. The page is in health-kit and one source is in sharding, and neither imports the other.
+// What the status page shows. The page is in node and one source is in sharding, and neither imports the other.
 // All strings are plain text. None may contain values, secrets, or the error messages of an app.
-
-/** `unknown`: the node lacks the information to say that all is well. */
-export type Severity = 'error' | 'warning' | 'unknown';
-
-export interface Problem {
-  readonly severity: Severity;
-  readonly text: string;
-  /** The id with which `text` begins. If it is set, the page merges the same problem of several nodes. */
-  readonly node?: string;
-  /** Such as the error of a connection. */
-  readonly detail?: string | undefined;
-  /** What to do. Absent if `text` says it. */
-  readonly advice?: string | undefined;
-}
+import type { MemberState } from './members.js';
+import type { ProblemText } from './problem.js';
 
 /** A member of a group, or a host of a sharded service. Fields are undefined if they are unknown or do not apply. */
 export interface MemberRow {
   readonly id: string;
   readonly address: string;
-  readonly state: 'up' | 'down' | 'stopped' | 'refused' | 'disconnected' | 'differs' | 'disk full' | 'unknown';
+  readonly state: MemberState;
   /** Set only if the node has several groups without shards. */
   readonly group?: string | undefined;
   readonly role?: string | undefined;
@@ -62,7 +50,7 @@ interface Backlog {
 
 export interface ClusterReport {
   /** Empty only if the cluster is known to be healthy. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ProblemText[];
   /** Names of the node's own health checks that `problems` already covers. */
   readonly coveredChecks?: readonly string[];
   /** The working replicas that have entries left to apply. That is a problem only if `applied` stays the same. */

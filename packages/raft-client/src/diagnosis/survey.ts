@@ -1,6 +1,5 @@
-import { RaftError } from '../model/errors.js';
-import type { NodeId } from '../model/ids.js';
-import type { NodeStatus } from '../model/service.js';
+import type { NodeId, NodeStatus } from '@lolraft/raft-core';
+import { RaftError } from '@lolraft/raft-core/client/internal';
 
 /** A client that can request the status of a specific node. */
 export interface StatusClient {
@@ -37,7 +36,7 @@ export async function survey(client: StatusClient, endpoints: readonly string[])
   }
   const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, id)));
   const responses = deduplicate([...named, ...others]);
-  const statuses = responses.flatMap((response) => ('status' in response ? response.status : []));
+  const statuses = statusesOf(responses);
   return { answers: responses.map((response) => withMemberId(response, statuses)), best: bestOf(statuses) };
 }
 
@@ -68,7 +67,11 @@ function withMemberId(response: NodeResponse, statuses: readonly NodeStatus[]): 
   return { ...response, id: members.find(({ address }) => address === response.endpoint)?.id };
 }
 
-function bestOf(statuses: readonly NodeStatus[]): NodeStatus | undefined {
+export function statusesOf(responses: readonly NodeResponse[]): NodeStatus[] {
+  return responses.flatMap((response) => ('status' in response ? response.status : []));
+}
+
+export function bestOf(statuses: readonly NodeStatus[]): NodeStatus | undefined {
   const rank = ({ role, failure }: NodeStatus): number => (failure !== undefined ? 0 : role === 'leader' ? 2 : 1);
   return [...statuses].sort(
     (a, b) =>

@@ -1,0 +1,125 @@
+import type { NodeStatus, RaftError } from '@lolraft/raft-core';
+import { DEFAULT_GROUP } from '@lolraft/raft-core/client/internal';
+import { DAMAGED, withAdvice } from './advice.js';
+import { failsHandshake, isRefusal, lacksGroup, lagOf, replicationOf, type SurveyedNode } from './members.js';
+import {
+  diskFullProblem,
+  divergenceProblem,
+  errorOf,
+  lagProblems,
+  noteProblem,
+  type Problem,
+  warningOf,
+} from './problem.js';
+
+export const CONNECTION_ADVICE =
+  'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
+  '(docs/security.md). Otherwise check the network between the nodes';
+const READ_WHY = 'read why in its log, or in "raftctl status"';
+
+export function groupFlag({ group }: NodeStatus): string {
+  return group === DEFAULT_GROUP ? '' : ` --group ${group}`;
+}
+
+/** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
+export function oldCopyProblem({ id, endpoint, status }: SurveyedNode, best: NodeStatus): Problem {
+  const remedy = best.role === 'leader' ? `run "raftctl renew ${id}${groupFlag(best)}"` : `read ${DAMAGED}`;
+  const advice =
+    status === undefined
+      ? `its data directory is an old copy: ${remedy}`
+      : `another node considers its data directory an old copy: remove nothing, and read ${DAMAGED}`;
+  const note = endpoint && withAdvice(status?.failure ?? advice);
+  return errorOf('oldCopy', `${id} is refused by its peers`, advice, { note });
+}
+
+/** The problems of a node in one group. */
+export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader: boolean): Problem[] {
+  const { id, status } = node;
+  if (status === undefined) return [];
+  const { failure, divergence, leader, commitIndex, appliedIndex } = status;
+  if (failure !== undefined) return [errorOf('stopped', `${id} has stopped`, READ_WHY, { note: withAdvice(failure) })];
+  const problems = [obstacleProblem(node, best, hasLeader) ?? [], snapshotProblem(id, status) ?? []].flat();
+  if (divergence !== undefined) {
+    const detail = divergence.message.replace(`node ${id}, group ${status.group}: `, '');
+    problems.push({ ...divergenceProblem(id, detail), node: id, note: withAdvice(divergence.message) });
+  }
+  // An error explains why the node is behind.
+  if (problems.some(({ severity }) => severity === 'error')) return problems;
+  if (best.role === 'leader' && (leader !== best.id || replicationOf(best, id).connected === false))
+    return [warningOf('notFollowing', `${id} does not follow the leader`, CONNECTION_ADVICE), ...problems];
+  return [...problems, ...lagProblems(id, Math.max(lagOf(node, best) ?? 0, commitIndex - appliedIndex))];
+}
+
+function snapshotProblem(id: string, { role, snapshot }: NodeStatus): Problem | undefined {
+  const failure = snapshot.failure && withAdvice(snapshot.failure);
+  const waiting = `${role === 'leader' ? 'a follower' : 'it'} waits for a snapshot: ${failure ?? ''}`;
+  const more = { note: snapshot.blocksReplica === true ? waiting : failure };
+  const text = `${id} has a failed snapshot`;
+  if (snapshot.activity === 'unreadable')
+    return errorOf('snapshotUnreadable', `${id} cannot read its snapshot`, `read ${DAMAGED}`, more);
+  if (snapshot.blocksReplica === true)
+    return errorOf('snapshotBlocks', `${text}, so a replica cannot catch up`, READ_WHY, more);
+  return failure === undefined ? undefined : warningOf('snapshotFailed', text, 'read why in its log', more);
+}
+
+function obstacleProblem({ id, obstacle }: SurveyedNode, best: NodeStatus, canRenew: boolean): Problem | undefined {
+  if (obstacle === undefined || obstacle === 'oldCopy') return undefined;
+  const ifLost = canRenew
+    ? `run "raftctl renew ${id}${groupFlag(best)}". While that waits, start the node with an empty directory: see`
+    : 'remove nothing, and read "More than one" in';
+  const texts = {
+    otherNode: ['has another node at its address', 'check the id and the address with which each node was started'],
+    otherCluster: [
+      'belongs to another cluster',
+      'compare the cluster name, --cluster-token and --members of the nodes. A data directory keeps those of its ' +
+        'first start. If the node with the wrong ones has no data, correct them, and start it with an empty ' +
+        `directory. If it has data, remove nothing, and read "A second cluster" in ${DAMAGED}`,
+    ],
+    otherDirectory: [
+      'has another data directory',
+      `start it with its original directory. If that is lost, ${ifLost} ${DAMAGED}`,
+    ],
+    disconnected: ['responds, but is connected to no member', CONNECTION_ADVICE],
+  } as const;
+  const [text, advice] = texts[obstacle];
+  return errorOf(obstacle, `${id} ${text}`, advice);
+}
+
+/** The problems that a node's response shows by itself. Except for `noReplica`, all of its groups have the same. */
+export function hostProblems({ id, status, error }: SurveyedNode): Problem[] {
+  if (status === undefined) return [requestProblem(id, error)];
+  const { disk, settings } = status;
+  // Released builds send their problems only as settings.
+  const notes =
+    status.problems?.map(({ text }) => text) ??
+    settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
+  const problems = notes.map((note) => noteProblem(id, withAdvice(note)));
+  if (disk === undefined || disk.state === 'ok') return problems;
+  const slow = warningOf('diskSlow', `the disk of ${id} is slow`, 'check what else uses its volume');
+  return [{ ...(disk.state === 'full' ? diskFullProblem(id) : slow), note: `the disk is ${disk.state}` }, ...problems];
+}
+
+function requestProblem(id: string, error: RaftError | undefined): Problem {
+  const detail = error && withAdvice(error);
+  const note = error?.code === 'UNAUTHENTICATED' ? `${detail}: pass a token (--token-file)` : detail;
+  if (lacksGroup(error))
+    return errorOf('noReplica', `${id} runs no replica`, 'start it with this group among its groups', { note });
+  if (failsHandshake(error)) {
+    const advice =
+      'with TLS, check that both nodes trust the same CA, and that their certificates are signed by it, have not ' +
+      'expired and name their hosts (docs/security.md). Also check that no other program or transport uses that address';
+    return errorOf('handshake', `the handshake with ${id} fails`, advice, { detail, note });
+  }
+  if (error === undefined || isRefusal(error)) {
+    const advice =
+      error === undefined || error.code === 'OVERLOADED'
+        ? 'if this lasts, run "raftctl status"'
+        : 'open its own page, or give the nodes certificates, by which they may read each other (docs/security.md)';
+    const kind = error === undefined ? 'notSurveyed' : 'statusRefused';
+    return { kind, severity: 'unknown', text: `${id} has not given its status`, advice, detail, note };
+  }
+  const advice =
+    'start it. If it exits, read its last message. If it runs, check the network, and look for refused connections ' +
+    'in its log. If it is lost, read docs/runbooks/replacing-a-dead-node.md';
+  return errorOf('down', `${id} is down`, advice, { detail, note });
+}

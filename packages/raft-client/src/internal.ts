@@ -1,0 +1,9 @@
+// Only for other packages of lol. These exports are not stable.
+export { addAdvice, withAdvice } from './diagnosis/advice.js';
+export { diagnose } from './diagnosis/diagnose.js';
+export { isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
+export * from './diagnosis/problem.js';
+export { Progress, type Remaining } from './diagnosis/progress.js';
+export { formatQuotaNote } from './diagnosis/quota-note.js';
+export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
+export { type NodeResponse, type StatusClient, survey, type Survey } from './diagnosis/survey.js';
