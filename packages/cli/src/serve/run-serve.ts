@@ -1,4 +1,5 @@
 import process from 'node:process';
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { LocalFileError } from '../client/local-file-error.js';
 import { AbortedError, InvalidArgumentError, RaftError, RemovedError, UnavailableError } from '@lolraft/raft-core';
 import { createLog, switchLevelOnSignal } from '@lolraft/node/pino';
@@ -72,7 +73,7 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
   }
   if (end.type === 'signal') return EXIT.ended;
   if (end.error instanceof RemovedError) return handleRemoval(app.name, settings, end.error, log);
-  process.stderr.write(`${app.name}: ${end.error.message}\n`);
+  process.stderr.write(`${app.name}: ${withAdvice(end.error)}\n`);
   return EXIT.failed;
 }
 
@@ -80,8 +81,8 @@ function handleStartFailure(name: string, error: unknown, log: Logger): number {
   if (!(error instanceof RaftError || error instanceof LocalFileError)) throw error;
   // A signal has aborted the search for a cluster.
   if (error instanceof AbortedError) return EXIT.ended;
-  log.fatal({ code: error.code }, error.message);
-  process.stderr.write(`${name}: ${error.message}\n`);
+  log.fatal({ code: error.code }, withAdvice(error));
+  process.stderr.write(`${name}: ${withAdvice(error)}\n`);
   if (error instanceof RemovedError) return EXIT.removedBefore;
   return error.code === 'INVALID_ARGUMENT' ? EXIT.settings : EXIT.failed;
 }

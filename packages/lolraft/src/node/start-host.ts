@@ -1,3 +1,4 @@
+import { addAdvice } from '@lolraft/raft-client/internal';
 import { type Health, isPassed } from '@lolraft/node';
 import {
   type AppParts,
@@ -83,7 +84,7 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
   const log = textLog((line) => print(line.replace('with --join', 'with join: true')));
   const network = networkOf(options);
   const { id, transport, clientTransport: clients } = network;
-  const stores = await openStores(options, id);
+  const stores = await openStores(options, id).catch(throwWithAdvice);
   const { storage, snapshots } = stores;
   const identity = new ClusterIdentity(options, network, stores, kind.group);
   // A user's transport may have restrictions of its own.
@@ -137,7 +138,7 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     await stores.removeTemporary();
   };
   const shutdown = new Shutdown({ run, release, health: monitoring.health, log: print }, options.endOnSignals ?? true);
-  const host = await shutdown.started();
+  const host = await shutdown.started().catch(throwWithAdvice);
   const close = (): Promise<void> => shutdown.close();
   watchBootstrap(host, identity, options, close);
   return {
@@ -149,6 +150,10 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     close,
     onClose: (cleanup) => shutdown.onClose(cleanup),
   };
+}
+
+function throwWithAdvice(error: unknown): never {
+  throw addAdvice(error);
 }
 
 /** Stops a new node that would bootstrap a second cluster, and names the options that are wrong. */

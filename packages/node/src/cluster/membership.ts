@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   AbortedError,
   type ClusterOption,
@@ -84,7 +85,7 @@ export async function waitForCluster(
     members,
     clusterId,
     clients,
-    onConflict: ({ code, message }) => log.error({ code }, message),
+    onConflict: ({ code, message }) => log.error({ code }, withAdvice(message)),
     onWaiting: () => notice(log, {}, waiting),
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);

@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import type { HostEvents, Member } from '@lolraft/raft-core';
 import type { LineLevel } from './log.js';
 
@@ -68,7 +69,10 @@ export const HOST_LINES = [
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),
-  line('peerFault', 'error', 'a peer broke the protocol', ['group', 'peer', 'why'], (event) => ({ ...event })),
+  line('peerFault', 'error', 'a peer broke the protocol', ['group', 'peer', 'why'], (event) => ({
+    ...event,
+    why: withAdvice(event.why),
+  })),
   line('diskSlow', 'warn', 'slow disk', ['milliseconds'], ({ milliseconds }) => ({
     milliseconds: Math.round(milliseconds),
   })),
@@ -98,7 +102,7 @@ export const HOST_LINES = [
   ),
   line('diverged', 'error', 'replicas differ', ['group', 'index', 'repairing', 'why'], ({ message, ...event }) => ({
     ...event,
-    why: message,
+    why: withAdvice(message),
   })),
   line(
     'repaired',

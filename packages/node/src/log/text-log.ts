@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Log, WriteLine } from './log.js';
@@ -12,7 +13,7 @@ export function textLog(print: (line: string) => void): Log {
     const cause = err ?? why ?? reason;
     const line = message + (fields && ` (${fields})`) + (cause === undefined ? '' : `: ${errorMessage(cause)}`);
     // A peer chooses part of this text, and must not forge a line.
-    print(withoutCredentials(line).replaceAll(/\p{Cc}/gu, ' '));
+    print(withoutCredentials(withAdvice(line)).replaceAll(/\p{Cc}/gu, ' '));
   };
   const omit: WriteLine = () => undefined;
   return { trace: omit, debug: omit, info: omit, notice: write, warn: write, error: write, fatal: write };

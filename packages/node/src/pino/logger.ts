@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { type DestinationStream, type Logger, pino, stdTimeFunctions } from 'pino';
 import { LogOutput } from './log-output.js';
 import { REDACTED, SECRET_FIELDS, withoutCredentials } from '../log/secrets.js';
@@ -22,7 +23,7 @@ function plainError(error: unknown, causes = MAX_CAUSE_DEPTH): object {
   return {
     type: error.name,
     ...('code' in error && typeof error.code === 'string' ? { code: error.code } : undefined),
-    message: withoutCredentials(error.message),
+    message: withoutCredentials(withAdvice(error)),
     stack: withoutCredentials(error.stack ?? ''),
     ...(error.cause === undefined || causes === 0 ? undefined : { cause: plainError(error.cause, causes - 1) }),
   };

@@ -1,5 +1,5 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-client/internal';
+import { type StatusSource, withAdvice } from '@lolraft/raft-client/internal';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
@@ -82,7 +82,7 @@ export class ShardHost implements AsyncDisposable {
 
 /** A host keeps running if one of its groups stops or diverges, so only the log shows that. */
 function logGroupFailures({ events }: RaftHost, log: ShardRuntimeOptions['log'] = (line) => console.warn(line)): void {
-  events.on('diverged', ({ message }) => log(`lol sharding: ${message}`));
+  events.on('diverged', ({ message }) => log(`lol sharding: ${withAdvice(message)}`));
   events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
   events.on('bootstrapBlocked', ({ group, peer }) =>
     log(
@@ -92,6 +92,6 @@ function logGroupFailures({ events }: RaftHost, log: ShardRuntimeOptions['log'] 
   );
   events.on('stopped', ({ group, error }) => {
     // Removal is normal when replicas move.
-    if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${error.message}`);
+    if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${withAdvice(error)}`);
   });
 }
