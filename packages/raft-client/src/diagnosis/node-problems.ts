@@ -107,7 +107,8 @@ function requestProblem(id: string, error: RaftError | undefined): Problem {
   if (failsHandshake(error)) {
     const advice =
       'with TLS, check that both nodes trust the same CA, and that their certificates are signed by it, have not ' +
-      'expired and name their hosts (docs/security.md). Also check that no other program or transport uses that address';
+      'expired and name their hosts (docs/security.md). Also check that no other program or transport uses that ' +
+      'address';
     return errorOf('handshake', `the handshake with ${id} fails`, advice, { detail, note });
   }
   if (error === undefined || isRefusal(error)) {

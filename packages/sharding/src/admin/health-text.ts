@@ -93,6 +93,9 @@ export function recoveryAdvice(health: ServiceHealth): string[] {
   return linesOf(diagnoseShards(health).filter(({ kind }) => kind === 'noMajority'));
 }
 
+/** A warning must not begin with the id of a host: scripts find its row by that. */
 function linesOf(problems: readonly Problem[]): string[] {
-  return problems.flatMap((problem) => problemLine(problem).split('\n'));
+  return problems.flatMap((problem) =>
+    failsStatus(problem) ? problemLine(problem).split('\n') : `warning: ${problemLine(problem)}`,
+  );
 }

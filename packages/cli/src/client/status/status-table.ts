@@ -40,7 +40,7 @@ function notesAt(endpoint: string | undefined, problems: readonly Problem[]): st
   return [...new Set((oldCopy.length > 0 ? oldCopy : own).flatMap(({ note }) => note ?? []))];
 }
 
-/** @internal The problems that the table lacks, for standard error: scripts search the table for words like "leader". */
+/** @internal The problems that the table lacks, for standard error: scripts search the table for "leader". */
 export function statusWarnings({ answers, best }: Survey): string[] {
   const problems = best === undefined ? [] : diagnose(answers).problems;
   return problems.filter(({ note }) => note === undefined).map(problemLine);

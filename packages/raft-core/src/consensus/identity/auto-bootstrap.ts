@@ -105,9 +105,9 @@ export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
   if (!hasRecord(s) || !isLeftOut || s.identity.initialMembers?.includes(peer) !== true) return;
   const error = new IdentityMismatchError(
     withReason(
-      `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. If the members ` +
-        `were edited, ${peer} has the older data and this is a second cluster: remove no directory. ` +
-        `If ${peer} was started wrongly: stop it, and start this node again`,
+      `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. ` +
+        `If the members were edited, ${peer} has the older data and this is a second cluster: ` +
+        `remove no directory. If ${peer} was started wrongly: stop it, and start this node again`,
       'CLUSTER_CONFLICT',
     ),
   );

@@ -59,9 +59,10 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
 export function uncheckedCluster(id: string, peer: string): IdentityMismatchError {
   return new IdentityMismatchError(
     withReason(
-      `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. So ${id} restores ` +
-        `nothing, and waits. To join that cluster, start ${id} without the backup, or correct its members. Only if it ` +
-        `is an earlier attempt to restore: stop ${peer}, empty its data directory, and initialize the cluster`,
+      `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. ` +
+        `So ${id} restores nothing, and waits. To join that cluster, start ${id} without the backup, or correct its ` +
+        `members. Only if it is an earlier attempt to restore: stop ${peer}, empty its data directory, and ` +
+        'initialize the cluster',
       'RESTORE_CONFLICT',
     ),
   );
