@@ -11,11 +11,18 @@ import {
   type StoreOrigin,
 } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
-import { damage, mixed } from './damage.js';
-import { DataDirectory, explain } from './files/directory.js';
+import {
+  damage,
+  explain,
+  type IdentityFile,
+  makePrivate,
+  mixed,
+  readIdentityFile,
+  writeIdentityFile,
+} from '@lolraft/storage-kit/internal';
+import { DataDirectory } from './files/directory.js';
 import { HardStateFile, type SlotChange } from './files/hard-state-file.js';
 import { isSameBoot } from './files/openings.js';
-import { readStoreFile, writeStoreFile, type StoreFile } from './files/store-file.js';
 import { checkTables } from './files/table-check.js';
 import { checkWriteAheadLogs, type TornEnd } from './files/wal-check.js';
 import type { GroupLog } from './log/group-log.js';
@@ -35,7 +42,7 @@ export interface OpenStore {
   readonly database: Database;
   readonly hardStates: HardStateFile;
   readonly groups: Map<GroupId, GroupLog>;
-  readonly file: StoreFile;
+  readonly file: IdentityFile;
   /** How many times the store has been opened, including this time. */
   readonly opened: number;
   /** The torn tail that was discarded on open. */
@@ -56,12 +63,12 @@ export async function openStore(
 ): Promise<OpenStore> {
   // First, so that a missing RocksDB leaves no files behind that would mark the directory as one of RocksDB.
   await loadNative();
-  const directory = create ? await DataDirectory.at(path) : await existingDirectory(path);
+  const directory = create ? await DataDirectory.at(path, true) : await existingDirectory(path);
   claim(directory.root);
   try {
     const formatted = !create || (await directory.inspect()) === 'formatted';
     const fresh = formatted ? undefined : await format(directory, writeBufferBytes, origin);
-    if (create) await directory.makePrivate();
+    if (create) await makePrivate(directory.root);
     if (fresh !== undefined) return await openFormatted(directory, fresh, undefined);
     const { database, torn } = await openDatabase(directory, writeBufferBytes);
     return await openFormatted(directory, database, torn);
@@ -74,7 +81,7 @@ export async function openStore(
 /** Adds the node id to a damage error, if the store file is still readable. */
 export async function withNodeId(directory: DataDirectory, error: unknown): Promise<unknown> {
   if (!(error instanceof DamagedDirectoryError)) return error;
-  const file = await readStoreFile(directory.storeFile).catch(() => undefined);
+  const file = await readIdentityFile(directory.storeFile).catch(() => undefined);
   return file?.identity === undefined ? error : error.of(file.identity.node);
 }
 
@@ -83,7 +90,7 @@ export async function withNodeId(directory: DataDirectory, error: unknown): Prom
  * @throws {StorageFormatError} if the directory is missing or holds no store.
  */
 export async function existingDirectory(path: string): Promise<DataDirectory> {
-  const directory = await DataDirectory.existing(path);
+  const directory = await DataDirectory.at(path, false);
   if ((await directory.inspect()) === 'formatted') return directory;
   throw new StorageFormatError(`${directory.root} holds no store of lol: name the data directory of a node`);
 }
@@ -116,7 +123,11 @@ async function format(
     await database.batch([{ type: 'put', key: STORE_KEY, value }]);
     await HardStateFile.create(directory.hardStateFile, store, opened);
     await syncDirectory(directory.root);
-    await writeStoreFile(directory.storeFile, { store, identity: undefined });
+    await writeIdentityFile(directory.storeFile, 'storage-rocksdb', {
+      store,
+      identity: undefined,
+      isFormatting: false,
+    });
     return database;
   } catch (error) {
     await database.close();
@@ -138,7 +149,7 @@ async function openDatabase(
   writeBufferBytes: number,
 ): Promise<Pick<OpenStore, 'database' | 'torn'>> {
   // Check the format first: a newer build may use different files.
-  await readStoreFile(directory.storeFile);
+  await readIdentityFile(directory.storeFile);
   // Check the logs before RocksDB opens them, because it deletes what it cannot read and so hides the damage.
   const torn = await checkWriteAheadLogs(directory.database, await isSameBoot(directory.hardStateFile));
   return { database: await Database.open(directory.database, { createIfMissing: false, writeBufferBytes }), torn };
@@ -150,7 +161,7 @@ async function openFormatted(
   torn: TornEnd | undefined,
 ): Promise<OpenStore> {
   try {
-    const file = await readStoreFile(directory.storeFile);
+    const file = await readIdentityFile(directory.storeFile);
     await checkStoreRecord(directory, database, file.store);
     const hardStates = await HardStateFile.open(directory.hardStateFile, file.store);
     try {

@@ -18,11 +18,10 @@ import {
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
 import type { SlotChange } from './files/hard-state-file.js';
-import { readNotesFile, writeNotesFile } from './files/notes-file.js';
 import { RocksSpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
-import { writeStoreFile } from './files/store-file.js';
 import { GroupLog, type WritePlan } from './log/group-log.js';
 import { copySnapshot } from './log/group-record.js';
 import { blockKey } from './log/keys.js';
@@ -112,7 +111,7 @@ export class RocksStorage implements RaftStorage {
       if (owner === undefined) {
         const identity = { cluster, node };
         const { directory, file } = this.#store;
-        await writeStoreFile(directory.storeFile, { store: file.store, identity });
+        await writeIdentityFile(directory.storeFile, 'storage-rocksdb', { ...file, identity });
         this.#identity = identity;
       } else if (owner.cluster !== cluster || owner.node !== node) {
         throw new IdentityMismatchError(

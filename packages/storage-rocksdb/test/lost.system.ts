@@ -3,11 +3,11 @@ import path from 'node:path';
 import { crc32c, EntryBatch } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
 import { A, AB, bootstrapWrite, entries, N1, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
+import { readIdentityFile } from '@lolraft/storage-kit/internal';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
 import { HardStateFile } from '../src/files/hard-state-file.js';
-import { readStoreFile } from '../src/files/store-file.js';
 import { decodeGroupRecord, encodeGroupRecord } from '../src/log/group-record.js';
 import { blockKey, groupPrefix, recordKey } from '../src/log/keys.js';
 import { Database, type Operation } from '../src/native/database.js';
@@ -133,7 +133,7 @@ describe('a store that has lost what it acknowledged', function () {
       storage = await reopenCrashed();
       const file = await HardStateFile.open(
         path.join(crashed, 'hardstate'),
-        (await readStoreFile(path.join(crashed, 'STORE'))).store,
+        (await readIdentityFile(path.join(crashed, 'STORE'))).store,
       );
       expect(file.get(A)?.bound).to.deep.equal({ index: 15, term: 1 });
       await file.close();

@@ -7,10 +7,10 @@ import { crc32c } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
 import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { describeOpening } from '@lolraft/tool-storage-testkit/suites';
+import { readIdentityFile } from '@lolraft/storage-kit/internal';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { HardStateFile } from '../src/files/hard-state-file.js';
-import { readStoreFile } from '../src/files/store-file.js';
 import { RocksStorage } from '../src/index.js';
 import { blockKey, groupPrefix, recordKey } from '../src/log/keys.js';
 import { Database } from '../src/native/database.js';
@@ -114,7 +114,7 @@ describe('opening a directory', function () {
     for (let i = 0; i < 20; i++) await storage.write([{ group: A, entries: [entries(i * 3 + 1, 3)] }]);
     await storage.close();
     // Simulate a crash during removal: the slot is marked, and some blocks are deleted.
-    const { store } = await readStoreFile(path.join(directory, 'STORE'));
+    const { store } = await readIdentityFile(path.join(directory, 'STORE'));
     const file = await HardStateFile.open(path.join(directory, 'hardstate'), store);
     await file.commit([{ group: A, state: 'removing' }]);
     await file.close();

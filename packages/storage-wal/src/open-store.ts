@@ -11,11 +11,17 @@ import {
   type StoreOrigin,
 } from '@lolraft/raft-core';
 import { errorCode, isDiskFull } from '@lolraft/storage-kit';
-import { damage } from './damage.js';
-import { DataDirectory, explain } from './files/directory.js';
+import {
+  damage,
+  explain,
+  type IdentityFile,
+  makePrivate,
+  readIdentityFile,
+  syncDirectory,
+  writeIdentityFile,
+} from '@lolraft/storage-kit/internal';
+import { DataDirectory } from './files/directory.js';
 import { DirectoryLock } from './files/directory-lock.js';
-import { syncDirectory } from './files/durable.js';
-import { type IdentityFile, readIdentityFile, writeIdentityFile } from './files/identity-file.js';
 import { MarkFile } from './files/mark-file.js';
 import { SegmentFolder } from './files/segment-folder.js';
 import { replay, type TornEnd } from './log/replay.js';
@@ -50,7 +56,7 @@ export function openStore(
   origin?: StoreOrigin,
 ): Promise<OpenStore> {
   return withLocked(path, create, async ({ directory, lock, file }) => {
-    if (create) await directory.makePrivate();
+    if (create) await makePrivate(directory.root);
     const identity = file?.isFormatting === false ? file : await format(directory, file?.store, origin);
     return { directory, lock, file: identity, ...(await openFiles(directory, identity, options)) };
   });
@@ -107,14 +113,14 @@ async function format(
 ): Promise<IdentityFile> {
   const store = origin?.store ?? unfinishedId ?? storeId(randomBytes(16).toString('hex'));
   const { identityFile, markFile, log, root } = directory;
-  await writeIdentityFile(identityFile, { store, identity: undefined, isFormatting: true });
+  await writeIdentityFile(identityFile, 'storage-wal', { store, identity: undefined, isFormatting: true });
   await rm(log, { recursive: true, force: true });
   await mkdir(log, { mode: 0o700 });
   await SegmentedLog.found(new SegmentFolder(log, store));
   await MarkFile.create(markFile, store, origin?.opened);
   await syncDirectory(root);
   const file = { store, identity: undefined, isFormatting: false };
-  await writeIdentityFile(identityFile, file);
+  await writeIdentityFile(identityFile, 'storage-wal', file);
   return file;
 }
 

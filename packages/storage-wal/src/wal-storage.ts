@@ -18,11 +18,10 @@ import {
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { SpaceGuard, isOutOfDescriptors } from '@lolraft/storage-kit';
+import { readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
 import { LockRemovedError } from './files/directory-lock.js';
-import { writeIdentityFile } from './files/identity-file.js';
-import { readNotesFile, writeNotesFile } from './files/notes-file.js';
 import { GroupLog, type StoredChange } from './log/group-log.js';
 import type { TornEnd } from './log/replay.js';
 import { closeStore, openStore, type OpenStore } from './open-store.js';
@@ -111,7 +110,7 @@ export class WalStorage implements RaftStorage {
       if (owner === undefined) {
         const identity = { cluster, node };
         const { directory, file } = this.#store;
-        await writeIdentityFile(directory.identityFile, { ...file, identity });
+        await writeIdentityFile(directory.identityFile, 'storage-wal', { ...file, identity });
         this.#identity = identity;
       } else if (owner.cluster !== cluster || owner.node !== node) {
         throw new IdentityMismatchError(

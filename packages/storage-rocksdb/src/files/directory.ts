@@ -1,27 +1,18 @@
-import { chmod, mkdir, open, readdir, realpath, stat, unlink } from 'node:fs/promises';
+import { open, unlink } from 'node:fs/promises';
 import path from 'node:path';
-import { type CorruptionError, StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
+import type { CorruptionError } from '@lolraft/raft-core';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
-import { damage } from '../damage.js';
-import { NOTES_FILE } from './notes-file.js';
+import { checkEmpty, checkNoConversion, damage, listDirectory, resolveDirectory } from '@lolraft/storage-kit/internal';
 
-const OWNER_ONLY = 0o700;
-const OTHERS = 0o077;
 const STORE_FILE = 'STORE';
 const HARD_STATE_FILE = 'hardstate';
 const DATABASE = 'db';
 /** Exists while a directory is being formatted. The other files hold no data yet. */
 const MARKER = 'FORMATTING';
-/** Exists while `raftctl convert` converts the directory from or to this storage. */
-const CONVERSION = 'conversion';
-/**
- * Names that an empty data directory may contain: a file system's `lost+found`, snapshots, notes and temporary files.
- */
-const ALLOWED_IN_EMPTY = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, `${STORE_FILE}.new`]);
 
 export type DirectoryState = 'fresh' | 'unfinished' | 'formatted';
 
-/** The data directory: its files and its permissions. */
+/** The files of a data directory. */
 export class DataDirectory {
   /** The canonical path, with symbolic links resolved. */
   readonly root: string;
@@ -38,31 +29,9 @@ export class DataDirectory {
     this.#marker = path.join(root, MARKER);
   }
 
-  /** Creates the directory and its parents if they are missing. */
-  static async at(directory: string): Promise<DataDirectory> {
-    const absolute = path.resolve(directory);
-    try {
-      const created = await mkdir(absolute, { recursive: true, mode: OWNER_ONLY });
-      // Sync the parent of each new directory.
-      for (let at = absolute; created !== undefined && at !== path.dirname(created); at = path.dirname(at)) {
-        await syncDirectory(path.dirname(at));
-      }
-      return new DataDirectory(await realpath(absolute));
-    } catch (error) {
-      throw explain(absolute, error);
-    }
-  }
-
-  /** @throws {StorageFormatError} if the directory does not exist. */
-  static async existing(directory: string): Promise<DataDirectory> {
-    const absolute = path.resolve(directory);
-    try {
-      return new DataDirectory(await realpath(absolute));
-    } catch (error) {
-      if (errorCode(error) === 'ENOENT')
-        throw new StorageFormatError(`${absolute} does not exist: name the data directory of a node`);
-      throw explain(absolute, error);
-    }
+  /** See `resolveDirectory`. */
+  static async at(directory: string, create: boolean): Promise<DataDirectory> {
+    return new DataDirectory(await resolveDirectory(directory, create));
   }
 
   /**
@@ -71,47 +40,18 @@ export class DataDirectory {
    * @throws {CorruptionError} if a part of the store is missing.
    */
   async inspect(): Promise<DirectoryState> {
-    let names: Set<string>;
-    try {
-      names = new Set(await readdir(this.root));
-    } catch (error) {
-      throw explain(this.root, error);
-    }
+    const names = await listDirectory(this.root);
     const has = { store: names.has(STORE_FILE), hardState: names.has(HARD_STATE_FILE), database: names.has(DATABASE) };
     if (has.store) {
       if (!has.database) throw this.#missing(DATABASE, 'the log and the snapshot records');
       if (!has.hardState) throw this.#missing(HARD_STATE_FILE, 'terms and votes');
       return 'formatted';
     }
-    if (names.has(CONVERSION))
-      throw new StorageFormatError(
-        `the conversion of ${this.root} was interrupted: finish it with \`raftctl convert ${this.root}\``,
-      );
+    checkNoConversion(this.root, names);
     if (names.has(MARKER)) return 'unfinished';
     if (has.hardState || has.database) throw this.#missing(STORE_FILE, 'the name of the store and its owner');
-    const foreign = [...names].filter((name) => !ALLOWED_IN_EMPTY.has(name));
-    if (foreign.length > 0) {
-      throw new StorageFormatError(
-        `${this.root} is not empty and holds no store of lol (found ${foreign.slice(0, 3).join(', ')}). ` +
-          'Name an empty or new directory, or the one that this node used before.',
-      );
-    }
+    checkEmpty(this.root, names, [`${STORE_FILE}.new`], 'lol');
     return 'fresh';
-  }
-
-  /**
-   * Restricts the directory to its owner, because the log holds all written data. Leaves a directory of another user
-   * unchanged, such as a container volume.
-   */
-  async makePrivate(): Promise<void> {
-    const { uid, mode } = await stat(this.root);
-    if (uid !== process.getuid?.() || (mode & OTHERS) === 0) return;
-    try {
-      await chmod(this.root, OWNER_ONLY);
-    } catch (error) {
-      // File systems without permissions of their own.
-      if (!['EPERM', 'ENOTSUP', 'ENOSYS'].includes(errorCode(error) ?? '')) throw explain(this.root, error);
-    }
   }
 
   /** Creates the marker. Safe to run in two processes at once. */
@@ -138,24 +78,5 @@ export class DataDirectory {
 
   #missing(name: string, contents: string): CorruptionError {
     return damage(`${this.root} has no ${name}, which held ${contents}`);
-  }
-}
-
-/** Converts a file system error to one that states the remedy. */
-export function explain(where: string, error: unknown): unknown {
-  switch (errorCode(error)) {
-    case 'ENOTDIR':
-    case 'EEXIST':
-      return new StorageFormatError(`${where} is a file, or lies below one: name a directory`, error);
-    case 'EACCES':
-    case 'EPERM':
-    case 'EROFS':
-      return new StorageFailedError(
-        `${where} cannot be read and written by this process. Give the user that runs it read and write ` +
-          'permission on the directory and everything in it, or run it as its owner.',
-        error,
-      );
-    default:
-      return error;
   }
 }

@@ -1,7 +1,7 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { crc32c, invariant, StorageFormatError, type GroupId, type HardState, type StoreId } from '@lolraft/raft-core';
+import { damage, mixed } from '@lolraft/storage-kit/internal';
 import type { LogPosition } from '../log/group-log.js';
-import { damage, mixed } from '../damage.js';
 import { countOpening, encodeOpenings, HEADER_PAGES, OPEN_COUNT_OFFSET, PAGE_BYTES } from './openings.js';
 import { readUpTo, writeFully } from './positioned.js';
 import { decodeSlot, encodeSlot, type Slot, type SlotState } from './slot.js';

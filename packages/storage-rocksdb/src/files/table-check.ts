@@ -2,7 +2,7 @@ import { open, readdir, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { type CorruptionError, crc32c } from '@lolraft/raft-core';
 import { errorCode } from '@lolraft/storage-kit';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import { unmasked } from './masked-crc.js';
 
 /**

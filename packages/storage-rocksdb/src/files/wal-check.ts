@@ -1,7 +1,7 @@
 import { open, readdir, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { errorCode } from '@lolraft/storage-kit';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import { BLOCK_BYTES, WalScan } from './wal-scan.js';
 
 const READ_BLOCKS = 32;

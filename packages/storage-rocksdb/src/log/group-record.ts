@@ -6,7 +6,7 @@ import {
   type SnapshotRecord,
 } from '@lolraft/raft-core';
 import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import { seal, unseal } from './sealed.js';
 
 const VERSION = 1;

@@ -1,5 +1,5 @@
 import { CorruptionError, EntryBatch, type GroupId } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import type { Database } from '../native/database.js';
 import type { Slot } from '../files/slot.js';
 import { GroupLog, positionOf, type LogPosition } from './group-log.js';

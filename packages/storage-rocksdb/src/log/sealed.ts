@@ -1,5 +1,5 @@
 import { crc32c, StorageFormatError } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 
 const HEADER_BYTES = 5;
 

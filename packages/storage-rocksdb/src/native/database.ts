@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { ClosedError, StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import { MountClaim } from '../files/mount-claim.js';
 import type { Handle, Iterator, Operation } from './binding.js';
 

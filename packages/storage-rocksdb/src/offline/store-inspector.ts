@@ -8,10 +8,10 @@ import {
   type StoreIdentity,
   type StoreInspection,
 } from '@lolraft/raft-core';
+import { type IdentityFile, readIdentityFile } from '@lolraft/storage-kit/internal';
 import type { DataDirectory } from '../files/directory.js';
 import { HardStateFile } from '../files/hard-state-file.js';
 import type { Slot } from '../files/slot.js';
-import { readStoreFile, type StoreFile } from '../files/store-file.js';
 import { checkTables } from '../files/table-check.js';
 import { decodeGroupRecord, type GroupRecord } from '../log/group-record.js';
 import { ALL_KEYS, blockKey, groupPrefix, parseKey } from '../log/keys.js';
@@ -47,7 +47,7 @@ export class StoreInspector implements StoreInspection {
   readonly #database: Database;
   readonly #records: ReadonlyMap<GroupId, GroupRecord>;
 
-  private constructor(directory: DataDirectory, file: StoreFile, database: Database, found: Findings) {
+  private constructor(directory: DataDirectory, file: IdentityFile, database: Database, found: Findings) {
     this.path = directory.root;
     this.store = file.store;
     this.identity = file.identity;
@@ -67,7 +67,7 @@ export class StoreInspector implements StoreInspection {
     const directory = await existingDirectory(path);
     claim(directory.root);
     try {
-      const file = await readStoreFile(directory.storeFile);
+      const file = await readIdentityFile(directory.storeFile);
       const problems = new Problems(isCopy);
       await problems.attemptCritical(async () => {
         await checkWriteAheadLogs(directory.database, await isSameBoot(directory.hardStateFile));
@@ -177,7 +177,7 @@ class Problems {
 
 async function scanStore(
   directory: DataDirectory,
-  file: StoreFile,
+  file: IdentityFile,
   database: Database,
   found: Problems,
 ): Promise<Findings> {
@@ -216,7 +216,7 @@ async function scanStore(
   return { records, slots: known, problems };
 }
 
-async function readSlots(directory: DataDirectory, file: StoreFile): Promise<Slot[]> {
+async function readSlots(directory: DataDirectory, file: IdentityFile): Promise<Slot[]> {
   const hardStates = await HardStateFile.open(directory.hardStateFile, file.store);
   const slots = hardStates.slots();
   await hardStates.close();

@@ -1,5 +1,5 @@
 import { cutEntries, type InspectedEntry, StoredEntries } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import type { KeyValue } from '../native/database.js';
 import type { GroupRecord } from '../log/group-record.js';
 import { parseKey } from '../log/keys.js';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import type { StoreId } from '@lolraft/raft-core';
 import { ByteWriter, errorCode } from '@lolraft/storage-kit';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import type { Acknowledged } from '../log/replay.js';
 import { SyncedFile } from './synced-file.js';
 

@@ -1,8 +1,7 @@
 import { open, readdir, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import type { StoreId } from '@lolraft/raft-core';
-import { damage, mixed } from '../damage.js';
-import { syncDirectory } from './durable.js';
+import { damage, mixed, syncDirectory } from '@lolraft/storage-kit/internal';
 import { SyncedFile } from './synced-file.js';
 
 const NAME = /^\d{10}\.log$/;

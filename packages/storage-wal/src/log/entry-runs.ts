@@ -1,4 +1,5 @@
 import type { EntryBatch } from '@lolraft/raft-core';
+import { packBatches } from '@lolraft/storage-kit/internal';
 import type { EntryRun } from './group-change.js';
 
 /** Maximum size of the entries in a record, unless it has only one. So a small read loads little extra. */
@@ -12,32 +13,7 @@ export interface PackedRun {
 
 /** Splits and joins consecutive batches into as few runs as possible. */
 export function packRuns(batches: readonly EntryBatch[], isMoved = false): PackedRun[] {
-  const runs: PackedRun[] = [];
-  let pieces: EntryBatch[] = [];
-  let freeBytes = RUN_BYTES;
-  const flush = (): void => {
-    if (pieces.length > 0) runs.push(joinRun(pieces, isMoved));
-    pieces = [];
-    freeBytes = RUN_BYTES;
-  };
-  for (const batch of batches) {
-    for (let remaining = batch; remaining.count > 0; ) {
-      const piece =
-        remaining.byteLength <= freeBytes
-          ? remaining
-          : remaining.take(remaining.firstIndex, remaining.lastIndex, freeBytes);
-      if (piece.byteLength > freeBytes && pieces.length > 0) {
-        flush();
-        continue;
-      }
-      pieces.push(piece);
-      freeBytes -= piece.byteLength;
-      remaining = remaining.slice(piece.lastIndex + 1);
-      if (remaining.count > 0) flush();
-    }
-  }
-  flush();
-  return runs;
+  return packBatches(batches, RUN_BYTES).map((pieces) => joinRun(pieces, isMoved));
 }
 
 /** Consecutive batches as one run, however long it is. */

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { DamagedDirectoryError, RaftError } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage } from '@lolraft/storage-kit/internal';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
 import type { Extent } from './block-index.js';
 import type { GroupChange } from './group-change.js';

@@ -12,9 +12,8 @@ import {
   type StoreIdentity,
   type StoreInspection,
 } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
+import { damage, type IdentityFile } from '@lolraft/storage-kit/internal';
 import type { DirectoryLock } from '../files/directory-lock.js';
-import type { IdentityFile } from '../files/identity-file.js';
 import { MarkFile } from '../files/mark-file.js';
 import { SegmentFolder } from '../files/segment-folder.js';
 import { findRecord, HEADER_BYTES, readHeader, segmentSeed } from '../log/record.js';

@@ -282,10 +282,10 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (crc32c(bytes, at, at + size + 1) !== expected) throw damaged(file, offset);',
     'if (crc32c(bytes, at, at + size + 1) !== expected && size < 0) throw damaged(file, offset);',
   ),
-  rocks(
+  kit(
     'a-newer-format-is-opened',
     'rule 20',
-    'files/store-file',
+    'identity-file',
     "if (fields['format'] !== STORE_FORMAT) {",
     "if (fields['format'] === undefined) {",
   ),

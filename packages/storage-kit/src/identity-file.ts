@@ -9,10 +9,10 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
-import { damage } from '../damage.js';
-import { replaceFile } from './durable.js';
+import { damage } from './damage.js';
+import { replaceFile } from './retrying.js';
 
-/** The format of the whole directory that this build writes and reads. */
+/** The format of the whole directory that this build writes and reads. Both storages are at the same number. */
 const STORE_FORMAT = 1;
 const MAX_BYTES = 4096;
 
@@ -20,13 +20,17 @@ const MAX_BYTES = 4096;
 export interface IdentityFile {
   readonly store: StoreId;
   readonly identity: StoreIdentity | undefined;
-  /** The directory is being formatted. The other files hold no data yet. */
+  /** The directory is being formatted. The other files hold no data yet. RocksDB has a marker file instead. */
   readonly isFormatting: boolean;
 }
 
-export async function writeIdentityFile(file: string, { store, identity, isFormatting }: IdentityFile): Promise<void> {
+export async function writeIdentityFile(
+  file: string,
+  storage: 'storage-wal' | 'storage-rocksdb',
+  { store, identity, isFormatting }: IdentityFile,
+): Promise<void> {
   const state = isFormatting ? { formatting: true } : undefined;
-  const line = JSON.stringify({ lol: 'storage-wal', format: STORE_FORMAT, store, ...identity, ...state });
+  const line = JSON.stringify({ lol: storage, format: STORE_FORMAT, store, ...identity, ...state });
   await replaceFile(file, Buffer.from(`${line}\n${checksumOf(line)}\n`));
 }
 

@@ -1,7 +1,8 @@
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
-import { errorCode, replaceFile } from '@lolraft/storage-kit';
+import { errorCode, isDiskFull } from './errors.js';
+import { replaceFile } from './retrying.js';
 
 /** Both storages use this file, in the same format, so a conversion does not touch it. */
 export const NOTES_FILE = 'notes';
@@ -23,7 +24,7 @@ export async function writeNotesFile(directory: string, notes: Uint8Array): Prom
   try {
     await replaceFile(file, notes);
   } catch (error) {
-    if (!['ENOSPC', 'EDQUOT'].includes(errorCode(error) ?? '')) throw error;
+    if (!isDiskFull(error)) throw error;
     await rm(`${file}.new`, { force: true });
     throw new StorageFullError(`${file} cannot be written because its disk is full`);
   }

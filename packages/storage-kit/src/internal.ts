@@ -1,0 +1,7 @@
+// Only for the storages of lol. These exports are not stable.
+export { damage, mixed } from './damage.js';
+export { checkEmpty, checkNoConversion, explain, listDirectory, makePrivate, resolveDirectory } from './directory.js';
+export { type IdentityFile, readIdentityFile, writeIdentityFile } from './identity-file.js';
+export { readNotesFile, writeNotesFile } from './notes-file.js';
+export { packBatches } from './pack.js';
+export { replaceFile, syncDirectory } from './retrying.js';
