@@ -20,9 +20,9 @@ export interface ReadShardsOptions {
   readonly timeout: number;
   readonly signal: AbortSignal;
   /** Called before each shard, with the number of finished shards and the total. */
-  readonly onProgress: (done: number, shards: number) => void;
+  readonly onProgress?: ((done: number, shards: number) => void) | undefined;
   /** Called if a snapshot comes from a replica that differs from the others of its group. */
-  readonly onDivergence?: (message: string) => void;
+  readonly onDivergence?: ((message: string) => void) | undefined;
 }
 
 /** The snapshot of a group, for one of its shards. */
@@ -55,7 +55,7 @@ export async function readShards(
     const map = await shards.map().catch((error: unknown) => {
       throw nameGroup(error, 'without the group directory, the store');
     });
-    onProgress(map.shards.filter(({ from }) => from < key).length, map.shards.length);
+    onProgress?.(map.shards.filter(({ from }) => from < key).length, map.shards.length);
     try {
       // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
       await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { ...options, timeout }), {
