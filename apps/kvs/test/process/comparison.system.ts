@@ -7,6 +7,7 @@ import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { NumberedWrites } from '@lolraft/tool-demo';
+import { kvs } from '../support/call.js';
 import { put } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
@@ -73,6 +74,19 @@ describe('the comparison of replicas', function () {
       await reader?.cancel();
     });
     await Promise.all(checks);
+    const { address } = fleet.node('n1');
+    const { err } = await kvs([
+      'snapshot',
+      'save',
+      `${dataDir}.kvs`,
+      '--endpoints',
+      address,
+      '--node',
+      address,
+      '--timeout',
+      '3000',
+    ]);
+    expect(err).to.include('kvs: warning: this backup may have a wrong state');
   });
 
   it('raises no alarm while members without it come and go, under load', async () => {

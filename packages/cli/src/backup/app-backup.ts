@@ -58,4 +58,8 @@ export interface SnapshotCollectorOptions {
   readonly signal: AbortSignal;
   /** The folder of the backup, for large temporary files. Undefined if the backup goes to a pipe or device. */
   readonly folder?: string | undefined;
+  /** Shows how many shards have been read. */
+  readonly onProgress?: (done: number, shards: number) => void;
+  /** Warns that a snapshot comes from a replica that differs from the others of its group. */
+  readonly onDivergence?: (message: string) => void;
 }

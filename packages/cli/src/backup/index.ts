@@ -1,6 +1,6 @@
 // For raftctl, which saves backups of any app. Not for users.
 /** @internal */
-export { freshSnapshot, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
+export { freshSnapshot, Interruption, nodeOf, progress, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
 /** @internal */
 export { inspectFile, saveFile } from './snapshot-file.js';
 /** @internal */

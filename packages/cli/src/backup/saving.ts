@@ -1,8 +1,12 @@
 import process from 'node:process';
-import { processTerminal } from '../client/terminal.js';
+import { EXIT } from '../client/exit.js';
+import { table } from '../client/table.js';
+import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
 import type { SnapshotPart } from '@lolraft/raft-core';
-import type { SnapshotCollectorOptions } from './app-backup.js';
+import type { SnapshotCollector, SnapshotCollectorOptions, StateReader } from './app-backup.js';
+import { inspectFile, saveFile } from './snapshot-file.js';
+import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
 
 /** The node that was named, or else one that has all acknowledged writes: the leader, if it can be dialled. */
 export async function nodeOf(client: RaftClient, { node }: { readonly node?: string }): Promise<string> {
@@ -22,8 +26,11 @@ export const WAIT_MS = 600_000;
 export async function* freshSnapshot(
   client: RaftClient,
   node: string,
-  options: SnapshotCollectorOptions,
+  { timeout, signal, onDivergence }: SnapshotCollectorOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
+  const options = { timeout, signal };
+  const divergence = onDivergence && (await client.status(node, options)).divergence;
+  if (divergence !== undefined) onDivergence?.(divergence.message);
   await client.takeSnapshot(node, options);
   yield* client.readSnapshot(node, options);
 }
@@ -48,4 +55,50 @@ export class Interruption implements Disposable {
   [Symbol.dispose](): void {
     for (const signal of TERMINATION_SIGNALS) process.off(signal, this.#end);
   }
+}
+
+/** One call of `snapshot save` or `snapshot info`. */
+interface SnapshotCall {
+  readonly terminal: Terminal;
+  readonly options: { readonly json?: true; readonly force?: true };
+}
+
+/** Runs `snapshot save`. @param source A node of one group, or the collector of all shards. */
+export async function saveSnapshot(
+  { program, terminal, options, timeout }: SnapshotCall & { readonly program: string; readonly timeout: number },
+  file: string,
+  source: { readonly client: RaftClient; readonly node: string } | SnapshotCollector,
+  readState: StateReader,
+): Promise<number> {
+  using interruption = new Interruption();
+  const collecting: SnapshotCollectorOptions = {
+    timeout,
+    signal: interruption.signal,
+    onProgress: (done, all) => terminal.progress(`${done} of ${all} shards`),
+    onDivergence: (text) => terminal.note(`${program}: warning: this backup may have a wrong state: ${text}`),
+  };
+  const isGroup = 'node' in source;
+  const parts = isGroup
+    ? freshSnapshot(source.client, source.node, collecting)
+    : source({ ...collecting, folder: await folderOf(file) });
+  // The total size of shards is not known in advance.
+  const saving = saveFile(file, parts, readState, options.force === true, isGroup ? progress : () => undefined);
+  const saved = await saving.finally(() => terminal.progress(undefined));
+  const json = JSON.stringify({ node: isGroup ? source.node : undefined, ...saved });
+  const line = options.json === true ? json : `${file}: index ${saved.index}, ${saved.size} bytes`;
+  // Keep the summary out of standard output if the snapshot goes there.
+  if (file === STANDARD_OUTPUT) terminal.note(line);
+  else terminal.print(line);
+  return EXIT.ok;
+}
+
+/** Runs `snapshot info` on a snapshot of lol. */
+export async function showSnapshot(call: SnapshotCall, file: string, readState: StateReader): Promise<number> {
+  const { cluster, group, index, term, configuration, counts } = await inspectFile(file, readState);
+  const facts = { cluster, group, index, term, ...counts };
+  const members = configuration.voters.map(({ id, address }) => ({ id, address }));
+  const rows = Object.entries(facts).map(([name, value]) => [name, String(value)]);
+  rows.push(['members', members.map(({ id, address }) => `${id} at ${address}`).join(', ')]);
+  call.terminal.print(call.options.json === true ? JSON.stringify({ file, ...facts, members }) : table(rows));
+  return EXIT.ok;
 }

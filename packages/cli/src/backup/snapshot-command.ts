@@ -9,11 +9,9 @@ import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { NodeApp } from '../serve/node-app.js';
-import type { AppBackup, SnapshotCollector, ImportedBackup } from './app-backup.js';
+import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { importFile } from './import-file.js';
-import { freshSnapshot, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
-import { inspectFile, saveFile } from './snapshot-file.js';
-import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
+import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
 
 type Program = Pick<NodeApp, 'name' | 'variables'>;
 
@@ -101,25 +99,15 @@ function save(program: Program, backup: AppBackup): Command {
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--force', 'replace the file if it exists')
     .action(async (file: string, options: SaveOptions, command: Command) => {
-      const write = async (partsOf: SnapshotCollector, node?: string, folder?: string): Promise<number> => {
-        using interruption = new Interruption();
-        const parts = partsOf({ ...timeoutOf(command, options), signal: interruption.signal, folder });
-        const saved = await saveFile(file, parts, backup.read, options.force === true, progress);
-        const { index, size } = saved;
-        // Keep the summary out of standard output if the snapshot goes there.
-        const report = (line: string): void => (file === STANDARD_OUTPUT ? processTerminal.note(line) : print(line));
-        report(options.json === true ? JSON.stringify({ node, ...saved }) : `${file}: index ${index}, ${size} bytes`);
-        return EXIT.ok;
-      };
       await runCommand(program.name, options.json === true, async () => {
         const connection = connectionOf(options);
+        const call = { program: program.name, terminal: processTerminal, options, ...timeoutOf(command, options) };
         // With `--node`, use only that node: the others may be down.
         const isEntireStore = options.node === undefined && connection.group === DEFAULT_GROUP;
         const collector = isEntireStore ? await backup.gathering?.(connection) : undefined;
-        if (collector !== undefined) return write(collector, undefined, await folderOf(file));
+        if (collector !== undefined) return saveSnapshot(call, file, collector, backup.read);
         await using client = new RaftClient({ ...connection, session: false });
-        const node = await nodeOf(client, options);
-        return await write(({ timeout, signal }) => freshSnapshot(client, node, { timeout, signal }), node);
+        return await saveSnapshot(call, file, { client, node: await nodeOf(client, options) }, backup.read);
       });
     });
 }
@@ -141,26 +129,8 @@ function info(program: Program, backup: AppBackup): Command {
     .action(async (file: string, options: { readonly json?: true }) => {
       await runCommand(program.name, options.json === true, async () => {
         const imported = await importFile(file, backup);
-        if (imported !== undefined) {
-          printImported(file, imported, options.json === true);
-          return EXIT.ok;
-        }
-        const { cluster, group, index, term, configuration, counts } = await inspectFile(file, backup.read);
-        const members = configuration.voters.map(({ id, address }) => ({ id, address }));
-        if (options.json === true) {
-          print(JSON.stringify({ file, cluster, group, index, term, ...counts, members }));
-        } else {
-          print(
-            table([
-              ['cluster', cluster],
-              ['group', group],
-              ['index', String(index)],
-              ['term', String(term)],
-              ...Object.entries(counts).map(([name, count]) => [name, String(count)]),
-              ['members', members.map(({ id, address }) => `${id} at ${address}`).join(', ')],
-            ]),
-          );
-        }
+        if (imported === undefined) return showSnapshot({ terminal: processTerminal, options }, file, backup.read);
+        printImported(file, imported, options.json === true);
         return EXIT.ok;
       });
     });

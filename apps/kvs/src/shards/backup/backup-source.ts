@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { type Connection, processTerminal } from '@lolraft/cli';
+import type { Connection } from '@lolraft/cli';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
 import type { SnapshotCollector } from '@lolraft/cli/serve';
 import { DeadlineExceededError } from '@lolraft/raft-core';
@@ -15,14 +15,7 @@ export async function shardedBackupSource(connection: Connection): Promise<Snaps
   return async function* ({ folder = tmpdir(), ...options }) {
     const { saveShards } = await import('./save-shards.js');
     await using client = new KvsClient(connection);
-    const onProgress = (done: number, shards: number): void => {
-      processTerminal.progress(`${done} of ${shards} shards`);
-    };
-    try {
-      yield* saveShards(client, { ...options, folder, onProgress });
-    } finally {
-      processTerminal.progress(undefined);
-    }
+    yield* saveShards(client, { ...options, folder });
   };
 }
 

@@ -15,7 +15,7 @@ export interface SavingOptions extends ReadShardsOptions {
  */
 export async function* saveShards(
   client: KvsClient,
-  { onProgress, folder, ...options }: SavingOptions,
+  { onProgress, onDivergence, folder, ...options }: SavingOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   using joined = new JoinedStore(folder);
   const headers = await readShards(
@@ -24,7 +24,7 @@ export async function* saveShards(
       const bounds = boundsOf(range);
       if (bounds !== undefined) await joined.add(state, bounds);
     },
-    { ...options, onProgress },
+    { ...options, onProgress, onDivergence },
   );
   const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
   const header = joinedHeader(headers);
