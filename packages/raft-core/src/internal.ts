@@ -26,6 +26,7 @@ export {
   storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';
+export { isDuplicate, isOnlyKnown, isRunningCopy } from './ports/duplicate-peers.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { ChunkReader } from './internal/chunk-reader.js';
 export { withDefaults } from './internal/with-defaults.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, systemClock, type Clock, type NodeId } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { isDuplicate, isOnlyKnown, isRunningCopy, withDefaults } from '@lolraft/raft-core/internal';
 import type { Connection, Endpoint, Exchange } from './exchange.js';
 import { MemoryClientTransport } from './memory-client.js';
 import { MemoryConnection } from './memory-connection.js';
@@ -105,19 +105,19 @@ export class MemoryNetwork implements Exchange {
 
   /** Refuses `dialler` if another process of its store is connected to `node`, or responds at its address. */
   #refusesCopy(node: Endpoint, dialler: Endpoint, mayDial: boolean): boolean {
-    const { node: id, store, incarnation } = dialler.identity;
+    const id = dialler.identity.node;
     const address = node.peers.get(id);
-    const isDuplicate = (other: Endpoint | undefined): other is Endpoint =>
-      other !== dialler && other?.identity.node === id && other.identity.store === store;
-    if (mayDial && address !== undefined && !node.connections.has(id) && isDuplicate(this.#nodes.get(address)))
+    const sharesStore = (other: Endpoint | undefined): other is Endpoint =>
+      other !== undefined && isDuplicate(other.identity, dialler.identity);
+    if (mayDial && address !== undefined && !node.connections.has(id) && sharesStore(this.#nodes.get(address)))
       this.#dial(node, id, address, true);
     const original = node.connections.get(id)?.other(node);
-    if (!isDuplicate(original)) return false;
+    if (!sharesStore(original)) return false;
     const reason = `another process runs as ${id} with the same data directory, or with a copy of it`;
     dialler.refused(node.identity.node, reason);
     node.refused(id, reason);
-    const mayBeOriginal = original.identity.history?.includes(incarnation) === true || dialler.address === address;
-    if (!mayBeOriginal) dialler.report((handlers) => handlers.onOriginalRunning?.(node.identity.node));
+    if (isRunningCopy(original.identity, dialler.identity, dialler.address === address))
+      dialler.report((handlers) => handlers.onOriginalRunning?.(node.identity.node));
     return true;
   }
 
@@ -147,16 +147,16 @@ export class MemoryNetwork implements Exchange {
     ] as const) {
       const former = near.connections.get(far.identity.node);
       if (former === undefined) continue;
-      const known = knownOf(near, former.other(near), far);
-      if (known === far) {
+      const connected = former.other(near);
+      if (isOnlyKnown(far.identity, connected.identity, near.handlers)) {
         former.close('the node that the cluster knows has connected');
         continue;
       }
-      if (known !== undefined) {
+      if (isOnlyKnown(connected.identity, far.identity, near.handlers)) {
         dialler.refused(peer, `${near.identity.node} is connected to the ${far.identity.node} that it knows`);
         return;
       }
-      if (former.other(near).started > far.started) {
+      if (connected.started > far.started) {
         dialler.refused(peer, `${near.identity.node} is connected to a later start of ${far.identity.node}`);
         return;
       }
@@ -172,13 +172,6 @@ function mismatchOf({ identity }: Endpoint, peer: NodeId, found: Endpoint): stri
   if (cluster !== identity.cluster) return `${found.address} belongs to cluster ${cluster}, not to ${identity.cluster}`;
   if (node !== peer) return `${found.address} is ${node}, not ${peer}`;
   return undefined;
-}
-
-/** Of two nodes with the same id, the one that `near` recognizes. `undefined` if it recognizes both or neither. */
-function knownOf({ handlers }: Endpoint, a: Endpoint, b: Endpoint): Endpoint | undefined {
-  if (a.identity.store === b.identity.store) return undefined;
-  const [knowsA, knowsB] = [a, b].map(({ identity }) => handlers.knows?.(identity) ?? false);
-  return knowsA === knowsB ? undefined : knowsA === true ? a : b;
 }
 
 function pair(a: string, b: string): string {

@@ -1,4 +1,5 @@
 import type { PeerIdentity } from '@lolraft/raft-core';
+import { isDuplicate } from '@lolraft/raft-core/internal';
 import { NO_OWNER, type Connection } from '../connection/connection.js';
 import type { PeerSession } from './peer-session.js';
 import type { KeepAliveOptions } from '../connection/idle-detector.js';
@@ -66,9 +67,8 @@ export class CopyCheck {
     if (this.#isOver) return;
     const current = this.#deps.current();
     if (current === undefined) this.#awaitDial();
-    else if (current.peer.store !== this.#peer.store || current.peer.incarnation === this.#peer.incarnation) {
-      this.#admit();
-    } else if (this.#challenge?.session === current) this.#awaitResponse(this.#challenge);
+    else if (!isDuplicate(current.peer, this.#peer)) this.#admit();
+    else if (this.#challenge?.session === current) this.#awaitResponse(this.#challenge);
     else this.#ping(current);
   }
 

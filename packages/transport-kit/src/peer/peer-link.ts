@@ -1,5 +1,5 @@
 import type { LocalIdentity, NodeId, PeerEnvelope, ReceivedEnvelope, PeerIdentity } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, isOnlyKnown, isRunningCopy } from '@lolraft/raft-core/internal';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type RefusalReason } from '@lolraft/raft-wire';
 import { Backoff } from '../connection/backoff.js';
 import { CloseCode } from '../connection/close-codes.js';
@@ -264,7 +264,9 @@ export class PeerLink implements PeerSessionEvents {
       isDialling: () => this.#dial !== undefined && !isSameProcess(peer, this.#last),
       admit: () => this.#admit(connection, peer, advertised),
       refuse: (original, isProven) => {
-        const isCopy = isProven && knowsCopies && !this.#mayBeOriginal(peer, advertised, original);
+        const hasPrecedence =
+          isSameProcess(peer, this.#former) || (this.#mayHaveMoved && advertised === this.#addresses.configured);
+        const isCopy = isProven && knowsCopies && isRunningCopy(original, peer, hasPrecedence);
         const reason = `another process runs as ${this.id} with the same data directory, or with a copy of it`;
         connection.fail(isCopy ? CloseCode.Copy : CloseCode.Refused, reason);
         this.#context.onRefused(reason, connection.remote);
@@ -287,15 +289,6 @@ export class PeerLink implements PeerSessionEvents {
     this.#connect();
   }
 
-  /**
-   * Whether a refused process may be the original, which was replaced while it did not respond. It must not mark its
-   * directory as a copy.
-   */
-  #mayBeOriginal(peer: PeerIdentity, advertised: string | undefined, connected: PeerIdentity): boolean {
-    if (isSameProcess(peer, this.#former) || connected.history?.includes(peer.incarnation) === true) return true;
-    return this.#mayHaveMoved && advertised === this.#addresses.configured;
-  }
-
   #admit(connection: Connection, peer: PeerIdentity, advertised: string | undefined): void {
     this.#addresses.advertised = advertised;
     this.#establish(this.#context.session(peer, connection, false, this));
@@ -313,7 +306,7 @@ export class PeerLink implements PeerSessionEvents {
     if (current === undefined) {
       if (!session.outgoing && this.#mustWaitForDial()) this.#setStandby(session);
       else this.#promote(session);
-    } else if (this.#isUnknownStore(current.peer, session.peer)) {
+    } else if (isOnlyKnown(current.peer, session.peer, this.#context)) {
       const reason = `the cluster knows another data directory under the id ${this.id}, and is connected with it`;
       session.close(CloseCode.Refused, reason);
       this.#context.onRefused(reason, session.connection.remote);
@@ -321,11 +314,6 @@ export class PeerLink implements PeerSessionEvents {
     else if (current.outgoing === session.outgoing || this.#isOld(current)) {
       this.#replace(session, 'it has opened a newer connection');
     } else this.#resolveSimultaneousDial(current, session);
-  }
-
-  /** Whether a store that the cluster does not know would displace the one that it knows. */
-  #isUnknownStore(current: PeerIdentity, other: PeerIdentity): boolean {
-    return current.store !== other.store && this.#context.knows(current) && !this.#context.knows(other);
   }
 
   get #hasLargerId(): boolean {

@@ -6,6 +6,7 @@ import {
   type PeerEnvelope,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { isOnlyKnown, isRunningCopy } from '@lolraft/raft-core/internal';
 import { copyEnvelope, describeMessage, termOf, typeNumber } from './copy-envelope.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { NetworkSettings } from './network-settings.js';
@@ -198,7 +199,7 @@ export class SimNetwork {
 
   /** A host keeps one connection for each node id. If it accepts `next`, it gives up the one to another process. */
   #accepts(at: Station, next: Station): boolean {
-    const { node, store } = next.identity;
+    const { node } = next.identity;
     const home = this.#ids.indexOf(node);
     if (next.isCopy === true) {
       this.#refuseCopy(at, next, home);
@@ -210,8 +211,7 @@ export class SimNetwork {
     const former = rival?.ends.find((end) => end !== own)?.station;
     if (rival === undefined || own === undefined || own.closed || former?.identity.node !== node) return true;
     if (rival.open) {
-      const knows = ({ identity }: Station): boolean => at.handlers.knows?.(identity) === true;
-      if (former.identity.store !== store && knows(former) && !knows(next)) return false;
+      if (isOnlyKnown(former.identity, next.identity, at.handlers)) return false;
       this.onDisplace(at, former, next);
     }
     this.#down(own, rival, 'replaced');
@@ -226,6 +226,7 @@ export class SimNetwork {
   #refuseCopy(at: Station, copy: Station, home: number): void {
     const original = this.#stations[home];
     if (original === undefined || original.process.blocked) return;
+    if (!isRunningCopy(original.identity, copy.identity, copy.index === home)) return;
     if (this.isCut(at.index, home) || this.isCut(home, at.index)) return;
     if (this.#isDialling(at, original) || this.#connections.get(this.#key(at.index, home))?.open === true)
       this.#notify(copy, () => copy.handlers.onOriginalRunning?.(at.identity.node));

@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src/consensus');
 const model = mutantsOf('packages/raft-core/src/model');
 const driver = mutantsOf('packages/raft-core/src/node');
 const rocks = mutantsOf('packages/storage-rocksdb/src');
-const transport = mutantsOf('packages/transport-kit/src');
+const ports = mutantsOf('packages/raft-core/src/ports');
 
 /** Faults in the handling of data directories that are lost, stale or from another cluster. */
 export const BOOTSTRAP: readonly Mutant[] = [
@@ -368,11 +368,11 @@ export const BOOTSTRAP: readonly Mutant[] = [
     'if (notes === undefined) return Buffer.alloc(HEADER_BYTES);',
     'if (notes === undefined) return Buffer.alloc(0);',
   ),
-  transport(
+  ports(
     'unknown-node-replaces-a-known-node',
     'rule 22',
-    'peer/peer-link',
-    'return current.store !== other.store && this.#context.knows(current) && !this.#context.knows(other);',
-    'return false;',
+    'duplicate-peers',
+    'peer.store !== other.store &&',
+    'peer.store === other.store &&',
   ),
 ];
