@@ -28,6 +28,7 @@ export {
 } from './model/replica-names.js';
 export { isDuplicate, isOnlyKnown, isRunningCopy } from './ports/duplicate-peers.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
+export { varintLength, writeVarint } from './internal/varint.js';
 export { ChunkReader } from './internal/chunk-reader.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { interopDefault } from './internal/interop-default.js';

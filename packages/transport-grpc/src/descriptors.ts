@@ -1,13 +1,13 @@
 import { loadSync } from '@grpc/proto-loader';
+import { varintLength, writeVarint } from '@lolraft/raft-core/internal';
 
 /** The tag of the length-delimited field `file` of `google.protobuf.FileDescriptorSet`. */
 const FILE_TAG = 0x0a;
 
-function lengthOf(bytes: Uint8Array): number[] {
-  const varint: number[] = [];
-  let left = bytes.length;
-  for (; left > 0x7f; left >>>= 7) varint.push((left & 0x7f) | 0x80);
-  return [...varint, left];
+function lengthOf({ length }: Uint8Array): Uint8Array {
+  const varint = new Uint8Array(varintLength(length));
+  writeVarint(varint, 0, length);
+  return varint;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { copyBytes } from '@lolraft/raft-core';
+import { writeVarint } from '@lolraft/raft-core/internal';
 
 const encoder = new TextEncoder();
 
@@ -27,12 +28,7 @@ export class ByteWriter {
   /** Writes a base-128 varint, as in Protocol Buffers. @param value A non-negative safe integer. */
   varint(value: number): void {
     this.#ensureCapacity(8);
-    let remaining = value;
-    while (remaining >= 0x80) {
-      this.#bytes[this.#offset++] = (remaining % 0x80) | 0x80;
-      remaining = Math.floor(remaining / 0x80);
-    }
-    this.#bytes[this.#offset++] = remaining;
+    this.#offset = writeVarint(this.#bytes, this.#offset, value);
   }
 
   raw(bytes: Uint8Array): void {
