@@ -1,5 +1,4 @@
 import { plainBytes } from '@lolraft/proto-kit';
-import { varintLength, writeVarint } from '@lolraft/raft-core/internal';
 import type { PutRequest } from '../model/requests.js';
 
 // A put as the generated code writes it:
@@ -65,9 +64,15 @@ function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint
 
 /** Encodes the response to a put; see `decodePut` for the gain. @param revision A positive safe integer. */
 export function encodePutResponse(revision: number): Uint8Array {
-  const bytes = new Uint8Array(3 + varintLength(revision));
+  let length = 4;
+  for (let rest = revision; rest >= 0x80; rest /= 0x80) length++;
+  const bytes = new Uint8Array(length);
   bytes[0] = REVISION;
-  bytes[writeVarint(bytes, 1, revision)] = RESPONSE_PUT;
+  let at = 1;
+  let rest = revision;
+  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80;
+  bytes[at++] = rest;
+  bytes[at] = RESPONSE_PUT;
   return bytes;
 }
 
