@@ -51,7 +51,7 @@ export function placedCluster(cluster: ClusterOption, stored: StoredState, hasBa
 }
 
 /**
- * The manual bootstrap: waits until the node has a cluster, by `raftctl init`, from another member, or from its storage.
+ * The manual bootstrap: waits until the node has a cluster, from `raftctl init`, another member, or its storage.
  * @throws {AbortedError} once `signal` fires.
  */
 export async function waitForCluster(
