@@ -114,7 +114,15 @@ export default {
     },
     {
       files: ['{packages,apps}/*/src/**/*.ts'],
-      rules: { 'lol/no-byte-slice': 'error' },
+      rules: {
+        'lol/no-byte-slice': 'error',
+        'no-restricted-properties': ['error', { property: 'consensusState', message: 'Use a getter of RaftGroup.' }],
+      },
+    },
+    {
+      // The simulator checks the invariants of the consensus state.
+      files: ['packages/raft-testkit/src/sim/**/*.ts'],
+      rules: { 'no-restricted-properties': 'off' },
     },
     {
       files: ['packages/raft-core/src/**/*.ts'],

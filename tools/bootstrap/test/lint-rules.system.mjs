@@ -54,6 +54,11 @@ describe('lint rules', () => {
   const ok = undefined;
 
   const cases = {
+    'the consensus state': [
+      ['sharding/src', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', properties],
+      ['sharding/src', 'export const f = ({ consensusState }: { consensusState: 1 }) => consensusState;', properties],
+      ['sharding/test', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', ok],
+    ],
     layers: [
       ['examples/test', `import '../../packages/raft-core/src/index.js';`, layering],
       ['raft-core/src', `import * as long from 'long';\nexport { long };`, layering],

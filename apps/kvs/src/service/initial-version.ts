@@ -23,8 +23,8 @@ export class InitialVersion {
   constructor(deps: StoreDeps, maxVersion = (): number => Infinity) {
     this.#deps = deps;
     this.#maxVersion = maxVersion;
-    const { log, configurations } = deps.group.consensusState;
-    if (log.lastIndex === log.baseIndex && configurations.current.index === 0) this.#baseIndex = log.baseIndex;
+    const { log } = deps.group;
+    if (log.lastIndex === log.baseIndex && deps.group.status().membership.index === 0) this.#baseIndex = log.baseIndex;
   }
 
   /** Called at each change of role, term or leader. */
@@ -38,7 +38,7 @@ export class InitialVersion {
 
   /** Only a leader can tell: a node that joins a used store begins with an empty log too. */
   get #isUnused(): boolean {
-    const { log } = this.#deps.group.consensusState;
+    const { log } = this.#deps.group;
     if (log.baseIndex !== this.#baseIndex) return false;
     const entries = log.cached(log.baseIndex + 1, log.lastIndex, Infinity);
     if (entries?.lastIndex !== log.lastIndex) return false;
@@ -57,11 +57,10 @@ export class InitialVersion {
 
   async #raise(term: number): Promise<void> {
     const { group, leadership } = this.#deps;
-    const state = group.consensusState;
-    const { clusterVersion } = state.configuration;
+    const { clusterVersion } = group.configuration;
     // A restored store begins above the version of users.
     if (leadership.term !== term || (this.#baseIndex === 0 && clusterVersion >= USERS_SINCE)) return;
-    const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];
+    const builds = group.memberBuilds;
     const versions = [
       ...[STATE_FILES_SINCE, CHECKPOINTS_SINCE].filter((each) => each <= this.#maxVersion()),
       USERS_SINCE,

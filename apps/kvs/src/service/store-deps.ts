@@ -1,12 +1,10 @@
-import type { Leadership } from '@lolraft/app/parts';
+import type { Leadership, LeadershipGroup } from '@lolraft/app/parts';
 import type { Clock, RaftGroup } from '@lolraft/raft-core';
 import type { KvsApp } from '../machine/app.js';
 
 /** The subset of a local `RaftGroup` that the service uses. */
-export type ServedGroup = Pick<
-  RaftGroup,
-  'id' | 'write' | 'read' | 'consensusState' | 'failure' | 'raiseClusterVersion'
->;
+export type ServedGroup = LeadershipGroup &
+  Pick<RaftGroup, 'id' | 'write' | 'status' | 'log' | 'configuration' | 'memberBuilds' | 'raiseClusterVersion'>;
 
 /** One store on this node. */
 export interface StoreDeps {

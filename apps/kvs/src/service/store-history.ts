@@ -73,7 +73,7 @@ export class StoreHistory {
    * either the retention or a store that is still new. Stores that earlier builds bootstrapped are not changed.
    */
   get #isNew(): boolean {
-    const { log } = this.#deps.group.consensusState;
+    const { log } = this.#deps.group;
     if (log.baseIndex > 0) return false;
     const entries = log.cached(1, log.lastIndex, Infinity);
     if (entries?.lastIndex !== log.lastIndex) return false;

@@ -174,7 +174,7 @@ export class ShardService {
   /** Until a shard has a version, hosts may go back to an older build. A split must not take that away. */
   get #highestVersion(): number {
     return [...this.#shards.values()].reduce(
-      (highest, { group }) => Math.max(highest, group.consensusState.configuration.clusterVersion),
+      (highest, { group }) => Math.max(highest, group.configuration.clusterVersion),
       0,
     );
   }

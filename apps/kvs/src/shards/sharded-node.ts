@@ -181,7 +181,7 @@ export function composeSharded(
       if (replicas !== undefined) return replicas;
       // A store that gets shards must survive as many failures as before.
       const isUsed = ((await firstStore(host))?.revision ?? 0) > 1;
-      const { voters } = host.group(DEFAULT_GROUP).consensusState.configuration;
+      const { voters } = host.group(DEFAULT_GROUP).configuration;
       return Math.max(DEFAULT_REPLICAS, isUsed ? voters.length : 0);
     },
     conversionObstacle: () => (apps.get(DEFAULT_GROUP)?.store.users.areEnabled === true ? USERS_ENABLED : undefined),

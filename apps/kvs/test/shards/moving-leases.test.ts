@@ -23,7 +23,8 @@ class Leader {
     const { app, clock } = this;
     this.shard = new ShardApp(app, { begins });
     const group = {
-      consensusState: { role: 'leader', term: 1, configuration: { clusterVersion: 3 } },
+      consensusState: { role: 'leader', term: 1 },
+      configuration: { clusterVersion: 3 },
       read: async () => undefined,
       write: (payload: Uint8Array) =>
         new Promise((resolve) => {

@@ -151,7 +151,7 @@ export class Nodes {
   }
 
   #leader(): Node | undefined {
-    return [...this.#nodes.values()].find(({ group }) => group.consensusState.role === 'leader');
+    return [...this.#nodes.values()].find(({ group }) => group.isLeader);
   }
 
   #followers(): Node[] {
@@ -161,12 +161,10 @@ export class Nodes {
 
   /** Whether all nodes that run have applied all of the leader's log. */
   #agree(): boolean {
-    const last = this.#leader()?.group.consensusState.log.lastIndex;
+    const last = this.#leader()?.group.log.lastIndex;
     const nodes = [...this.#nodes.values()];
     return (
-      nodes.every(
-        ({ instance, group }) => this.#installed.has(instance) && group.consensusState.commitIndex === last,
-      ) &&
+      nodes.every(({ instance, group }) => this.#installed.has(instance) && group.commitIndex === last) &&
       // `status` is slow, so it comes last.
       nodes.every(({ raft }) => raft.status().appliedIndex === last)
     );

@@ -1,5 +1,5 @@
-import { RaftError, type RaftHost } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
+import { RaftError, type RaftHost, membersOf } from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
 import { groupOf, type ShardMap } from '../directory/shard-map.js';
 
 /** In milliseconds. A failed attempt is retried after the next read of the map. */
@@ -11,12 +11,13 @@ const TIMEOUT = 2_000;
  * replaced. A map has an id only once the directory has that version, which says that all hosts support it.
  * @throws {RaftError} if a member runs an older build nevertheless.
  */
-export async function raiseGroupVersions(host: Pick<RaftHost, 'groups'>, map: ShardMap): Promise<void> {
+export async function raiseGroupVersions(host: Pick<RaftHost, 'id' | 'groups'>, map: ShardMap): Promise<void> {
   if (map.id === undefined) return;
-  const due = [...host.groups.values()].filter(({ id, failure, consensusState: state }) => {
-    if (failure !== undefined || state.role !== 'leader' || state.configuration.clusterVersion >= REPLICA_IDS_SINCE)
-      return false;
-    const isMemberAway = [...state.others()].some((member) => !state.peerStores.has(member.id));
+  const due = [...host.groups.values()].filter((group) => {
+    const { id, failure, isLeader, configuration } = group;
+    if (failure !== undefined || !isLeader || configuration.clusterVersion >= REPLICA_IDS_SINCE) return false;
+    const present = [replicaId(host.id, group.replica), ...group.connectedPeers];
+    const isMemberAway = membersOf(configuration).some((member) => !present.includes(member.id));
     return (
       groupOf(map, id)?.replicaNumbers !== undefined || (isMemberAway && map.moves.some(({ target }) => target === id))
     );

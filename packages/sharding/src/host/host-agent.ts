@@ -105,8 +105,7 @@ export class HostAgent {
   async #resumeGeneration(): Promise<void> {
     const { note } = this.#options;
     const own = this.#ownDirectory;
-    if (own?.consensusState.role !== 'leader' || note.generations.inspectedFor.every((each) => each <= note.generation))
-      return;
+    if (own?.isLeader !== true || note.generations.inspectedFor.every((each) => each <= note.generation)) return;
     const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
     await this.stopIfExcluded(directoryCodec.answer.decode(value)?.generation);
   }
@@ -232,8 +231,8 @@ export class HostAgent {
 
   /** The configuration of the directory, if this host leads it. */
   get #ledDirectory(): Configuration | undefined {
-    const state = this.#ownDirectory?.consensusState;
-    return state?.role === 'leader' ? state.configuration : undefined;
+    const own = this.#ownDirectory;
+    return own?.isLeader === true ? own.configuration : undefined;
   }
 
   /**
@@ -279,7 +278,7 @@ export class HostAgent {
 
   /** Whether the directory records stores. A host without a replica of it infers that from other hosts' records. */
   #takesStores({ hosts }: ShardMap): boolean {
-    const version = this.#ownDirectory?.consensusState.configuration.clusterVersion ?? 0;
+    const version = this.#ownDirectory?.configuration.clusterVersion ?? 0;
     return version >= STORES_SINCE || Object.values(hosts).some(({ store }) => store !== undefined);
   }
 

@@ -103,7 +103,7 @@ export class HostNote {
   }
 
   get #voters(): Member[] {
-    return [...this.#host.groups.values()].flatMap(({ consensusState }) => consensusState.configuration.voters);
+    return [...this.#host.groups.values()].flatMap(({ configuration }) => configuration.voters);
   }
 
   /** Adds the hosts that an old or empty map lacks, so that a survey reaches them. See `inferMap`. */
@@ -138,7 +138,7 @@ export class HostNote {
   #fits(map: ShardMap): boolean {
     const { id, storeId, groups } = this.#host;
     // The map that the host has followed was still without an id. One with an id is that map only if it has this store.
-    const hasData = [...groups.values()].some(({ consensusState }) => consensusState.seated);
+    const hasData = [...groups.values()].some(({ isSeated }) => isSeated);
     if (map.id !== undefined && this.hasSeenMap && hasData)
       return Object.hasOwn(map.hosts, id) && (map.hosts[id]?.store ?? storeId) === storeId;
     if (Object.hasOwn(map.hosts, id) || Object.values(map.groups).some(({ left }) => left.includes(id))) return true;

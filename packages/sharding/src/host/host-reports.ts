@@ -132,8 +132,8 @@ export class HostReports implements MapServiceDeps {
 
   leads(): LedGroups {
     const host = this.#options.running()?.host;
-    const led = [...(host?.groups.values() ?? [])].filter(({ consensusState }) => consensusState.role === 'leader');
-    const prioritized = led.filter(({ consensusState: { configuration } }) =>
+    const led = [...(host?.groups.values() ?? [])].filter(({ isLeader }) => isLeader);
+    const prioritized = led.filter(({ configuration }) =>
       configuration.voters.some(({ priority = 0 }) => priority > 0),
     );
     return { groups: led.map(({ id }) => id), prioritized: prioritized.map(({ id }) => id) };

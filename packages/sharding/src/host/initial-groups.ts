@@ -58,16 +58,16 @@ export class InitialGroups {
   /** Whether the host has a part of a sharded service. The first group with members may be a store without shards. */
   #hasJoined(): boolean {
     const { host, first } = this.#options;
-    if (this.#group(first)?.consensusState.configuration.voters.length === 0) return true;
+    if (this.#group(first)?.configuration.voters.length === 0) return true;
     return hasShardedGroups(host);
   }
 
   /** Whether the first group is past its bootstrap, and is the only one: as in a store without shards. */
   #lacksOnlyDirectory(): boolean {
     const { host, first } = this.#options;
-    const state = this.#group(first)?.consensusState;
-    if (state === undefined || hasShardedGroups(host)) return false;
-    return state.configurations.current.agreed || state.log.lastIndex > state.snapshot.index;
+    const group = this.#group(first);
+    if (group === undefined || hasShardedGroups(host)) return false;
+    return group.hasBootstrapRecord || !group.isBlank;
   }
 
   /** The directory may need the vote of this host before any map can tell the host to create a replica. */
@@ -90,7 +90,7 @@ export class InitialGroups {
     const onPeer = (peer: NodeId): void => {
       if (!this.#isInitialMember(peer)) this.cancelBootstrap(peer);
     };
-    for (const peer of this.#group(first)?.consensusState.peerStores.keys() ?? []) onPeer(peer);
+    for (const peer of this.#group(first)?.connectedPeers ?? []) onPeer(peer);
     return host.events.on('peerUp', ({ peer }) => onPeer(peer));
   }
 
@@ -98,7 +98,7 @@ export class InitialGroups {
   cancelBootstrap(peer: NodeId): void {
     const { host, initial, members, first, warn } = this.#options;
     const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);
-    const hasRecord = groups.some(({ consensusState }) => consensusState.configurations.current.agreed);
+    const hasRecord = groups.some(({ hasBootstrapRecord }) => hasBootstrapRecord);
     if (initial !== 'new' || groups.length < 2 || hasRecord) return;
     for (const group of groups) group.cancelBootstrap(peer);
     // The other initial members may only have been faster, and then their leader takes this host in.

@@ -22,7 +22,6 @@ import {
 } from '../directory/shard-map.js';
 import type { MoveStatus } from '../group/orders.js';
 import { KeySet } from '../keys/key-set.js';
-import { isBlank } from '../survey/blank-replica.js';
 import { createReplica } from './initial-groups.js';
 
 /** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
@@ -117,13 +116,11 @@ export class LocalReplicas {
   async #isObsolete({ id, state, replica = 0 }: HostedGroup, map: ShardMap): Promise<boolean> {
     const { host, members, ownStanding } = this.#options;
     const group = host.groups.get(id);
-    if (state === 'removing' || group?.failure?.code === 'REMOVED' || group?.consensusState.log.lastIndex === 0)
-      return true;
+    if (state === 'removing' || group?.failure?.code === 'REMOVED' || group?.log.lastIndex === 0) return true;
     if (groupOf(map, id) !== undefined)
       return (await members(map, id)).every((member) => member.id !== replicaId(host.id, replica));
     if (group === undefined) return false;
-    const { loading, appliedIndex, commitIndex } = group.consensusState;
-    if (group.failure === undefined && (loading || appliedIndex < commitIndex)) return false;
+    if (group.failure === undefined && group.isAppBehind) return false;
     const own = ownStanding(id);
     return own !== undefined && (await this.#haveMoved(own, map));
   }
@@ -205,5 +202,5 @@ export class LocalReplicas {
 
 /** Such a replica has promised nothing, so it can start again once its group has forgotten the lost directory. */
 function isRefusedBlank(group: RaftGroup | undefined): boolean {
-  return group?.failure?.code === 'STORE_REFUSED' && isBlank(group);
+  return group?.failure?.code === 'STORE_REFUSED' && group.isBlank;
 }

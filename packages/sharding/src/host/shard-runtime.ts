@@ -265,7 +265,7 @@ export class ShardRuntime implements AsyncDisposable {
       ...common,
       groups,
       keepsKeys: (group) => group === first && this.#options.conversionObstacle?.() !== undefined,
-      isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
+      isActive: () => host.groups.get(groupId(DIRECTORY))?.isLeader === true,
     });
     const localReplicas = new LocalReplicas({
       host,

@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, groupId, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
@@ -54,7 +54,7 @@ export async function compareMaps(options: CompareMapsOptions): Promise<void> {
     else if (clock.now() - polledAt >= ROTATION_INTERVALS * interval) {
       const others = otherHosts(options);
       const next = round++ % others.length;
-      const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
+      const isLeader = host.groups.get(groupId(DIRECTORY))?.isLeader === true;
       await pollAll(isLeader ? others : others.slice(next, next + 1), options, () => false);
       polledAt = clock.now();
     }
@@ -97,7 +97,7 @@ async function pollAll(
 async function compareWith(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
   const { host, note, agent, directory } = options;
   // A host of a second map must not stop the older one.
-  if ([...host.groups.values()].some(({ consensusState }) => consensusState.refusal === 'secondCluster')) return;
+  if ([...host.groups.values()].some(({ isSecondCluster }) => isSecondCluster)) return;
   const claim = { host: host.id, cluster: host.clusterId, map: note.mapId, generation: note.generation };
   try {
     const other = await callRecovery(client, address, 'CompareMaps', claim, TIMEOUT);
@@ -120,8 +120,8 @@ async function compareWith(client: RaftClient, address: string, options: Compare
  */
 async function stopLost(lostMembers: ShardMap['lostMembers'], { host, warn }: CompareMapsOptions): Promise<void> {
   const lost = new Map(Object.entries(lostMembers ?? {}));
-  const replicas = [...host.groups.values()].filter(({ id, consensusState }) =>
-    lost.get(id)?.includes(consensusState.identity.node),
+  const replicas = [...host.groups.values()].filter(({ id, replica }) =>
+    lost.get(id)?.includes(replicaId(host.id, replica)),
   );
   if (replicas.length > 0) warn('lost', 'this host was declared lost in a recovery, so it stops its old replicas');
   await Promise.all(replicas.map(({ id }) => host.stopGroup(id)));

@@ -11,7 +11,7 @@ import {
   UnavailableError,
   type UnaryMethod,
 } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
@@ -19,7 +19,6 @@ import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { HostNote } from '../host/host-note.js';
 import type { HostAgent } from '../host/host-agent.js';
-import { isBlank } from '../survey/blank-replica.js';
 import type { HostGenerations } from './generations.js';
 import type { MapClaim } from './second-map.js';
 
@@ -155,13 +154,21 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoveryDeps):
   const stopped = host.listGroups().flatMap(({ id }) => (host.groups.has(id) ? [] : [id]));
   const groups = [...host.groups.values()];
   const working = groups.filter(({ failure }) => failure === undefined);
-  const peers = working.flatMap(({ consensusState }) => [...consensusState.peerStores.keys()].map(hostOfReplica));
+  const peers = working.flatMap(({ connectedPeers }) => connectedPeers.map(hostOfReplica));
   const replicas = groups.map((replica): ReplicaState => {
-    const { id: group, failure, consensusState } = replica;
-    const { identity, term, log, configuration } = consensusState;
-    const end = isBlank(replica) ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+    const { id: group, failure, log, configuration } = replica;
+    const { term } = replica.status();
+    const end = replica.isBlank ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
     const lastMove = shardApp(group)?.holdings.standing().last ?? 0;
-    return { group, id: identity.node, term, ...end, configuration, failure: failure?.code, lastMove };
+    return {
+      group,
+      id: replicaId(host.id, replica.replica),
+      term,
+      ...end,
+      configuration,
+      failure: failure?.code,
+      lastMove,
+    };
   });
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
   const { id, address, storeId: store } = host;
@@ -185,7 +192,7 @@ async function createEmpty(
   const { host } = running();
   if (host.listGroups().some(({ id }) => id === group)) {
     const present = host.groups.get(groupId(group));
-    if (present === undefined || !isBlank(present))
+    if (present === undefined || !present.isBlank)
       throw new UnavailableError(
         `${host.id} has data of group ${group}, which an empty group would replace`,
         'not_applied',

@@ -43,7 +43,7 @@ export async function refuseSecondMap(claim: MapClaim, options: SecondMapOptions
 
 async function followsSecondMap(claim: MapClaim, { host, note, directory }: SecondMapOptions): Promise<boolean> {
   if (claim.map === undefined || claim.map === note.mapId) return false;
-  if (![...host.groups.values()].some(({ consensusState }) => consensusState.seated)) return false;
+  if (![...host.groups.values()].some(({ isSeated }) => isSeated)) return false;
   // A map gets its id after it has begun. Only a linearizable read shows that it has not got the id of the claim.
   const map = note.mapId === undefined ? await directory.read() : directory.known;
   if (map.id === claim.map || note.conflictWith(map) !== undefined) return false;

@@ -28,7 +28,7 @@ export async function settleFork(options: SettleForkOptions): Promise<void> {
     const { epoch, forked = 0 } = directory.known;
     const unsettled = standings().filter(({ last }) => last < forked);
     if ((epoch > 0 && unsettled.length === 0) || otherHosts(host, (each) => each.voters).length > 0) return;
-    const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
+    const isLeader = host.groups.get(groupId(DIRECTORY))?.isLeader === true;
     if (isLeader && unsettled.some(({ halted }) => halted?.isForced === true))
       try {
         // The new members of the cluster have no data yet, so the recovery does not wait for them.
@@ -47,7 +47,7 @@ function otherHosts(
   { id, groups }: SettleForkOptions['host'],
   membersIn: (configuration: Configuration) => readonly Member[],
 ): string[] {
-  const members = [...groups.values()].flatMap(({ consensusState }) => membersIn(consensusState.configuration));
+  const members = [...groups.values()].flatMap(({ configuration }) => membersIn(configuration));
   return [...new Set(members.map((member) => hostOfReplica(member.id) as string))].filter((each) => each !== id);
 }
 

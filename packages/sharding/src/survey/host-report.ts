@@ -1,6 +1,5 @@
 import { type Clock, type RaftHost, waitFor } from '@lolraft/raft-core';
 import type { ShardApp } from '../group/shard-app.js';
-import { isBlank } from './blank-replica.js';
 import { type HostQuota, type HostReport, type ReplicaReport, replicaReport } from './reports.js';
 import type { ShardSizes } from './shard-sizes.js';
 
@@ -27,7 +26,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     const report = replicaReport(group.status());
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
-    const lastIndex = isBlank(group) ? 0 : report.lastIndex;
+    const lastIndex = group.isBlank ? 0 : report.lastIndex;
     replicas.push({ ...report, lastIndex, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }

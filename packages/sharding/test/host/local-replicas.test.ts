@@ -1,6 +1,7 @@
 import type { NewGroupOptions } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { RaftGroup } from '@lolraft/raft-core';
 import { HostNote } from '../../src/host/host-note.js';
 import { LocalReplicas } from '../../src/host/local-replicas.js';
 import { ALL_KEYS, EMPTY_MAP, type KeyRange, type ShardMap } from '../../src/index.js';
@@ -27,6 +28,9 @@ interface Leaders {
   readonly members?: readonly { readonly id: string; readonly store?: string }[];
 }
 
+/** A group whose other getters read these fields. */
+const groupWith = (fields: object): RaftGroup => Object.setPrototypeOf(fields, RaftGroup.prototype);
+
 /** The actions of host h1 with these replicas, if the leaders of all groups respond like this. */
 async function done(map: ShardMap, present: Record<string, Replica>, leaders: Leaders = {}): Promise<string[]> {
   const { last = 0, held = [], members = [] } = leaders;
@@ -34,7 +38,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
   const entries = Object.entries(present);
   const groups = entries.map(([id, { lastIndex = 9, snapshotIndex = 0, hasRecord = true, failure, loading }]) => [
     id,
-    {
+    groupWith({
       failure: failure && { code: failure },
       consensusState: {
         log: { lastIndex },
@@ -42,7 +46,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
         configurations: { current: { agreed: hasRecord } },
         loading,
       },
-    },
+    }),
   ]);
   const host = {
     ...{ id: 'h1', storeId: STORE, groups: new Map(groups as never) },
@@ -171,7 +175,7 @@ describe('the note of a host', () => {
   });
 
   it('without an id, refuses a map with an id that knows another store of a host with data', async () => {
-    const start = noting('h1', ['main'], new Map([['main', { consensusState: { seated: true } }]]));
+    const start = noting('h1', ['main'], new Map([['main', { isSeated: true }]]));
     await start().record(map);
     const withStore = (store: string): ShardMap => ({ ...map, id: 'one', hosts: { h1: { address: 'mem:h1', store } } });
     expect(start().conflictWith(withStore(STORE))).to.equal(undefined);

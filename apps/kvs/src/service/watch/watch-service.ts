@@ -174,7 +174,7 @@ export class WatchService {
       group.contact?.end();
       group.contact = undefined;
     };
-    const electionTimeout = host.group(id).consensusState.options.electionTimeoutMin;
+    const { electionTimeout } = host.group(id);
     return { hub, hasLeader: contact.exists, electionTimeout, leave, reserve: (bytes) => this.#reserve(bytes) };
   }
 

@@ -15,6 +15,7 @@ import type { SessionCheckpoints } from './session-keeper.js';
  */
 export function sessionCheckpoints(app: LockApp, group: LockGroup, commands: Commands): SessionCheckpoints {
   return {
+    // eslint-disable-next-line no-restricted-properties -- callers may implement the released type `LockGroup`
     isEnabled: () => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
     isRenewedHere: (id, epoch) => app.store.session(id)?.epoch === epoch,
     isEmpty: () => app.store.trees.checkpoints.size === 0,

@@ -21,8 +21,13 @@ export class Leadership {
 
   /** The current term if this node considers itself leader; otherwise undefined. */
   get term(): number | undefined {
-    const { consensusState, failure } = this.#group;
-    return consensusState.role === 'leader' && failure === undefined ? consensusState.term : undefined;
+    const { role, term } = this.#state;
+    return role === 'leader' && this.#group.failure === undefined ? term : undefined;
+  }
+
+  get #state(): Pick<LeadershipGroup['consensusState'], 'role' | 'term' | 'leaderElsewhere'> {
+    // eslint-disable-next-line no-restricted-properties -- callers may implement the released type `LeadershipGroup`
+    return this.#group.consensusState;
   }
 
   /** The number of reads made to confirm leadership. */
@@ -31,7 +36,7 @@ export class Leadership {
   }
 
   notLeader(): NotLeaderError {
-    return new NotLeaderError(this.#group.consensusState.leaderElsewhere);
+    return new NotLeaderError(this.#state.leaderElsewhere);
   }
 
   /** @throws {NotLeaderError} */

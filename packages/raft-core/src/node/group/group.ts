@@ -1,3 +1,4 @@
+import type { RaftLog } from '../../consensus/log/log.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
 import { findMember, isJoint, membersOf, type Configuration } from '../../model/configuration.js';
@@ -13,6 +14,7 @@ import {
   type SettingValue,
   type SnapshotPart,
 } from '../../model/service.js';
+import type { VersionRange } from '../../model/versions.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
@@ -312,6 +314,72 @@ export class RaftGroup {
   /** @internal See `NewGroupOptions.replica`. */
   get replica(): number {
     return this.#driver.replica;
+  }
+
+  /** Whether this replica considers itself the leader. Only a linearizable read proves it. See also `failure`. */
+  get isLeader(): boolean {
+    return this.consensusState.role === 'leader';
+  }
+
+  /** The members and the cluster version in effect on this replica, which may be uncommitted. */
+  get configuration(): Configuration {
+    return this.consensusState.configuration;
+  }
+
+  /** @internal */
+  get log(): Readonly<Pick<RaftLog, 'baseIndex' | 'lastIndex' | 'lastTerm' | 'cached'>> {
+    return this.consensusState.log;
+  }
+
+  /** @internal */
+  get commitIndex(): number {
+    return this.consensusState.commitIndex;
+  }
+
+  /** @internal The current `electionTimeoutMin`. */
+  get electionTimeout(): number {
+    return this.consensusState.options.electionTimeoutMin;
+  }
+
+  /** @internal Whether the app lacks its snapshot or a committed entry. */
+  get isAppBehind(): boolean {
+    const { loading, appliedIndex, commitIndex } = this.consensusState;
+    return loading || appliedIndex < commitIndex;
+  }
+
+  /** @internal See `Notes.seated`. */
+  get isSeated(): boolean {
+    return this.consensusState.seated;
+  }
+
+  /** @internal A snapshot from a leader has the bootstrap record, and a backup does not. */
+  get hasBootstrapRecord(): boolean {
+    return this.consensusState.configurations.current.agreed;
+  }
+
+  /**
+   * @internal Whether this replica has got nothing from a leader, and so has acknowledged nothing. It may have the
+   * backup to bootstrap from. That is the base of the other members' logs too, because the cluster id depends on it.
+   */
+  get isBlank(): boolean {
+    const { log, snapshot } = this.consensusState;
+    return log.lastIndex === 0 || (log.lastIndex === snapshot.index && !this.hasBootstrapRecord);
+  }
+
+  /** @internal See `stopAsSecondCluster`. */
+  get isSecondCluster(): boolean {
+    return this.consensusState.refusal === 'secondCluster';
+  }
+
+  /** @internal Includes peers that are not members. */
+  get connectedPeers(): NodeId[] {
+    return [...this.consensusState.peerStores.keys()];
+  }
+
+  /** @internal The cluster versions that this replica and each other member support, if it has reported them. */
+  get memberBuilds(): (VersionRange | undefined)[] {
+    const state = this.consensusState;
+    return [state.build, ...state.others().map(({ id }) => state.peerBuilds.get(id))];
   }
 
   /** The live consensus state, for tests and tools. Do not retain or modify it. */
