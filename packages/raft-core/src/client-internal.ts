@@ -72,7 +72,8 @@ export {
 } from './model/snapshot-record.js';
 export { unwrapResponse } from './node/app/app-responses.js';
 export { jsonCodec } from './node/app/codec.js';
-export { checkAppMethods, typedApp } from './node/app/typed-app.js';
+export { checkAppMethods, TYPED_APP_RULES, typedApp } from './node/app/typed-app.js';
+export { wrapApp } from './node/app/wrap-app.js';
 export { AwakeClock } from './node/awake-clock.js';
 export { systemClock } from './node/system-clock.js';
 export { waitFor } from './node/wait-for.js';

@@ -42,6 +42,7 @@ declare function clearTimeout(timer: TimerHandle | undefined): void;
 declare function setInterval(callback: () => void, milliseconds?: number): TimerHandle;
 declare function clearInterval(timer: TimerHandle | undefined): void;
 declare function queueMicrotask(callback: () => void): void;
+declare var console: { warn(text: string): void };
 declare var performance: { now(): number };
 
 interface MessagePort {

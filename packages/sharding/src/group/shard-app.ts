@@ -15,6 +15,7 @@ import {
   type Steps,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { wrapApp } from '@lolraft/raft-core/internal';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
@@ -67,30 +68,34 @@ export class ShardApp implements RaftApp {
     this.#ownership = new RangeOwnership(this.#initialOwnership);
     if (app.snapshot === undefined && app.fold !== undefined)
       throw new InvalidArgumentError('the app of a shard needs snapshot(): fold() does not see what is moved');
-    const applyInSteps = app.applyInSteps?.bind(app);
-    const queryInSteps = app.queryInSteps?.bind(app);
-    const snapshot = app.snapshot?.bind(app);
-    if (applyInSteps !== undefined)
-      this.applyInSteps = (commands) => inSteps(this.#run(commands), (run) => applyInSteps(run));
-    if (queryInSteps !== undefined)
-      this.queryInSteps = (request) => {
+    const members = wrapApp('a shard', app, {
+      apply: 'own',
+      query: 'own',
+      install: 'own',
+      validate: 'own',
+      wantsSnapshot: 'own',
+      roleOfCommand: 'own',
+      applyInSteps: (apply) => (commands) => inSteps(this.#run(commands), apply),
+      queryInSteps: (query) => (request) => {
         const response = this.#handleQuery(request);
-        return response === undefined ? queryInSteps(request) : ended(response);
-      };
-    if (snapshot !== undefined)
-      this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, snapshot());
-    if (app.prepareHandover !== undefined) this.prepareHandover = app.prepareHandover.bind(app);
-    const prepare = app.prepareEntry?.bind(app);
-    if (prepare !== undefined)
-      this.prepareEntry = (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload));
-    if (app.attachToHost !== undefined) this.attachToHost = app.attachToHost.bind(app);
-    if (app.commandAfterRestore !== undefined) this.commandAfterRestore = app.commandAfterRestore.bind(app);
-    if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
-    if (app.versionsInUse !== undefined) this.versionsInUse = app.versionsInUse.bind(app);
-    if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#ownership.freeze());
-    // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.
-    if (app.durableState !== undefined && app.durableState.applied === undefined)
-      this.durableState = this.#withOwnership(app.durableState);
+        return response === undefined ? query(request) : ended(response);
+      },
+      queryWithDeadline: (query) => (request, timeLeft) => this.#handleQuery(request) ?? query(request, timeLeft),
+      beforeLocalRead: (before) => (request) => (beginsFrame(request) ? undefined : before(request)),
+      snapshot: (snapshot) => () => shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, snapshot()),
+      fold: 'unsupported',
+      prepareEntry: (prepare) => (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload)),
+      comparison: (comparison) => shardComparison(comparison, () => this.#ownership.freeze()),
+      // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.
+      durableState: (durable) => (durable.applied === undefined ? this.#withOwnership(durable) : undefined),
+      prepareHandover: 'forward',
+      attachToHost: 'forward',
+      commandAfterRestore: 'forward',
+      describeCode: 'forward',
+      versionsInUse: 'forward',
+      servicesToMount: 'forward',
+    });
+    Object.assign(this, members);
   }
 
   /** A checkpoint of a shard begins with its key ranges, as a snapshot does. */

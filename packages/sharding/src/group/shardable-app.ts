@@ -1,5 +1,6 @@
 import type { AppCodec, CommandContext, RaftApp, TypedApp } from '@lolraft/raft-core';
 import { AppError, checkAppMethods, typedApp } from '@lolraft/raft-core';
+import { TYPED_APP_RULES, wrapApp } from '@lolraft/raft-core/internal';
 import { isKeys, notKeys } from '../keys/check-keys.js';
 import type { Key, KeyRange, Keys } from '../keys/key-range.js';
 import { applyError } from './apply-errors.js';
@@ -115,8 +116,23 @@ export function partedApp<C, R, Q, A>(
     if (!isKeys(keys)) throw notKeys(keys);
     app.validate?.(command, info);
   };
+  const typed = wrapApp<typeof app, TypedApp<C, R, Q, A>>('partedApp', app, TYPED_APP_RULES);
   return {
-    ...typedApp(overriding<TypedApp<C, R, Q, A>>(app, { apply, validate }), codec),
+    ...typedApp(
+      { ...typed, apply, validate, query: (query) => app.query(query), install: (from) => app.install(from) },
+      codec,
+    ),
+    ...wrapApp<typeof app, KeyTransfer>('partedApp', app, {
+      exportKeys: 'own',
+      importKeys: 'own',
+      exportCommon: 'forward',
+      importCommon: 'forward',
+      sizeInBytes: 'forward',
+      marks: 'forward',
+      onServing: 'forward',
+      measureKeys: 'unsupported',
+      checkImport: 'unsupported',
+    }),
     keysOfCommand: (payload) => {
       const keys = app.keysOfCommand(codec.command.decode(payload));
       return isKeys(keys) ? keys : [];
@@ -124,20 +140,5 @@ export function partedApp<C, R, Q, A>(
     keysOfQuery: (payload) => app.keysOfQuery(codec.query.decode(payload)),
     exportKeys: (range, maxBytes) => app.exportKeys(range, maxBytes),
     importKeys: (range, bytes, context) => app.importKeys(range, bytes, context),
-    ...(app.exportCommon === undefined ? undefined : { exportCommon: app.exportCommon.bind(app) }),
-    ...(app.importCommon === undefined ? undefined : { importCommon: app.importCommon.bind(app) }),
-    ...(app.sizeInBytes === undefined ? undefined : { sizeInBytes: app.sizeInBytes.bind(app) }),
-    ...(app.marks === undefined ? undefined : { marks: app.marks.bind(app) }),
-    ...(app.onServing === undefined ? undefined : { onServing: app.onServing.bind(app) }),
   };
-}
-
-/** `app` with some methods overridden. Its own methods keep `app` as `this`, which private fields need. */
-function overriding<T extends object>(app: T, methods: Partial<T>): T {
-  return new Proxy(methods as T, {
-    get: (_, name): unknown => {
-      const member: unknown = Reflect.get(Object.hasOwn(methods, name) ? methods : app, name);
-      return typeof member === 'function' ? member.bind(app) : member;
-    },
-  });
 }

@@ -6,6 +6,8 @@ import {
   typedApp,
   UnknownEntryError,
   errorMessage,
+  TYPED_APP_RULES,
+  wrapApp,
 } from '@lolraft/raft-core/client/internal';
 import { PROBE_QUERY } from '../../probe-query.js';
 import type { AppLifecycle } from '../../node/start-node.js';
@@ -40,17 +42,27 @@ export function hosted(app: App, log: (line: string) => void): HostedApp {
   const untyped = app as unknown as Untyped;
   const state = makesSnapshots(app) ? undefined : new StateSnapshots(app, warn);
   const commands = new Commands(untyped, warn);
+  const snapshots = state === undefined ? 'forward' : 'unsupported';
+  const members = wrapApp<Partial<TypedApp<unknown, unknown>>, TypedApp<unknown, unknown>>('start', untyped, {
+    ...TYPED_APP_RULES,
+    validate: 'forward',
+    snapshot: snapshots,
+    fold: snapshots,
+    wantsSnapshot: 'unsupported',
+    roleOfCommand: 'unsupported',
+    comparison: 'unsupported',
+    durableState: 'unsupported',
+  });
   const typed = typedApp(
     {
+      ...members,
       apply: (command, context) =>
         state === undefined
           ? commands.apply(command, context)
           : state.guard.around(context.index, () => commands.apply(command, context)),
       query: (query) => (untyped.query === undefined && 'state' in app ? app.state : untyped.query?.(query)),
-      ...(untyped.validate !== undefined && { validate: untyped.validate.bind(app) }),
-      ...(state === undefined
-        ? ownSnapshots(app as SnapshotApp)
-        : { install: (snapshot) => state.install(snapshot), snapshot: () => state.snapshot() }),
+      install: (snapshot) => (state ?? (app as SnapshotApp)).install(snapshot),
+      ...(state !== undefined && { snapshot: () => state.snapshot() }),
     },
     checkingCodec(warn),
   );
@@ -77,14 +89,6 @@ export function hosted(app: App, log: (line: string) => void): HostedApp {
 
 function makesSnapshots(app: App): app is SnapshotApp {
   return 'install' in app;
-}
-
-function ownSnapshots(app: SnapshotApp): Pick<TypedApp<unknown, unknown>, 'install' | 'snapshot' | 'fold'> {
-  return {
-    install: app.install.bind(app),
-    ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
-    ...(app.fold !== undefined && { fold: app.fold.bind(app) as NonNullable<TypedApp<unknown, unknown>['fold']> }),
-  };
 }
 
 /** Applies commands. A thrown error becomes a response, because every node with the same code throws the same one. */

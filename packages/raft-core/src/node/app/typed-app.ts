@@ -12,6 +12,7 @@ import type { DurableState } from '../../ports/durable-state.js';
 import type { AccessRole } from '../../model/access.js';
 import { encodeError, unwrapResponse } from './app-responses.js';
 import type { AppCodec } from './codec.js';
+import { wrapApp, type WrapRules } from './wrap-app.js';
 
 /** A command's index, term and log time, which are the same on every replica. */
 export type CommandContext = Omit<AppliedCommand, 'payload'>;
@@ -47,6 +48,31 @@ export interface CodedApp<C, R, Q = C, A = R> extends RaftApp {
   readonly codec: AppCodec<C, R, Q, A>;
 }
 
+/** The rules for wrapping a `TypedApp`. It may use the other names of `RaftApp` for its own purposes. */
+export const TYPED_APP_RULES = {
+  apply: 'own',
+  query: 'own',
+  install: 'own',
+  validate: 'own',
+  snapshot: 'forward',
+  fold: 'forward',
+  wantsSnapshot: 'forward',
+  roleOfCommand: 'forward',
+  comparison: 'forward',
+  durableState: 'forward',
+  applyInSteps: 'unsupported',
+  queryInSteps: 'unsupported',
+  queryWithDeadline: 'unsupported',
+  beforeLocalRead: 'unsupported',
+  prepareEntry: 'unsupported',
+  commandAfterRestore: 'unsupported',
+  attachToHost: 'unsupported',
+  prepareHandover: 'unsupported',
+  describeCode: 'unsupported',
+  versionsInUse: 'unsupported',
+  servicesToMount: 'unsupported',
+} as const satisfies WrapRules<TypedApp<unknown, unknown>>;
+
 /**
  * Wraps a typed state machine. Commands that do not decode are refused before they are appended.
  * @throws {InvalidArgumentError} on an app that lacks a method, or has an asynchronous one that must not be.
@@ -57,8 +83,17 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
     ...context,
     command: codec.command.decode(payload),
   });
+  async function* decodeAll(batches: AsyncIterable<readonly AppliedCommand[]>): AsyncGenerator<TypedCommand<C>[]> {
+    for await (const batch of batches) yield batch.map(decode);
+  }
   const { command, response, query, answer } = codec;
+  const rules: WrapRules<typeof app> = {
+    ...TYPED_APP_RULES,
+    fold: (fold) => (old, commands) => fold(old, decodeAll(commands)),
+    roleOfCommand: (roleOf) => (payload) => roleOf(command.decode(payload)),
+  };
   return {
+    ...wrapApp('typedApp', app, rules, 'add it to the result, which is a RaftApp, or rename it'),
     codec: {
       command,
       query,
@@ -87,8 +122,6 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
       const command = codec.command.decode(payload);
       app.validate?.(command, info);
     },
-    ...optionalParts(app, decode),
-    ...roles(app, codec),
   };
 }
 
@@ -149,39 +182,4 @@ export function checkAppMethods(app: object, needed: readonly string[] = ['apply
 
 function article(kind: string): string {
   return `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`;
-}
-
-/** The wrapper must have only the optional members that the app has, because the node checks for their presence. */
-function optionalParts<C, R, Q, A>(
-  app: TypedApp<C, R, Q, A>,
-  decode: (command: AppliedCommand) => TypedCommand<C>,
-): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot' | 'comparison' | 'durableState'> {
-  return {
-    ...(app.durableState !== undefined && { durableState: app.durableState }),
-    ...(app.comparison !== undefined && { comparison: app.comparison }),
-    ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
-    ...(app.wantsSnapshot !== undefined && { wantsSnapshot: app.wantsSnapshot.bind(app) }),
-    ...(app.fold !== undefined && foldOver(app.fold.bind(app), decode)),
-  };
-}
-
-function roles<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<C, R, Q, A>): Pick<RaftApp, 'roleOfCommand'> {
-  const roleOfCommand = app.roleOfCommand?.bind(app);
-  return roleOfCommand === undefined
-    ? {}
-    : { roleOfCommand: (payload) => roleOfCommand(codec.command.decode(payload)) };
-}
-
-function foldOver<C>(
-  fold: NonNullable<TypedApp<C, never>['fold']>,
-  decode: (command: AppliedCommand) => TypedCommand<C>,
-): Pick<RaftApp, 'fold'> {
-  return {
-    fold: (old, commands) => {
-      async function* decoded(): AsyncGenerator<readonly TypedCommand<C>[]> {
-        for await (const batch of commands) yield batch.map(decode);
-      }
-      return fold(old, decoded());
-    },
-  };
 }
