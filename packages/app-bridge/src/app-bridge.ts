@@ -8,7 +8,7 @@ import {
   UnavailableError,
   type AppCodec,
 } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { AppProcess, type AppCommand } from './app-process.js';
 import { bridgedApp, type BridgedApp } from './bridged-app.js';
 import type { AppConnection } from './connection.js';
@@ -48,6 +48,15 @@ const BYTES: AppCodec<Uint8Array, Uint8Array> = {
   response: bytesCodec,
   query: bytesCodec,
   answer: bytesCodec,
+};
+
+const APP_BRIDGE_OPTIONS = {
+  listen: { type: true, path: true, port: true },
+  command: { file: true, args: true, cwd: true, env: true },
+  token: true,
+  name: true,
+  limits: { maxFrameBytes: true, windowBytes: true, maxQueuedBytes: true, maxQueries: true },
+  timings: { connectTimeout: true, helloTimeout: true, responseTimeout: true, closeTimeout: true },
 };
 
 /**
@@ -100,6 +109,7 @@ export class AppBridge {
 
   /** Starts listening. `attach` starts the app. @throws {RaftError} with a message that says what to do. */
   static async open(options: AppBridgeOptions = {}): Promise<AppBridge> {
+    warnOfUnknownOptions('AppBridge.open', options, APP_BRIDGE_OPTIONS);
     const listen = options.listen ?? { type: process.platform === 'win32' ? 'tcp' : 'unix' };
     const bridge = new AppBridge(options, listen);
     bridge.#endpoint = await openEndpoint(bridge.#server, listen);

@@ -1,5 +1,5 @@
 import { ClosedError, Events, type AppCodec, type RaftError } from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import { backoff, onAbort, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { AppBridge } from './app-bridge.js';
 import type { BridgedApp } from './bridged-app.js';
 import type { AppLostError } from './errors.js';
@@ -53,6 +53,8 @@ async function startWithApp<N extends Restartable, C, R, Q, A>(
   }
 }
 
+const KEEP_OPTIONS = { bridge: true, start: true, codec: true, delayMin: true, delayMax: true };
+
 /**
  * A node that restarts whenever it loses its app. Losing the app's state is equivalent to a crash, and recovery is the
  * same: `install`, then log replay. If the app itself reports a failure, its group stops as with any app, and there is
@@ -84,6 +86,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   static async start<N extends Restartable, C, R, Q, A>(
     options: KeepOptions<N, C, R, Q, A>,
   ): Promise<KeptNode<N, C, R, Q, A>> {
+    warnOfUnknownOptions('KeptNode.start', options, KEEP_OPTIONS);
     return new KeptNode(options, await startWithApp(options));
   }
 

@@ -1,5 +1,6 @@
 import { type DirectoryOptions, type DirectoryStorage, InvalidArgumentError } from '@lolraft/raft-core';
 import { NoSocketsError } from '@lolraft/storage-wal';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { findFormat, formatNamed } from './formats.js';
 import { DEFAULT_STORAGE, type StorageName } from './names.js';
 
@@ -17,10 +18,9 @@ export interface StorageOptions extends DirectoryOptions {
  * @throws {InvalidArgumentError} if the directory uses a different storage than the requested one.
  * @throws any error of the storage's `open`.
  */
-export async function openStorage(
-  directory: string,
-  { storage, ...options }: StorageOptions = {},
-): Promise<DirectoryStorage> {
+export async function openStorage(directory: string, allOptions: StorageOptions = {}): Promise<DirectoryStorage> {
+  warnOfUnknownOptions('openStorage', allOptions, { storage: true, create: true, reserveBytes: true });
+  const { storage, ...options } = allOptions;
   const found = await findFormat(directory);
   if (storage !== undefined && found !== undefined && storage !== found)
     throw new InvalidArgumentError(

@@ -7,6 +7,7 @@ import {
   REQUIRED,
   systemClock,
   withDefaults,
+  warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds. */
@@ -107,6 +108,7 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
     throw new InvalidArgumentError('endpoints must name at least one address');
   }
   checkAddresses(options.transport, endpoints);
+  warnOfUnknownOptions('backoff', options.backoff, { min: true, max: true });
   const backoff = withDefaults({ min: 20, max: 1_000 }, options.backoff);
   const checked: CheckedOptions = {
     transport: options.transport,

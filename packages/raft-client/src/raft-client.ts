@@ -20,7 +20,14 @@ import type {
   WriteRequest,
   WriteResponse,
 } from '@lolraft/raft-core';
-import { AbortedError, ClosedError, copyRequest, waitFor } from '@lolraft/raft-core/client/internal';
+import {
+  AbortedError,
+  ClosedError,
+  copyRequest,
+  waitFor,
+  forwarded,
+  warnOfUnknownOptions,
+} from '@lolraft/raft-core/client/internal';
 import { AddressBook } from './leader/address-book.js';
 import {
   CHANGE_TIMEOUT,
@@ -94,6 +101,16 @@ export interface Answer {
 
 /** Receives the result of a write or a read. */
 export type AnswerEnd = CallEnd<Answer, { readonly payload: Uint8Array }>;
+
+const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
+const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
+const RAISE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
+const ANY_WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, place: true };
+const CHANGE_OPTIONS = { ...RAISE_OPTIONS, force: true };
+const TUNE_OPTIONS = { ...RAISE_OPTIONS, node: true };
+const WRITE_OPTIONS = { ...ANY_WRITE_OPTIONS, acknowledge: true };
+const SERVICE_STREAM_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, leader: true, node: true };
+const SERVICE_CALL_OPTIONS = { ...SERVICE_STREAM_OPTIONS, waits: true };
 
 /**
  * A client of one Raft group. It finds the leader and follows leader changes. Every call settles: with its response,
@@ -206,14 +223,16 @@ export class RaftClient implements AsyncDisposable {
     payload: Uint8Array,
     options: AnyWriteOptions & { readonly acknowledge?: Acknowledge } = {},
   ): Promise<Answer | Committed> {
+    warnOfUnknownOptions('RaftClient.write', options, WRITE_OPTIONS);
     return new Promise((resolve, reject) => {
       if (options.acknowledge === 'commit') resolve(this.#commit(payload, options));
-      else this.writeThen(payload, options, { resolve: (answer) => resolve(plainAnswer(answer)), reject });
+      else this.writeThen(payload, forwarded(options), { resolve: (answer) => resolve(plainAnswer(answer)), reject });
     });
   }
 
   /** Like `write`, but with callbacks. Saves a promise for a wrapper that creates its own. */
   writeThen(payload: Uint8Array, options: AnyWriteOptions = {}, end: AnswerEnd): void {
+    warnOfUnknownOptions('RaftClient.writeThen', options, ANY_WRITE_OPTIONS);
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'apply', place);
     const repeatable = idempotent || place !== undefined;
@@ -250,6 +269,7 @@ export class RaftClient implements AsyncDisposable {
     session = 0,
     options: CallerOptions = {},
   ): Promise<ClientSessionInfo> {
+    warnOfUnknownOptions('RaftClient.operateSession', options, CALLER_OPTIONS);
     const request = { type: 'session', group: this.#options.group, operation, session, acknowledged: 0 } as const;
     const response = await this.#toLeader(request, options, true);
     const { type: _, ...info } = response;
@@ -268,6 +288,7 @@ export class RaftClient implements AsyncDisposable {
 
   /** Like `read`, but with callbacks. See `writeThen`. */
   readThen(payload: Uint8Array, options: ReadOptions = {}, end: AnswerEnd): void {
+    warnOfUnknownOptions('RaftClient.readThen', options, READ_OPTIONS);
     const requested = options.level ?? 'linearizable';
     const level: ReadLevel =
       typeof requested !== 'string'
@@ -290,6 +311,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError}
    */
   call(service: string, method: string, payload: Uint8Array, options: ServiceCallOptions = {}): Promise<Uint8Array> {
+    warnOfUnknownOptions('RaftClient.call', options, SERVICE_CALL_OPTIONS);
     return this.#services.call({ type: 'invoke', service, method, payload }, options);
   }
 
@@ -304,6 +326,7 @@ export class RaftClient implements AsyncDisposable {
     payload: Uint8Array,
     options: ServiceStreamOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
+    warnOfUnknownOptions('RaftClient.stream', options, SERVICE_STREAM_OPTIONS);
     // Copy now: the stream starts only when it is first read.
     return this.#services.stream(copyRequest({ type: 'invokeStream', service, method, payload }), options);
   }
@@ -323,6 +346,7 @@ export class RaftClient implements AsyncDisposable {
     messages: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
     options: ServiceStreamOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
+    warnOfUnknownOptions('RaftClient.duplex', options, SERVICE_STREAM_OPTIONS);
     return this.#services.duplex({ type: 'invokeDuplex', service, method }, messages, options);
   }
 
@@ -331,6 +355,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError} `UnavailableError` if the node does not respond.
    */
   async status(endpoint?: string, options: CallerOptions = {}): Promise<NodeStatus> {
+    warnOfUnknownOptions('RaftClient.status', options, CALLER_OPTIONS);
     const request = { type: 'status', group: this.#options.group } as const;
     const response = await this.#toNode(request, endpoint, options);
     return response.status;
@@ -342,6 +367,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError}
    */
   async *watchStatus(endpoint: string, options: WatchOptions = {}): AsyncGenerator<NodeStatus, void, undefined> {
+    warnOfUnknownOptions('RaftClient.watchStatus', options, { interval: true, signal: true });
     const { interval = 1_000, signal } = options;
     const request = { type: 'watchStatus', group: this.#options.group, interval } as const;
     for await (const item of this.#stream(endpoint, request, signal)) {
@@ -360,6 +386,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError} such as `ConfigurationChangedError`, `QuorumAtRiskError` and `LearnerBehindError`.
    */
   async changeMembership(changes: readonly MemberChange[], options: ChangeOptions = {}): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftClient.changeMembership', options, CHANGE_OPTIONS);
     const { expected, force = false, timeout = CHANGE_TIMEOUT, ...caller } = options;
     const request = { type: 'changeMembership', group: this.#options.group, changes, expected, force } as const;
     const response = await this.#toLeader(request, { ...caller, timeout }, false);
@@ -372,6 +399,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError} `TransferFailedError` if the target did not take over.
    */
   async transferLeadership(target?: NodeId, options: CallerOptions = {}): Promise<TransferredLeadership> {
+    warnOfUnknownOptions('RaftClient.transferLeadership', options, CALLER_OPTIONS);
     const request = { type: 'transferLeadership', group: this.#options.group, target } as const;
     const response = await this.#toLeader(request, options, false);
     return { leader: response.leader, term: response.term };
@@ -385,8 +413,10 @@ export class RaftClient implements AsyncDisposable {
    */
   async tune(
     settings: ReadonlyMap<string, SettingValue> = new Map(),
-    { node, expected, ...options }: TuneOptions = {},
+    allOptions: TuneOptions = {},
   ): Promise<readonly Setting[]> {
+    warnOfUnknownOptions('RaftClient.tune', allOptions, TUNE_OPTIONS);
+    const { node, expected, ...options } = allOptions;
     const hasGroupSetting = [...settings.keys()].some((name) => name.startsWith(GROUP_PREFIX));
     const base = { type: 'tune', group: this.#options.group, settings } as const;
     const request = expected === undefined ? base : { ...base, expected };
@@ -403,6 +433,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError}
    */
   getConfig(endpoint?: string, options: CallerOptions = {}): Promise<readonly Setting[]> {
+    warnOfUnknownOptions('RaftClient.getConfig', options, CALLER_OPTIONS);
     return this.tune(new Map(), { ...options, ...(endpoint === undefined ? undefined : { node: endpoint }) });
   }
 
@@ -412,6 +443,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError} `ClusterVersionError` if a member does not support it; otherwise as `changeMembership`.
    */
   async raiseClusterVersion(version: number, options: RaiseOptions = {}): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftClient.raiseClusterVersion', options, RAISE_OPTIONS);
     const { expected, ...caller } = options;
     const request = { type: 'raiseClusterVersion', group: this.#options.group, version, expected } as const;
     const response = await this.#toLeader(request, caller, false);
@@ -424,7 +456,9 @@ export class RaftClient implements AsyncDisposable {
    * caught up.
    * @throws {RaftError}
    */
-  async upToDateNode({ timeout = this.#options.timeout, ...caller }: CallerOptions = {}): Promise<string> {
+  async upToDateNode(allOptions: CallerOptions = {}): Promise<string> {
+    warnOfUnknownOptions('RaftClient.upToDateNode', allOptions, CALLER_OPTIONS);
+    const { timeout = this.#options.timeout, ...caller } = allOptions;
     const { clock, group } = this.#options;
     const deadline = clock.now() + timeout;
     const remaining = (): CallerOptions => ({ ...caller, timeout: deadline - clock.now() });
@@ -450,6 +484,7 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError}
    */
   async takeSnapshot(endpoint?: string, options: CallerOptions = {}): Promise<TakenSnapshot> {
+    warnOfUnknownOptions('RaftClient.takeSnapshot', options, CALLER_OPTIONS);
     const request = { type: 'takeSnapshot', group: this.#options.group } as const;
     const response = await this.#toNode(request, endpoint, options);
     return { index: response.index, size: response.size };
@@ -478,6 +513,7 @@ export class RaftClient implements AsyncDisposable {
     endpoint: string,
     options: Pick<CallerOptions, 'signal'> = {},
   ): AsyncGenerator<SnapshotPart, void, undefined> {
+    warnOfUnknownOptions('RaftClient.readSnapshot', options, { signal: true });
     const request = { type: 'readSnapshot', group: this.#options.group } as const;
     yield* checkedSnapshotParts(this.#stream(endpoint, request, options.signal), () => unexpectedResponse(request));
   }

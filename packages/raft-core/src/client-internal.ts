@@ -5,6 +5,7 @@ export { backoff } from './internal/backoff.js';
 export { errorMessage } from './internal/error-message.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
+export { forwarded, warnOfUnknownOptions } from './model/unknown-options.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { MAX_ADDRESS, checkPriority } from './model/configuration.js';
 export { copyBytes } from './model/copy-bytes.js';

@@ -1,5 +1,6 @@
 import type { S3Client, S3ClientConfig, ServerSideEncryption, StorageClass } from '@aws-sdk/client-s3';
 import { checkOptionNames, InvalidArgumentError, REQUIRED, type OptionNames } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 const MIB = 1024 * 1024;
 const GIB = 1024 * MIB;
@@ -87,6 +88,7 @@ export interface Settings {
 /** @throws {InvalidArgumentError} that names the option. */
 export function settingsOf(options: S3SnapshotsOptions): Settings {
   checkOptionNames('S3Snapshots', options, NAMES);
+  warnOfUnknownOptions('encryption', options.encryption, { type: true, keyId: true });
   const { bucket } = options;
   if (typeof bucket !== 'string' || !/^[A-Za-z0-9._:-]{1,255}$/.test(bucket) || bucket.includes('..')) {
     throw new InvalidArgumentError(`bucket ${JSON.stringify(bucket)} is not a valid bucket name`);

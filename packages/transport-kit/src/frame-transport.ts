@@ -19,6 +19,7 @@ import {
   type TransportHandlers,
 } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import { PipelinedClient } from './client/pipelined-client.js';
@@ -144,6 +145,7 @@ export class FrameTransport implements Transport {
     this.#tls = options.tls;
     this.#nodes = nodeNameOf(options.tls, ANY_CLUSTER);
     this.#gate = new Gate(options.access, this.#nodes);
+    if (typeof options.listen === 'object') warnOfUnknownOptions('listen', options.listen, { host: true, port: true });
     this.#listen = parseListen(options.listen ?? 0);
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
@@ -257,7 +259,9 @@ export class FrameTransport implements Transport {
    * are checked against the new policy. New handshakes use the new certificates.
    * @throws {InvalidArgumentError} if an option is invalid, or TLS would be switched on or off. Nothing changes then.
    */
-  reload({ tls, access }: ReloadOptions): void {
+  reload(options: ReloadOptions): void {
+    warnOfUnknownOptions('FrameTransport.reload', options, { tls: true, access: true });
+    const { tls, access } = options;
     if (tls !== undefined) {
       const previous = this.#tls;
       if (previous === undefined) throw new InvalidArgumentError('TLS cannot be switched on while the node runs');

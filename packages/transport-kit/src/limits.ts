@@ -1,4 +1,9 @@
-import { checkOptionNames, InvalidArgumentError, withDefaults } from '@lolraft/raft-core/client/internal';
+import {
+  checkOptionNames,
+  InvalidArgumentError,
+  withDefaults,
+  warnOfUnknownOptions,
+} from '@lolraft/raft-core/client/internal';
 import type { FrameLimits } from '@lolraft/raft-wire';
 import type { BackoffOptions } from './connection/backoff.js';
 import type { KeepAliveOptions } from './connection/idle-detector.js';
@@ -128,6 +133,8 @@ const MAX_TIMER = 2 ** 31 - 1;
 /** @throws {InvalidArgumentError} */
 export function resolveTimings(options: TimingOptions = {}): TransportTimings {
   checkOptionNames('timings', options, DEFAULT_TIMINGS);
+  // Also the nested names.
+  warnOfUnknownOptions('timings', options, DEFAULT_TIMINGS);
   const all: TransportTimings = {
     handshakeTimeout: options.handshakeTimeout ?? DEFAULT_TIMINGS.handshakeTimeout,
     keepAlive: withDefaults(DEFAULT_TIMINGS.keepAlive, options.keepAlive),

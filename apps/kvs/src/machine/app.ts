@@ -25,7 +25,7 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
 import { QuotaWarnings } from './quota-use.js';
 import { decodeState } from './snapshot/decode-state.js';
@@ -102,6 +102,17 @@ export interface KvsAppNode {
   freeSpace?(missing: number): boolean;
 }
 
+const KVS_APP_OPTIONS = {
+  maxValueBytes: true,
+  quotaBytes: true,
+  othersBytes: true,
+  onWarning: true,
+  onChange: true,
+  onCompaction: true,
+  folder: { path: true, onWarning: true, onDamage: true, minFreeBytes: true, segmentBytes: true },
+  whenReady: true,
+};
+
 /** The key-value store as the app of a Raft group. */
 export class KvsApp implements RaftApp {
   /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
@@ -130,6 +141,7 @@ export class KvsApp implements RaftApp {
 
   /** @throws {InvalidArgumentError} */
   constructor(options: KvsAppOptions = {}) {
+    warnOfUnknownOptions('KvsApp', options, KVS_APP_OPTIONS);
     const { maxValueBytes = DEFAULT_MAX_VALUE_BYTES, quotaBytes = defaultQuotaBytes() } = options;
     if (!Number.isSafeInteger(maxValueBytes) || maxValueBytes < 1 || maxValueBytes > MAX_VALUE_BYTES) {
       throw new InvalidArgumentError(`maxValueBytes must be 1 to ${MAX_VALUE_BYTES}, not ${maxValueBytes}`);

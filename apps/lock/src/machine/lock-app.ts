@@ -11,7 +11,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { encodeQueryResponse } from './codec/query-response-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
@@ -51,7 +51,9 @@ export class LockApp implements RaftApp {
   /** @internal Set by this node's lock service. */
   onHandover: (() => Promise<void>) | undefined;
 
-  constructor({ onEvents = () => undefined, slices = () => new TimeSlicer() }: LockAppOptions = {}) {
+  constructor(options: LockAppOptions = {}) {
+    warnOfUnknownOptions('LockApp', options, { onEvents: true, slices: true });
+    const { onEvents = () => undefined, slices = () => new TimeSlicer() } = options;
     this.#onEvents = onEvents;
     this.#slices = slices;
   }

@@ -8,7 +8,7 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { LockApp, LockEvent } from '../machine/index.js';
 import { runQuery } from '../machine/state/query.js';
 import { AcquireHandler, type AcquireHandlerDeps } from './acquire-handler.js';
@@ -72,6 +72,7 @@ export class LockService implements Disposable {
   #term: number | undefined;
 
   constructor(deps: LockServiceDeps, overrides: Partial<LockServiceOptions> = {}) {
+    warnOfUnknownOptions('LockService', overrides, { ...DEFAULT_LOCK_SERVICE_OPTIONS, sessions: true });
     const options = withDefaults(DEFAULT_LOCK_SERVICE_OPTIONS, overrides);
     const { group, app, feed, clock = systemClock() } = deps;
     const { tally } = this;

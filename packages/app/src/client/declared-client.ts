@@ -1,5 +1,5 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { checkOptionNames } from '@lolraft/raft-core/client/internal';
+import { checkOptionNames, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
@@ -35,6 +35,9 @@ export type Watches<F, I> = {
   readonly [N in keyof F]: Method<InputOf<F[N], I, N>, WatchOptions, AsyncGenerator<ResultOf<F[N]>, void, undefined>>;
 };
 
+const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
+const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
+
 /** A typed client of a declared app. It finds and follows the leader, and retries calls if that is safe. */
 export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /**
@@ -62,22 +65,26 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
 
   /** The version in force, and the numbers of timers, effects and failures. */
   status(options?: ReadOptions): Promise<AppStatus> {
+    warnOfUnknownOptions('DeclaredClient.status', options, READ_OPTIONS);
     return this.#caller.read('status', '', undefined, undefined, options) as Promise<AppStatus>;
   }
 
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ReadOptions): Promise<Failure[]> {
+    warnOfUnknownOptions('DeclaredClient.failures', options, READ_OPTIONS);
     const failures = await this.#caller.read('failures', '', undefined, undefined, options);
     return (failures as EncodedFailure[]).map(decodeFailure);
   }
 
   /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
   async retry(key: string, options?: CallerOptions): Promise<void> {
+    warnOfUnknownOptions('DeclaredClient.retry', options, CALLER_OPTIONS);
     await this.#caller.write('retry', key, undefined, undefined, options);
   }
 
   /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
   async dismiss(key: string, options?: CallerOptions): Promise<void> {
+    warnOfUnknownOptions('DeclaredClient.dismiss', options, CALLER_OPTIONS);
     await this.#caller.write('dismiss', key, undefined, undefined, options);
   }
 

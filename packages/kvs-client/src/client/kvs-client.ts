@@ -8,6 +8,7 @@ import {
   type WatchOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type {
   Compare,
@@ -65,6 +66,15 @@ export interface TxnOutcome {
   readonly results: readonly OperationResult[];
 }
 
+const LIST_AND_WATCH_OPTIONS = { signal: true, prevKv: true, only: true };
+const WATCH_KEYS_OPTIONS = { ...LIST_AND_WATCH_OPTIONS, fromRevision: true };
+const WRITE_OPTIONS = { idempotent: true, signal: true, timeout: true, traceparent: true, tracestate: true };
+const READ_OPTIONS = { level: true, signal: true, timeout: true, traceparent: true, tracestate: true };
+const GET_OPTIONS = { ...READ_OPTIONS, revision: true };
+const CHANGE_OPTIONS = { ...WRITE_OPTIONS, guard: true };
+const RANGE_OPTIONS = { ...GET_OPTIONS, limit: true, keysOnly: true };
+const PUT_OPTIONS = { ...CHANGE_OPTIONS, prevKv: true, lease: true, keepLease: true };
+
 /**
  * A client of the key-value server. Keys and values are bytes, or strings, which are sent as UTF-8.
  *
@@ -99,33 +109,37 @@ export class KvsClient implements AsyncDisposable {
   ): void {
     const { guard } = options;
     const command = guard === undefined ? change : ({ type: 'guarded', guard, change } as const);
-    this.calls.writeThen(command, options, read, resolve, reject);
+    this.calls.writeThen(command, forwarded(options), read, resolve, reject);
   }
 
   /** Sets a key. Resolves with the revision of the change, and the previous value if you ask for it. */
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<{ revision: number; prevKv: KeyValue | undefined }> {
+    warnOfUnknownOptions('KvsClient.put', options, PUT_OPTIONS);
     return new Promise((resolve, reject) =>
-      this.#change(putOf(key, value, options), options, readPut, resolve, reject),
+      this.#change(putOf(key, value, options), forwarded(options), readPut, resolve, reject),
     );
   }
 
   /** Reads a key; undefined if it does not exist. */
   get(key: Bytes, options: GetOptions = {}): Promise<KeyValue | undefined> {
+    warnOfUnknownOptions('KvsClient.get', options, GET_OPTIONS);
     return new Promise((resolve, reject) => {
       const { revision = 0 } = options;
       const query = revision === 0 ? getKey(key) : { ...getKey(key), revision };
-      this.calls.readThen(query, options, readKey, resolve, reject);
+      this.calls.readThen(query, forwarded(options), readKey, resolve, reject);
     });
   }
 
   /** Deletes a key. Resolves with true if it existed. */
   async delete(key: Bytes, options?: ChangeOptions): Promise<{ revision: number; deleted: boolean }> {
+    warnOfUnknownOptions('KvsClient.delete', options, CHANGE_OPTIONS);
     const { revision, deleted } = await this.#delete(() => deleteKey(key), options);
     return { revision, deleted: deleted > 0 };
   }
 
   /** Deletes all keys of a range in one change, at most 32,768. Resolves with how many there were. */
   deleteRange(range: Range, options?: ChangeOptions): Promise<{ revision: number; deleted: number }> {
+    warnOfUnknownOptions('KvsClient.deleteRange', options, CHANGE_OPTIONS);
     return this.#delete(() => deleteKeys(range), options);
   }
 
@@ -138,6 +152,7 @@ export class KvsClient implements AsyncDisposable {
    * revision is compacted meanwhile, the loop ends with a `KvsError` of code `COMPACTED`.
    */
   range(range: Range, options: RangeOptions = {}): AsyncGenerator<KeyValue, void, undefined> {
+    warnOfUnknownOptions('KvsClient.range', options, RANGE_OPTIONS);
     // Copy the range: pages are requested lazily, and the caller may reuse its buffers at once.
     return readPages(this.calls, copyRange(range), options);
   }
@@ -150,6 +165,7 @@ export class KvsClient implements AsyncDisposable {
    * @throws {InvalidArgumentError}
    */
   watch(keys: WatchedKeys, options: WatchKeysOptions = {}): Watch {
+    warnOfUnknownOptions('KvsClient.watch', options, WATCH_KEYS_OPTIONS);
     const { fromRevision, prevKv = false, only, signal } = options;
     if (fromRevision !== undefined && !(Number.isSafeInteger(fromRevision) && fromRevision > 0))
       throw new InvalidArgumentError(`fromRevision must be a positive integer, not ${fromRevision}`);
@@ -170,6 +186,7 @@ export class KvsClient implements AsyncDisposable {
    * are compacted before you read them (`CompactedError`), list the keys again.
    */
   async listAndWatch(range: Range, options: Omit<WatchKeysOptions, 'fromRevision'> = {}): Promise<ListedKeys> {
+    warnOfUnknownOptions('KvsClient.listAndWatch', options, LIST_AND_WATCH_OPTIONS);
     return this.#router.routing.listAndWatch(range, options);
   }
 
@@ -197,6 +214,7 @@ export class KvsClient implements AsyncDisposable {
     failure: readonly Operation[] = [],
     options: ChangeOptions = {},
   ): Promise<TxnOutcome> {
+    warnOfUnknownOptions('KvsClient.txn', options, CHANGE_OPTIONS);
     return new Promise((resolve, reject) => {
       const txn = { type: 'txn', compare, success, failure } as const;
       const excess = findTxnExcess(txn);
@@ -210,6 +228,7 @@ export class KvsClient implements AsyncDisposable {
    * @throws {NotOnShardsError} on a revision if the store has shards, since each counts its own.
    */
   async compact(revision?: number, options?: WriteOptions): Promise<void> {
+    warnOfUnknownOptions('KvsClient.compact', options, WRITE_OPTIONS);
     if (revision === undefined) await this.#router.routing.compactAll(options);
     else await this.calls.write({ type: 'compact', revision }, options);
   }
@@ -220,7 +239,10 @@ export class KvsClient implements AsyncDisposable {
    * If the store has shards, `bytes` applies to each shard.
    * @throws {NotOnShardsError} on `revisions` if the store has shards, since each counts its own.
    */
-  async setRetention({ revisions, bytes }: Partial<Retention>, options?: WriteOptions): Promise<void> {
+  async setRetention(settings: Partial<Retention>, options?: WriteOptions): Promise<void> {
+    warnOfUnknownOptions('KvsClient.setRetention', options, WRITE_OPTIONS);
+    warnOfUnknownOptions('KvsClient.setRetention', settings, { revisions: true, bytes: true });
+    const { revisions, bytes } = settings;
     if (revisions === undefined || bytes === undefined)
       await this.#router.routing.updateRetention({ revisions, bytes }, options);
     else await this.calls.write({ type: 'setRetention', revisions, bytes }, options);
@@ -228,6 +250,7 @@ export class KvsClient implements AsyncDisposable {
 
   /** The size of the store and of its history. */
   async stats(options?: ReadOptions): Promise<{ readonly revision: number } & Omit<StatsResult, 'type'>> {
+    warnOfUnknownOptions('KvsClient.stats', options, READ_OPTIONS);
     const { revision, result } = await this.calls.read({ type: 'stats' }, options);
     const { type: _type, ...stats } = result;
     return { revision, ...stats };
@@ -235,6 +258,7 @@ export class KvsClient implements AsyncDisposable {
 
   /** The stats of each shard in key order, read at different times. An unsharded store counts as one shard. */
   async *shardStats(options?: ReadOptions): AsyncGenerator<ShardStats, void, undefined> {
+    warnOfUnknownOptions('KvsClient.shardStats', options, READ_OPTIONS);
     yield* this.#router.routing.shardStats(options);
   }
 

@@ -1,6 +1,7 @@
 import { KeepAlive, LeaseTime as ClientTime } from '@lolraft/raft-client/leases';
 import type { CallerOptions, RaftClient, ReadOptions, WriteOptions } from '@lolraft/raft-client';
 import { type Clock, ClosedError } from '@lolraft/raft-core';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { decodeLeaseTimes, decodeTtls, encodeNamedLeases, type LeaseTime } from '../codec/lessor-codec.js';
 import { type LESSOR_METHODS, LESSOR_SERVICE } from '../model/lessor.js';
 import { MAX_KEPT_LEASES, PAGE_KEYS } from '../model/limits.js';
@@ -19,6 +20,11 @@ export interface GrantOptions extends WriteOptions {
   /** A positive integer. Default: a random one. */
   readonly id?: number;
 }
+
+const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
+const WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true };
+const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
+const GRANT_OPTIONS = { ...WRITE_OPTIONS, id: true };
 
 /**
  * The leases of a store. A key that is put with a lease is deleted when the lease expires or is revoked. Times are in
@@ -64,7 +70,7 @@ export class Leases {
     // If the response took the entire TTL, renew to find out whether the lease is still alive.
     while (new ClientTime(sentAt, ttl).isOver(clock.now())) {
       sentAt = clock.now();
-      if ((await this.renew(id, options)) === 0)
+      if ((await this.renew(id, forwarded(options))) === 0)
         throw new LeaseLostError(id, 'it ended before the response to its grant arrived');
     }
     if (this.#isClosed) {
@@ -82,6 +88,7 @@ export class Leases {
    * @throws {KvsError} as `hold`.
    */
   async grant(ttl: number, options: GrantOptions = {}): Promise<{ id: number; ttl: number }> {
+    warnOfUnknownOptions('Leases.grant', options, GRANT_OPTIONS);
     const { id: chosen, ...rest } = options;
     for (;;) {
       const id = chosen ?? randomId();
@@ -100,6 +107,7 @@ export class Leases {
    * @throws {KvsError} `LEASE_NOT_FOUND`
    */
   async revoke(id: number, options?: WriteOptions): Promise<{ revision: number; deleted: number }> {
+    warnOfUnknownOptions('Leases.revoke', options, WRITE_OPTIONS);
     const { revision, result } = await this.#calls.write({ type: 'leaseRevoke', id }, options);
     return { revision, deleted: result.deleted };
   }
@@ -114,6 +122,7 @@ export class Leases {
 
   /** Renews a lease. Returns its minimum lifetime, counted from before this call, or 0 if it does not exist. */
   async renew(id: number, options?: CallerOptions): Promise<number> {
+    warnOfUnknownOptions('Leases.renew', options, CALLER_OPTIONS);
     const [ttl = 0] = await this.#renew([id], options);
     return ttl;
   }
@@ -130,6 +139,7 @@ export class Leases {
 
   /** Like `timeToLive`, for up to 1,024 leases. The results are in the order of `ids`. */
   timesToLive(ids: readonly number[], options?: CallerOptions): Promise<readonly (LeaseTime | undefined)[]> {
+    warnOfUnknownOptions('Leases.timesToLive', options, CALLER_OPTIONS);
     return this.#callLessor('TimeToLive', ids, decodeLeaseTimes, options);
   }
 
@@ -162,6 +172,7 @@ export class Leases {
 
   /** The keys of a lease, in order. Keys that are attached or detached meanwhile may or may not appear. */
   async *keys(id: number, options?: ReadOptions): AsyncGenerator<Uint8Array, void, undefined> {
+    warnOfUnknownOptions('Leases.keys', options, READ_OPTIONS);
     for (let after: Uint8Array | undefined = new Uint8Array(0); after !== undefined; ) {
       const request: LeaseRequest = { type: 'lease', id, limit: PAGE_KEYS, after };
       const { keys, more }: LeaseResult = (await this.#calls.read(request, options)).result;
@@ -172,6 +183,7 @@ export class Leases {
 
   /** All leases, in the order of their ids. */
   async *list(options?: ReadOptions): AsyncGenerator<LeaseInfo, void, undefined> {
+    warnOfUnknownOptions('Leases.list', options, READ_OPTIONS);
     for (let after: number | undefined = 0; after !== undefined; ) {
       const { leases, more }: LeasesResult = (await this.#calls.read({ type: 'leases', after, limit: 0 }, options))
         .result;

@@ -1,3 +1,4 @@
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { Compare, DeleteRangeRequest, PutRequest, RangeRequest } from '../model/requests.js';
 import { type Bytes, type Range, rangeOf, singleKey, toBytes } from './keys.js';
 
@@ -14,6 +15,7 @@ export function putKey(
   prevKv = false,
   options?: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'>,
 ): PutRequest {
+  warnOfUnknownOptions('putKey', options, { lease: true, keepLease: true, keepValue: true });
   const put = { type: 'put', key: toBytes(key), value: toBytes(value), prevKv } as const;
   return options === undefined ? put : { ...put, ...options };
 }

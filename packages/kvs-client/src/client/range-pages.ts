@@ -1,6 +1,7 @@
 import type { ReadOptions } from '@lolraft/raft-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { CrossShardError } from '@lolraft/sharding/client';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type { KeyRange, RangeRequest } from '../model/requests.js';
 import { nextKey, type Range, rangeOf } from './keys.js';
@@ -97,6 +98,8 @@ export interface ReadPage extends RangePage {
   readonly next: RangeRequest | undefined;
 }
 
+const READ_OPTIONS = { level: true, signal: true, timeout: true, traceparent: true, tracestate: true };
+
 /**
  * Reads one page. Returns undefined if the shard cannot serve the previous page's revision, for example because the
  * keys have moved since. Then retry with `asOfNow`.
@@ -108,6 +111,7 @@ export async function readPage(
   options: ReadOptions,
   mayUnpin: boolean,
 ): Promise<ReadPage | undefined> {
+  warnOfUnknownOptions('readPage', options, READ_OPTIONS);
   try {
     const page = await calls.page(request, options);
     return { ...page, next: nextRequest(request, page) };
@@ -151,8 +155,10 @@ function nextRequest(
 export async function countKeys(
   calls: Pick<PageSource, 'page'>,
   range: KeyRange,
-  { revision = 0, ...options }: GetOptions = {},
+  allOptions: GetOptions = {},
 ): Promise<number> {
+  warnOfUnknownOptions('countKeys', allOptions, { ...READ_OPTIONS, revision: true });
+  const { revision = 0, ...options } = allOptions;
   const request = { type: 'range', limit: 0, revision, keysOnly: false, countOnly: true } as const;
   let count = 0;
   for (let next: KeyRange | undefined = range; next !== undefined; ) {

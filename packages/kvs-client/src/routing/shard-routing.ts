@@ -8,6 +8,7 @@ import type {
 } from '@lolraft/raft-client';
 import { AppError, copyBytes, unwrapResponse } from '@lolraft/raft-core';
 import { CrossShardError, keyOfBytes, rangeOf as shardRangeOf, type ShardClient } from '@lolraft/sharding/client';
+import { forwarded } from '@lolraft/raft-core/internal';
 import { copyKeyRange, copyRange, EVERYTHING, type Range, rangeBefore, rangeOf, TO_THE_END } from '../client/keys.js';
 import { asKvsError, NOT_ON_SHARDS } from '../client/kvs-error.js';
 import { type RangeSegment, readPages } from '../client/range-pages.js';
@@ -62,8 +63,8 @@ export class ShardRouting implements Routing {
 
   readonly write = withCallbacks<WriteOptions>(async (payload, options) => {
     const request = decodeCommand(payload);
-    await this.#checkLeases(request, options);
-    const response = await this.#shards().write(routingKeysOf(request), payload, options);
+    await this.#checkLeases(request, forwarded(options));
+    const response = await this.#shards().write(routingKeysOf(request), payload, forwarded(options));
     unwrapResponse(response.value);
     return response;
   });
@@ -73,7 +74,7 @@ export class ShardRouting implements Routing {
     // Every shard would refuse it, and the first one may have no leader.
     if (request.type === 'stats' && request.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
     const shards = this.#shards();
-    return gather(shards, request, options) ?? shards.read(routingKeysOf(request), payload, options);
+    return gather(shards, request, options) ?? shards.read(routingKeysOf(request), payload, forwarded(options));
   });
 
   async writeWithGroup(payload: Uint8Array, options: CallerOptions): Promise<GroupResponse> {
@@ -86,12 +87,12 @@ export class ShardRouting implements Routing {
       unwrapResponse(value);
       return { index, value, group };
     };
-    return this.#shards().callAt(routingKeysOf(request), write, options);
+    return this.#shards().callAt(routingKeysOf(request), write, forwarded(options));
   }
 
   /** Sends a command to one group, without rerouting. */
   async writeInGroup(group: string, payload: Uint8Array, options: NumberedOptions): Promise<Answer> {
-    await this.#checkLeases(decodeCommand(payload), options);
+    await this.#checkLeases(decodeCommand(payload), forwarded(options));
     const response = await this.#shards().inGroup(group, (client) => client.write(payload, options));
     unwrapResponse(response.value);
     return response;
@@ -106,10 +107,14 @@ export class ShardRouting implements Routing {
     const request = decodeQuery(payload) as PartQuery;
     const [range] = keysOf(request);
     if (range === undefined || (request.type === 'range' && request.revision !== 0)) {
-      const { index, value } = await this.#shards().read(range ?? '', payload, options);
+      const { index, value } = await this.#shards().read(range ?? '', payload, forwarded(options));
       return { index, value, isOfShard: true };
     }
-    const response = await this.#shards().readFirst(range, ({ to }) => encodeQuery(upTo(request, to)), options);
+    const response = await this.#shards().readFirst(
+      range,
+      ({ to }) => encodeQuery(upTo(request, to)),
+      forwarded(options),
+    );
     const { index, value, group } = response;
     const { to } = response.range;
     const key = to === undefined || to === range.to ? undefined : firstKeyFrom(to);
@@ -117,7 +122,7 @@ export class ShardRouting implements Routing {
   }
 
   callKeyOwner(key: Uint8Array, call: GroupCall, options: CallerOptions): Promise<unknown> {
-    return this.#shards().callAt(keyOfBytes(key), call, options);
+    return this.#shards().callAt(keyOfBytes(key), call, forwarded(options));
   }
 
   async callLeaseOwners<T>(ids: readonly number[], call: LeaseCall<T>, options: CallerOptions): Promise<readonly T[]> {
@@ -126,7 +131,7 @@ export class ShardRouting implements Routing {
       return await this.#shards().callAt(
         keys,
         (client, group, timeout) => call(client, ids, group, { ...options, timeout }),
-        options,
+        forwarded(options),
       );
     } catch (error) {
       if (!(error instanceof CrossShardError)) throw error;

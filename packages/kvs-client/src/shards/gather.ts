@@ -1,5 +1,6 @@
 import type { Answer, ReadOptions } from '@lolraft/raft-client';
 import { ALL_KEYS, type KeyRange as ShardKeys, type ShardClient } from '@lolraft/sharding/client';
+import { forwarded } from '@lolraft/raft-core/internal';
 import { NOTHING, TO_THE_END } from '../client/keys.js';
 import { resultOf, type ResultOf } from '../client/result-of.js';
 import { encodeQuery } from '../codec/query-codec.js';
@@ -45,7 +46,7 @@ class ShardReader {
     buildQuery: (part: KeyRange) => Query & { readonly type: T },
   ): AsyncGenerator<ResultOf<T>, void, undefined> {
     const queryOf = (part: ShardKeys): Uint8Array => encodeQuery(buildQuery(partOf(part)));
-    for await (const { value } of this.#shards.readRange(ALL_KEYS, queryOf, this.#options))
+    for await (const { value } of this.#shards.readRange(ALL_KEYS, queryOf, forwarded(this.#options)))
       yield resultOf<T>(type, value).result;
   }
 }

@@ -1,4 +1,5 @@
 import { AbortedError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { Change, RevisionChanges } from './changes.js';
 import type { ChangeSource } from './watch-feed.js';
 
@@ -140,6 +141,7 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
    * @param options.progress Also yield empty revisions now and then, to report progress while nothing changes.
    */
   revisions(options: { readonly progress?: boolean } = {}): AsyncIterableIterator<RevisionChanges, undefined> {
+    warnOfUnknownOptions('Watch.revisions', options, { progress: true });
     const revisions = this.#read(options.progress === true);
     return {
       [Symbol.asyncIterator]() {

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ClientSession } from './sessions/client-session.js';
 import type { Hold } from './hold.js';
 import { NotHeldError } from './lock-error.js';
@@ -70,6 +71,7 @@ export class ClientBarrier implements Barrier {
   }
 
   async enter(options: BarrierWait = {}): Promise<void> {
+    warnOfUnknownOptions('Barrier.enter', options, { wait: true, signal: true });
     checkWait(options);
     if (this.#entered?.hold.isHeld === true) throw new InvalidArgumentError(`barrier ${this.name} is entered already`);
     await this.#runExclusively(async () => {
@@ -80,6 +82,7 @@ export class ClientBarrier implements Barrier {
   }
 
   async leave(options: BarrierWait = {}): Promise<void> {
+    warnOfUnknownOptions('Barrier.leave', options, { wait: true, signal: true });
     checkWait(options);
     const { hold, session } = this.#requireEntered();
     if (!hold.isHeld) throw hold.signal.reason;

@@ -1,3 +1,4 @@
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { LockLostError, type LossCause } from './lock-error.js';
 
 /** How long to wait for the cluster to acknowledge a release. */
@@ -88,6 +89,7 @@ export class Hold implements Lock {
   }
 
   release(options: ReleaseOptions = {}): Promise<void> {
+    warnOfUnknownOptions('Lock.release', options, { signal: true, timeout: true });
     this.lose('released');
     return this.#holder.giveBack(this, options);
   }

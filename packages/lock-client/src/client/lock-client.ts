@@ -1,5 +1,6 @@
 import { ClosedError, InvalidArgumentError, systemClock } from '@lolraft/raft-core';
 import { type CallerOptions, RaftClient } from '@lolraft/raft-client';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { proto } from '../codec/generated.js';
 import { BREAK, CHECK, DESCRIBE, LIST_OBJECTS, LIST_SESSIONS, NAMESPACE, SET_QUOTAS } from '../codec/methods.js';
 import {
@@ -44,6 +45,15 @@ export interface NamespaceOptions extends CallerOptions {
   readonly namespace?: string;
 }
 
+const SESSION_OPTIONS = { ttl: true, owner: true, namespace: true, signal: true };
+const BARRIER_OPTIONS = { parties: true, session: true, ttl: true, namespace: true };
+const TRY_ACQUIRE_OPTIONS = { session: true, signal: true, ttl: true, namespace: true, atLeastFor: true };
+const NAMESPACE_OPTIONS = { namespace: true, signal: true, timeout: true, traceparent: true, tracestate: true };
+const ACQUIRE_OPTIONS = { ...TRY_ACQUIRE_OPTIONS, wait: true };
+const DESCRIBE_OPTIONS = { ...NAMESPACE_OPTIONS, limit: true };
+const CAMPAIGN_OPTIONS = { ...ACQUIRE_OPTIONS, value: true };
+const SEMAPHORE_OPTIONS = { ...ACQUIRE_OPTIONS, permits: true, weight: true };
+
 /**
  * A client of the lock service. Everything you acquire belongs to a session, which the client keeps alive. If you pass
  * no session, the client opens its own, and closes it when the client closes.
@@ -80,6 +90,7 @@ export class LockClient implements AsyncDisposable {
    * @throws {QuotaExceededError} if the namespace has reached its session quota.
    */
   async session(options: SessionOptions & { readonly signal?: AbortSignal } = {}): Promise<Session> {
+    warnOfUnknownOptions('LockClient.session', options, SESSION_OPTIONS);
     return this.#pool.open(checkedSession(options, this.#defaults), options.signal);
   }
 
@@ -101,11 +112,13 @@ export class LockClient implements AsyncDisposable {
    * @throws {NotAcquiredError} if it is not granted within `wait`.
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
+    warnOfUnknownOptions('LockClient.acquire', options, ACQUIRE_OPTIONS);
     return (await this.#acquire(name, MUTEX, options)).hold;
   }
 
   /** Acquires a mutex if it is free. Resolves with undefined if it is not. */
   async tryAcquire(name: string, options: Omit<AcquireOptions, 'wait'> = {}): Promise<Lock | undefined> {
+    warnOfUnknownOptions('LockClient.tryAcquire', options, TRY_ACQUIRE_OPTIONS);
     try {
       return await this.acquire(name, { ...options, wait: 0 });
     } catch (error) {
@@ -119,11 +132,13 @@ export class LockClient implements AsyncDisposable {
    * @throws as `acquire`.
    */
   async readLock(name: string, options: AcquireOptions = {}): Promise<Lock> {
+    warnOfUnknownOptions('LockClient.readLock', options, ACQUIRE_OPTIONS);
     return (await this.#acquire(name, READ, options)).hold;
   }
 
   /** Acquires a read-write lock for writing. @throws as `acquire`. */
   async writeLock(name: string, options: AcquireOptions = {}): Promise<Lock> {
+    warnOfUnknownOptions('LockClient.writeLock', options, ACQUIRE_OPTIONS);
     return (await this.#acquire(name, WRITE, options)).hold;
   }
 
@@ -132,12 +147,14 @@ export class LockClient implements AsyncDisposable {
    * @throws as `acquire`, and {SizeMismatchError} if others use it with another number of permits.
    */
   async semaphore(name: string, options: SemaphoreOptions): Promise<Lock> {
+    warnOfUnknownOptions('LockClient.semaphore', options, SEMAPHORE_OPTIONS);
     const { permits, weight = 1 } = options;
     return (await this.#acquire(name, permitsWant(permits, weight), options)).hold;
   }
 
   /** Campaigns in an election, and resolves once it is won. @throws as `acquire`. */
   async campaign(name: string, options: CampaignOptions = {}): Promise<Leadership> {
+    warnOfUnknownOptions('LockClient.campaign', options, CAMPAIGN_OPTIONS);
     const want = electionWant(valueBytes(options.value ?? ''));
     const { hold, session } = await this.#acquire(name, want, options);
     return new HeldLeadership(hold, session, this.#calls);
@@ -152,12 +169,14 @@ export class LockClient implements AsyncDisposable {
     name: string,
     options: Pick<NamespaceOptions, 'namespace' | 'signal'> = {},
   ): AsyncGenerator<Leader | undefined, void, undefined> {
+    warnOfUnknownOptions('LockClient.observe', options, { signal: true, namespace: true });
     const { namespace, signal } = { ...this.#namespace(options), signal: options.signal };
     return observeElection({ calls: this.#calls, clock: this.#clock }, { namespace, name }, signal);
   }
 
   /** A party of a double barrier, in a session of its own if none is named. */
   barrier(name: string, options: BarrierOptions): Barrier {
+    warnOfUnknownOptions('LockClient.barrier', options, BARRIER_OPTIONS);
     let own: Promise<ClientSession> | undefined;
     const session = async (): Promise<ClientSession> => {
       if (options.session !== undefined) return this.#sessionFor(options);
@@ -184,6 +203,7 @@ export class LockClient implements AsyncDisposable {
     token: number,
     options: NamespaceOptions = {},
   ): Promise<{ readonly isCurrent: boolean; readonly newest: number }> {
+    warnOfUnknownOptions('LockClient.check', options, NAMESPACE_OPTIONS);
     const { current, newest } = await this.#calls.call(
       CHECK,
       { ...this.#namespace(options), name, token },
@@ -197,6 +217,7 @@ export class LockClient implements AsyncDisposable {
     name: string,
     options: NamespaceOptions & { readonly limit?: number } = {},
   ): Promise<ObjectDetails | undefined> {
+    warnOfUnknownOptions('LockClient.describe', options, DESCRIBE_OPTIONS);
     const request = { ...this.#namespace(options), name, limit: options.limit ?? 0 };
     const { object, holders, waiting } = await this.#calls.call(DESCRIBE, request, callerOptions(options));
     if (!object) return undefined;
@@ -205,6 +226,7 @@ export class LockClient implements AsyncDisposable {
 
   /** Everything in a namespace that is held or waited for, in the order of names, page by page. */
   async *list(options: NamespaceOptions = {}): AsyncGenerator<ObjectView, void, undefined> {
+    warnOfUnknownOptions('LockClient.list', options, NAMESPACE_OPTIONS);
     for (let after = ''; ; ) {
       const request = { ...this.#namespace(options), after };
       const { objects, more } = await this.#calls.call(LIST_OBJECTS, request, callerOptions(options));
@@ -218,6 +240,7 @@ export class LockClient implements AsyncDisposable {
 
   /** The sessions of a namespace, in the order of their ids, page by page. */
   async *sessions(options: NamespaceOptions = {}): AsyncGenerator<SessionView, void, undefined> {
+    warnOfUnknownOptions('LockClient.sessions', options, NAMESPACE_OPTIONS);
     for (let after = new Uint8Array(); ; ) {
       const request: proto.ListSessionsRequest.$Properties = { ...this.#namespace(options), after };
       const { sessions, more } = await this.#calls.call(LIST_SESSIONS, request, callerOptions(options));
@@ -231,11 +254,13 @@ export class LockClient implements AsyncDisposable {
 
   /** The quotas of a namespace, and its current usage. */
   async quotas(options: NamespaceOptions = {}): Promise<NamespaceView> {
+    warnOfUnknownOptions('LockClient.quotas', options, NAMESPACE_OPTIONS);
     return namespaceView(await this.#calls.call(NAMESPACE, this.#namespace(options), callerOptions(options)));
   }
 
   /** Sets all quotas of a namespace; undefined restores the defaults. For administrators. */
   async setQuotas(quotas: Quotas | undefined, options: NamespaceOptions = {}): Promise<void> {
+    warnOfUnknownOptions('LockClient.setQuotas', options, NAMESPACE_OPTIONS);
     const request = { ...this.#namespace(options), quotas: quotas ?? null };
     await this.#calls.call(SET_QUOTAS, request, { ...callerOptions(options), idempotent: false });
   }
@@ -246,6 +271,7 @@ export class LockClient implements AsyncDisposable {
    * @throws {NotHeldError} if this token holds nothing.
    */
   async break(name: string, token: number, options: NamespaceOptions = {}): Promise<number> {
+    warnOfUnknownOptions('LockClient.break', options, NAMESPACE_OPTIONS);
     const request = { ...this.#namespace(options), name, token };
     const { holds } = await this.#calls.call(BREAK, request, { ...callerOptions(options), idempotent: false });
     return holds;

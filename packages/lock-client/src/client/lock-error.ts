@@ -1,5 +1,6 @@
 import { decodeMessage } from '@lolraft/proto-kit';
 import { AppError, type Outcome } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { proto } from '../codec/generated.js';
 import { kindOf } from '../model/kinds.js';
 import type { LockErrorCode as ServiceCode } from '../protocol/errors.js';
@@ -14,6 +15,8 @@ export interface LockErrorOptions {
   readonly cause?: unknown;
 }
 
+const LOCK_ERROR_OPTIONS = { outcome: true, retryable: true, cause: true };
+
 /** The lock service has refused a request, or you have lost what you held. Other failures are `RaftError`s. */
 export class LockError extends Error {
   readonly code: LockFailureCode;
@@ -21,11 +24,9 @@ export class LockError extends Error {
   readonly outcome: Outcome;
   readonly retryable: boolean;
 
-  constructor(
-    code: LockFailureCode,
-    message: string,
-    { outcome = 'not_applied', retryable = false, cause }: LockErrorOptions = {},
-  ) {
+  constructor(code: LockFailureCode, message: string, options: LockErrorOptions = {}) {
+    warnOfUnknownOptions('LockError', options, LOCK_ERROR_OPTIONS);
+    const { outcome = 'not_applied', retryable = false, cause } = options;
     super(message, cause === undefined ? undefined : { cause });
     this.name = new.target.name;
     this.code = code;

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, systemClock, type Clock, type NodeId } from '@lolraft/raft-core';
-import { isDuplicate, isOnlyKnown, isRunningCopy, withDefaults } from '@lolraft/raft-core/internal';
+import { isDuplicate, isOnlyKnown, isRunningCopy, warnOfUnknownOptions, withDefaults } from '@lolraft/raft-core/internal';
 import type { Connection, Endpoint, Exchange } from './exchange.js';
 import { MemoryClientTransport } from './memory-client.js';
 import { MemoryConnection } from './memory-connection.js';
@@ -13,6 +13,8 @@ export interface MemoryNetworkOptions {
   /** Limits of each send queue. There is one queue per sender, receiver and message class. */
   readonly limits?: Partial<LinkLimits>;
 }
+
+const MEMORY_NETWORK_OPTIONS = { clock: true, limits: { maxQueuedMessages: true, maxQueuedBytes: true } };
 
 /**
  * An in-process network of peers and clients, for tests, examples and browsers. Messages are copied in transit, and
@@ -28,12 +30,14 @@ export class MemoryNetwork implements Exchange {
   #started = 0;
 
   constructor(options: MemoryNetworkOptions = {}) {
+    warnOfUnknownOptions('MemoryNetwork', options, MEMORY_NETWORK_OPTIONS);
     this.clock = options.clock ?? systemClock();
     this.#limits = withDefaults(DEFAULT_LIMITS, options.limits);
   }
 
   /** Creates a transport for one node. Defaults to a new address and the network's limits. */
   transport(address = `mem:${this.#next++}`, limits: Partial<LinkLimits> = {}): MemoryTransport {
+    warnOfUnknownOptions('MemoryNetwork.transport', limits, { maxQueuedMessages: true, maxQueuedBytes: true });
     return new MemoryTransport(this, address, withDefaults(this.#limits, limits));
   }
 

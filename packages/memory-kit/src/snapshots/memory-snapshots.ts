@@ -17,6 +17,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { Interruption } from './interruption.js';
 import { MemorySnapshotBucket, pathOf, type SnapshotHook, type SnapshotStep } from './memory-bucket.js';
 import { MemorySnapshotWriter } from './memory-writer.js';
@@ -34,6 +35,8 @@ export interface MemorySnapshotsOptions {
   readonly chunkBytes?: number;
 }
 
+const MEMORY_SNAPSHOTS_OPTIONS = { place: true, realm: true, before: true, after: true, chunkBytes: true };
+
 /** An in-memory `SnapshotStore` for tests, examples and the simulator. It uses no timers or randomness. */
 export class MemorySnapshots implements SnapshotStore {
   readonly realm: string | undefined;
@@ -44,6 +47,7 @@ export class MemorySnapshots implements SnapshotStore {
   #closed = false;
 
   constructor(options: MemorySnapshotsOptions = {}) {
+    warnOfUnknownOptions('MemorySnapshots', options, MEMORY_SNAPSHOTS_OPTIONS);
     this.#options = options;
     this.place = options.place ?? new MemorySnapshotBucket();
     this.realm = options.realm;

@@ -8,6 +8,7 @@ import {
   type RaftHost,
   StorageFailedError,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import type { Check, CheckResult } from './check.js';
@@ -46,6 +47,7 @@ export class Health implements Disposable {
   #isDraining = false;
 
   constructor(options: HealthOptions = {}) {
+    warnOfUnknownOptions('Health', options, { live: true, ready: true, notes: true, maxApplyLag: true });
     this.#options = options;
   }
 

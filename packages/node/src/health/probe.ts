@@ -1,7 +1,7 @@
 import { request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 export interface HealthProbeTls {
   readonly ca?: string;
@@ -25,12 +25,16 @@ const MAX_REPORT = 64 * 1024;
  * identifies the server.
  * @throws {UnavailableError} if the server does not respond.
  */
-export async function probeHealth({
-  url,
-  endpoint,
-  timeout,
-  tls,
-}: HealthProbeOptions): Promise<{ readonly isPassed: boolean; readonly report: string }> {
+export async function probeHealth(
+  options: HealthProbeOptions,
+): Promise<{ readonly isPassed: boolean; readonly report: string }> {
+  warnOfUnknownOptions('probeHealth', options, {
+    url: true,
+    endpoint: true,
+    timeout: true,
+    tls: { cert: true, key: true, ca: true },
+  });
+  const { url, endpoint, timeout, tls } = options;
   const request = url.startsWith('https:') ? tlsRequest : plainRequest;
   return new Promise((resolve, reject) => {
     const fail = (error: unknown): void => {

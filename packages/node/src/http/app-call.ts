@@ -8,6 +8,7 @@ import {
   PermissionDeniedError,
   RaftError,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 /** The parts of an HTTP request that `handleAppCall` uses. */
 export interface AppRequest {
@@ -69,6 +70,8 @@ export function json(status: number, value: unknown, headers: Readonly<Record<st
   return { status, type: 'application/json', body: `${JSON.stringify(value)}\n`, headers };
 }
 
+const APP_CALL_OPTIONS = { leaderUrl: true, passOn: true, authorize: true, failureOf: true };
+
 /**
  * Authorizes and handles one request to an app. A request that needs the leader is forwarded if possible, and
  * redirected otherwise. Failures become responses: only bugs are thrown.
@@ -80,6 +83,7 @@ export async function handleAppCall<R extends AppRequest, A = JsonResponse>(
   options: AppCallOptions<R, A>,
   handle: (requireRole: (role: AccessRole) => Promise<void>) => Promise<A>,
 ): Promise<A | JsonResponse> {
+  warnOfUnknownOptions('handleAppCall', options, APP_CALL_OPTIONS);
   const needs = (needed: AccessRole): Promise<void> => authorize(request, needed, options);
   try {
     await needs(role);
@@ -101,6 +105,7 @@ export async function refuseAppCall<R extends AppRequest, A>(
   role: AccessRole,
   options: AppCallOptions<R, A>,
 ): Promise<JsonResponse | undefined> {
+  warnOfUnknownOptions('refuseAppCall', options, APP_CALL_OPTIONS);
   try {
     await authorize(request, role, options);
     return undefined;

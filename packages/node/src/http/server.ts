@@ -11,6 +11,7 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { listenAddress, localUrl } from './address.js';
 import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
@@ -60,6 +61,19 @@ const MAX_REQUESTS_PER_SOCKET = 1_000;
 const MAX_WAITING_BYTES = 32 * 1024;
 const REQUEST_BYTES = 1024;
 const TEXT_BYTES = 32;
+
+const HTTP_SERVER_OPTIONS = {
+  listen: true,
+  routes: true,
+  tls: { cert: true, key: true, ca: true, requireCertificate: true, requestCertificate: true },
+  maxConnections: true,
+  onHttp2: true,
+  onWebSocket: true,
+  onError: true,
+  isStarting: true,
+  errorResponse: true,
+  cors: true,
+};
 
 /** A small HTTP server for health, metrics, and an app's own routes. */
 export class HttpServer implements AsyncDisposable {
@@ -124,6 +138,7 @@ export class HttpServer implements AsyncDisposable {
    * @throws {UnavailableError} if the address is in use or not available yet.
    */
   static async start(options: HttpServerOptions): Promise<HttpServer> {
+    warnOfUnknownOptions('HttpServer.start', options, HTTP_SERVER_OPTIONS);
     const address = listenAddress(options.listen);
     const http = new HttpServer(options);
     http.#server.listen(address.port, address.host);

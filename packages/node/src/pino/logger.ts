@@ -1,5 +1,6 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
 import { type DestinationStream, type Logger, pino, stdTimeFunctions } from 'pino';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { LogOutput } from './log-output.js';
 import { REDACTED, SECRET_FIELDS, withoutCredentials } from '../log/secrets.js';
 
@@ -30,7 +31,9 @@ function plainError(error: unknown, causes = MAX_CAUSE_DEPTH): object {
 }
 
 /** Creates a logger that writes one JSON object per line, with level, time and node. */
-export function createLog({ level, node, destination }: LogOptions): Logger {
+export function createLog(options: LogOptions): Logger {
+  warnOfUnknownOptions('createLog', options, { level: true, node: true, destination: true });
+  const { level, node, destination } = options;
   const log: Logger = pino(
     {
       level,

@@ -1,6 +1,7 @@
 import { errorMessage } from '../internal/error-message.js';
 import { copyBytes } from './copy-bytes.js';
 import { withReason } from './reason.js';
+import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
 
 /**
  * What a caller knows about a call that failed:
@@ -62,6 +63,9 @@ export interface RaftErrorOptions {
   readonly cause?: unknown;
 }
 
+const RAFT_ERROR_OPTIONS = { outcome: true, retryable: true, cause: true };
+const APP_ERROR_OPTIONS = { ...RAFT_ERROR_OPTIONS, details: true };
+
 /** The base of every error that lol raises on purpose. */
 export class RaftError extends Error {
   // `declare` avoids initializing each field twice. Under overload, thousands of errors are created.
@@ -70,6 +74,7 @@ export class RaftError extends Error {
   declare readonly retryable: boolean;
 
   constructor(code: ErrorCode, message: string, options?: RaftErrorOptions) {
+    warnOfUnknownOptions('RaftError', options, RAFT_ERROR_OPTIONS);
     super(message, options?.cause === undefined ? undefined : { cause: options.cause });
     this.name = new.target.name;
     this.code = code;
@@ -398,6 +403,7 @@ export class TransferFailedError extends RaftError {
 /** A snapshot store failed or is unreachable. The message names the resource and any server request id. */
 export class SnapshotStoreError extends RaftError {
   constructor(message: string, options: { readonly retryable: boolean; readonly cause?: unknown }) {
+    warnOfUnknownOptions('SnapshotStoreError', options, { retryable: true, cause: true });
     super('SNAPSHOT_STORE', message, options);
   }
 }
@@ -455,7 +461,8 @@ export class AppError extends RaftError {
 
   /** @throws {InternalError} on an invalid code or oversized details, which is a bug in the app. */
   constructor(appCode: string, message: string, options: AppErrorOptions = {}) {
-    super('APP_ERROR', message, options);
+    warnOfUnknownOptions('AppError', options, APP_ERROR_OPTIONS);
+    super('APP_ERROR', message, forwarded(options));
     const { details = new Uint8Array() } = options;
     invariant(APP_CODE.test(appCode), () => `${JSON.stringify(appCode)} is no code: 1 to 64 of A-Z, 0-9, _`);
     invariant(details.length <= MAX_APP_DETAILS, () => `the details of an error have ${details.length} bytes`);

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from './errors.js';
+import { warnOfUnknownOptions } from './unknown-options.js';
 
 /** Marks a required option in `OptionNames`. */
 export const REQUIRED: unique symbol = Symbol('required');
@@ -11,8 +12,8 @@ export type OptionNames<T> = {
 /**
  * Rejects misspelled and missing options, which no compiler catches in plain JavaScript.
  *
- * An unknown name is allowed unless it resembles an option that is not set, because an object may have extra
- * properties. With `only`, all unknown names are rejected.
+ * An unknown name only causes a warning unless it resembles an option that is not set, because an object may have
+ * extra properties. With `only`, all unknown names are rejected.
  * @param what The owner of the options, for error messages.
  * @throws {InvalidArgumentError} naming the intended or missing option.
  */
@@ -40,6 +41,8 @@ export function checkOptionNames<T extends object>(
     (name) => !isSet(name) && (known as Readonly<Record<string, unknown>>)[name] === REQUIRED,
   );
   if (missing.length > 0) throw new InvalidArgumentError(`${what} needs ${missing.join(', ')}`);
+  // The values of `known` may be anything, so they do not name nested options.
+  if (!only) warnOfUnknownOptions<object>(what, options, Object.fromEntries(names.map((name) => [name, true])));
 }
 
 /** The closest name that `name` could be a typo of, allowing one edit per three letters. */

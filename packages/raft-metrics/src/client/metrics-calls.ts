@@ -1,4 +1,5 @@
 import { encodeMessage } from '@lolraft/proto-kit';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { proto } from '../protocol/generated.js';
 import { type MetricsSample, SampleDecoder } from '../protocol/sample-decoder.js';
 import { METRICS_SERVICE } from '../protocol/service.js';
@@ -48,8 +49,11 @@ function split({ prefixes = [], groups = [], ...call }: ReadMetricsOptions) {
   return { filter, call: { ...call, idempotent: true } };
 }
 
+const READ_METRICS_OPTIONS = { prefixes: true, groups: true, node: true, leader: true, signal: true, timeout: true };
+
 /** The current metrics of one node. @throws {RaftError} `METHOD_NOT_FOUND` if the node lacks the metrics service. */
 export async function readMetrics(client: ServiceCaller, options: ReadMetricsOptions = {}): Promise<MetricsSample> {
+  warnOfUnknownOptions('readMetrics', options, READ_METRICS_OPTIONS);
   const { filter, call } = split(options);
   const response = await client.call(METRICS_SERVICE, 'Read', encodeMessage(proto.ReadRequest, { filter }), call);
   return new SampleDecoder().decode(response);
@@ -62,8 +66,10 @@ export async function readMetrics(client: ServiceCaller, options: ReadMetricsOpt
  */
 export async function* watchMetrics(
   client: ServiceCaller,
-  { interval = 0, ...options }: WatchMetricsOptions = {},
+  allOptions: WatchMetricsOptions = {},
 ): AsyncGenerator<MetricsSample, void, undefined> {
+  warnOfUnknownOptions('watchMetrics', allOptions, { ...READ_METRICS_OPTIONS, interval: true });
+  const { interval = 0, ...options } = allOptions;
   const { filter, call } = split(options);
   const decoder = new SampleDecoder();
   const request = encodeMessage(proto.WatchRequest, { interval, filter });

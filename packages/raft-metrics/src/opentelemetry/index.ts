@@ -1,5 +1,6 @@
 import type { BatchObservableCallback, Histogram, Meter, Observable } from '@opentelemetry/api';
 import type { RaftHost } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { ALL_METRICS } from '../definition/metrics.js';
 import type { CounterDefinition, GaugeDefinition, HistogramDefinition } from '../definition/metric.js';
 import { HostMetrics } from '../host-metrics.js';
@@ -40,7 +41,9 @@ export class OpenTelemetryMetrics implements Disposable {
   }
 
   /** Starts counting. The host may be closed before `detach`, and then has no values to observe. */
-  static attach(host: RaftHost, { meter, attributes = {} }: OpenTelemetryOptions): OpenTelemetryMetrics {
+  static attach(host: RaftHost, options: OpenTelemetryOptions): OpenTelemetryMetrics {
+    warnOfUnknownOptions('OpenTelemetryMetrics.attach', options, { meter: true, attributes: true });
+    const { meter, attributes = {} } = options;
     return new OpenTelemetryMetrics(host, meter, attributes);
   }
 

@@ -1,5 +1,6 @@
 import type { RaftHost } from '@lolraft/raft-core';
 import type { Registry } from 'prom-client';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { cumulative } from '../bucket-counts.js';
 import { CountedMetrics } from '../counted-metrics.js';
 import type { HistogramFamily, MetricDescription, MetricFamily, MetricSource } from '../family.js';
@@ -38,7 +39,9 @@ export class PrometheusMetrics implements Disposable {
    * @param source a host to count from now on, or a shared source, which keeps counting after `detach`.
    * @throws {Error} if the registry already has one of the names. Nothing is registered then.
    */
-  static attach(source: RaftHost | MetricSource, { registry }: PrometheusOptions): PrometheusMetrics {
+  static attach(source: RaftHost | MetricSource, options: PrometheusOptions): PrometheusMetrics {
+    warnOfUnknownOptions('PrometheusMetrics.attach', options, { registry: true });
+    const { registry } = options;
     const attached = new PrometheusMetrics(source, registry);
     try {
       for (const metric of attached.#source.metrics) attached.#register(metric);

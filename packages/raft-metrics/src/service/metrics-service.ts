@@ -10,7 +10,7 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { CountedMetrics } from '../counted-metrics.js';
 import type { MetricDescription, MetricSource } from '../family.js';
 import { descriptors } from '../protocol/descriptors.js';
@@ -51,6 +51,7 @@ export class MetricsService implements Disposable {
 
   /** @throws {InvalidArgumentError} if two metrics have the same name, or `maxWatchers` is invalid. */
   constructor(host: RaftHost, options: MetricsServiceOptions = {}) {
+    warnOfUnknownOptions('MetricsService', options, { metrics: true, sources: true, maxWatchers: true, clock: true });
     const { metrics, sources = [], maxWatchers = DEFAULT_MAX_WATCHERS, clock = systemClock() } = options;
     if (!Number.isSafeInteger(maxWatchers) || maxWatchers < 1)
       throw new InvalidArgumentError(`maxWatchers must be an integer above 0, not ${maxWatchers}`);

@@ -12,6 +12,7 @@ import {
   type SnapshotStore,
   type SnapshotTag,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { MIB, pattern } from './bytes.js';
 
 export const SNAPSHOT_OWNER: SnapshotOwner = {
@@ -46,6 +47,7 @@ export async function putSnapshot(
 }
 
 export async function getSnapshot(store: SnapshotStore, tag: SnapshotTag, options: OpenOptions = {}): Promise<Buffer> {
+  warnOfUnknownOptions('getSnapshot', options, { from: true, length: true, signal: true });
   const chunks: Uint8Array[] = [];
   for await (const chunk of store.open(tag, options)) chunks.push(chunk);
   return Buffer.concat(chunks);

@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 interface Pending {
   readonly at: number;
@@ -63,7 +64,13 @@ export class VirtualClock implements Clock {
    * Advances time in steps until `holds` returns true.
    * @throws {Error} if that takes more than `within` milliseconds.
    */
-  async until(holds: () => boolean, what: string, { step = 10, within = 60_000 } = {}): Promise<void> {
+  async until(
+    holds: () => boolean,
+    what: string,
+    options: { step?: number | undefined; within?: number | undefined } = {},
+  ): Promise<void> {
+    warnOfUnknownOptions('VirtualClock.until', options, { step: true, within: true });
+    const { step = 10, within = 60_000 } = options;
     const end = this.#now + within;
     await this.settle();
     while (!holds()) {

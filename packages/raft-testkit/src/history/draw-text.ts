@@ -1,3 +1,4 @@
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { explainWindow, widthOf } from './explain.js';
 import { layOut, type Bar } from './layout.js';
 import type { ViolationWindow } from './window.js';
@@ -29,6 +30,7 @@ function row(texts: readonly { readonly column: number; readonly text: string }[
  * @param options.width Columns to fill. Labels that do not fit become numbers with a legend. Default: 100.
  */
 export function drawText(window: ViolationWindow, options: { readonly width?: number } = {}): string {
+  warnOfUnknownOptions('drawText', options, { width: true });
   const names = window.operations.map(({ process }) => process);
   const margin = Math.max(0, ...layOut(window, MIN_WIDTH).lanes.map(({ process }) => widthOf(process)));
   const indent = names.every((name) => name === '') ? 0 : margin + 1;

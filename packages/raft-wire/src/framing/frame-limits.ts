@@ -1,4 +1,4 @@
-import { InvalidArgumentError, withDefaults } from '@lolraft/raft-core/client/internal';
+import { InvalidArgumentError, withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import { FRAME_HEADER_BYTES } from './frame-header.js';
 
 export interface FrameLimits {
@@ -29,6 +29,7 @@ const MAX_UINT32 = 0xffff_ffff;
 
 /** @throws {InvalidArgumentError} if a limit is not an integer in its range. */
 export function frameLimits(limits: Partial<FrameLimits> = {}): FrameLimits {
+  warnOfUnknownOptions('frameLimits', limits, DEFAULT_FRAME_LIMITS);
   const merged = withDefaults(DEFAULT_FRAME_LIMITS, limits);
   const check = (name: keyof FrameLimits, min: number, max: number): void => {
     const value = merged[name];

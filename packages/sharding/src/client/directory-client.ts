@@ -1,5 +1,6 @@
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, type Clock, RaftError, systemClock, UnavailableError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
@@ -22,6 +23,15 @@ export interface DirectoryClientOptions {
 /** How long a call waits for the directory before it polls hosts for their maps, and the polling interval. In ms. */
 const POLL_HOSTS = { after: 300, interval: 1_000 };
 
+export const DIRECTORY_CLIENT_OPTIONS = {
+  transport: true,
+  endpoints: true,
+  directory: true,
+  timeout: true,
+  credential: true,
+  clock: true,
+};
+
 /**
  * Reads and changes the map of shards. It keeps the newest one that it has seen. It finds the directory as long as any
  * endpoint or any host of that map responds.
@@ -43,7 +53,9 @@ export class DirectoryClient implements AsyncDisposable {
   /** @internal Whether a map is from a directory that a recovery has replaced. The client ignores such a map. */
   isReplaced: (map: ShardMap) => boolean = () => false;
 
-  constructor({ transport, endpoints, directory = DIRECTORY, timeout, credential, clock }: DirectoryClientOptions) {
+  constructor(allOptions: DirectoryClientOptions) {
+    warnOfUnknownOptions('DirectoryClient', allOptions, DIRECTORY_CLIENT_OPTIONS);
+    const { transport, endpoints, directory = DIRECTORY, timeout, credential, clock } = allOptions;
     this.#clock = clock ?? systemClock();
     const options = {
       transport,

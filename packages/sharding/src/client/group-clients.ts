@@ -7,6 +7,7 @@ import {
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import type { KeyRange } from '../keys/key-range.js';
@@ -29,6 +30,23 @@ interface Entry {
 /** Errors which mean that no known address runs the group. */
 const GONE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
 
+export const GROUP_CLIENT_OPTIONS = {
+  session: true,
+  timeout: true,
+  transport: true,
+  attemptTimeout: true,
+  connectTimeout: true,
+  silence: true,
+  backoff: true,
+  maxDials: true,
+  maxInFlight: true,
+  maxWaiting: true,
+  maxPending: true,
+  maxPendingBytes: true,
+  credential: true,
+  clock: true,
+};
+
 /** Creates one client per group on demand. Each client has its own session. */
 export class GroupClients {
   readonly #options: GroupClientOptions;
@@ -45,6 +63,7 @@ export class GroupClients {
    * @param onLeaderless Called while a call waits for a leader: a newer map may have other hosts.
    */
   constructor(options: GroupClientOptions, endpoints: readonly string[] = [], onLeaderless?: () => void) {
+    warnOfUnknownOptions('GroupClients', options, GROUP_CLIENT_OPTIONS);
     this.#onLeaderless = onLeaderless;
     this.#endpoints = endpoints;
     this.#options = { ...options, transport: new SharedConnections(options.transport) };

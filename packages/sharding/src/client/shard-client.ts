@@ -12,14 +12,14 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import { backoff, onAbort, forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { type ShardMap, type ShardRange, shardsOf, shardsWith } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.js';
 import { withRelay } from '../relay/relay-transport.js';
 import { DirectoryClient, type DirectoryClientOptions } from './directory-client.js';
 import { CrossShardError } from './errors.js';
-import { GroupClients, type GroupClientOptions } from './group-clients.js';
+import { GroupClients, type GroupClientOptions, GROUP_CLIENT_OPTIONS } from './group-clients.js';
 import { MovedHosts } from './moved-hosts.js';
 
 export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryClientOptions, 'directory'> {
@@ -66,6 +66,9 @@ interface PendingCall {
   readonly signal: AbortSignal | undefined;
 }
 
+const SHARD_WRITE_OPTIONS = { idempotent: true, timeout: true, signal: true };
+const SHARD_READ_OPTIONS = { level: true, timeout: true, signal: true };
+
 /**
  * A client of a sharded app. It caches the shard map and follows keys that move, so callers notice only a short wait.
  *
@@ -83,7 +86,9 @@ export class ShardClient implements AsyncDisposable {
   #requestedAt = -Infinity;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
-  constructor({ endpoints, directory, ...options }: ShardClientOptions) {
+  constructor(input: ShardClientOptions) {
+    warnOfUnknownOptions('ShardClient', input, { ...GROUP_CLIENT_OPTIONS, endpoints: true, directory: true });
+    const { endpoints, directory, ...options } = forwarded(input);
     const { timeout = 10_000, credential, clock = systemClock() } = options;
     const { transport } = withRelay(options);
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
@@ -111,6 +116,7 @@ export class ShardClient implements AsyncDisposable {
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
   async write(keys: Keys, payload: Uint8Array, options: ShardWriteOptions = {}): Promise<Answer> {
+    warnOfUnknownOptions('ShardClient.write', options, SHARD_WRITE_OPTIONS);
     const { idempotent = false } = options;
     const call = this.#begin(keys, options);
     const [response] = await this.#route(call, true, async (client, _, timeout) => {
@@ -123,6 +129,7 @@ export class ShardClient implements AsyncDisposable {
 
   /** Queries keys of one shard. @throws as `write` */
   async read(keys: Keys, query: Uint8Array, options: ShardReadOptions = {}): Promise<Answer> {
+    warnOfUnknownOptions('ShardClient.read', options, SHARD_READ_OPTIONS);
     const call = this.#begin(keys, options);
     const [response] = await this.#route(call, true, (client, _, timeout) =>
       client.read(query, { timeout, ...signalOf(call), ...levelOf(options) }),
@@ -154,6 +161,7 @@ export class ShardClient implements AsyncDisposable {
     queryOf: (part: KeyRange) => Uint8Array,
     options: ShardReadOptions = {},
   ): Promise<PartResponse> {
+    warnOfUnknownOptions('ShardClient.readFirst', options, SHARD_READ_OPTIONS);
     const call = this.#begin(range, options);
     const [response, { from, to, group }] = await this.#route(call, false, (client, part, timeout) =>
       client.read(queryOf({ from: part.from, to: part.to }), { timeout, ...signalOf(call), ...levelOf(options) }),
@@ -170,6 +178,7 @@ export class ShardClient implements AsyncDisposable {
     run: (client: RaftClient, group: string, timeout: number) => Promise<T>,
     options: ShardCallOptions = {},
   ): Promise<T> {
+    warnOfUnknownOptions('ShardClient.callAt', options, { timeout: true, signal: true });
     const [response] = await this.#route(this.#begin(keys, options), true, (client, { group }, timeout) =>
       run(client, group, timeout),
     );

@@ -15,7 +15,7 @@ import {
   type Steps,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { wrapApp } from '@lolraft/raft-core/internal';
+import { wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
@@ -62,7 +62,9 @@ export class ShardApp implements RaftApp {
   readonly durableState?: DurableState;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
-  constructor(app: ShardableApp, { begins }: ShardAppOptions) {
+  constructor(app: ShardableApp, options: ShardAppOptions) {
+    warnOfUnknownOptions('ShardApp', options, { begins: true });
+    const { begins } = options;
     this.#app = app;
     this.#initialOwnership = { held: begins === 'with everything' ? [ALL_KEYS] : [], last: 0 };
     this.#ownership = new RangeOwnership(this.#initialOwnership);

@@ -1,6 +1,6 @@
 import type { AppCodec, CommandContext, RaftApp, TypedApp } from '@lolraft/raft-core';
 import { AppError, checkAppMethods, typedApp } from '@lolraft/raft-core';
-import { TYPED_APP_RULES, wrapApp } from '@lolraft/raft-core/internal';
+import { TYPED_APP_RULES, wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { isKeys, notKeys } from '../keys/check-keys.js';
 import type { Key, KeyRange, Keys } from '../keys/key-range.js';
 import { applyError } from './apply-errors.js';
@@ -99,6 +99,7 @@ export function partedApp<C, R, Q, A>(
   codec: AppCodec<C, R, Q, A>,
   options?: AppLogOptions,
 ): ShardableApp {
+  warnOfUnknownOptions('partedApp', options, { log: true });
   checkAppMethods(app);
   const warn = warnings(options);
   const apply = (command: C, context: CommandContext): R => {

@@ -1,5 +1,5 @@
 import { type Clock, UnavailableError, waitFor } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
@@ -57,6 +57,16 @@ export interface MoveCoordinatorOptions {
   readonly onTrouble?: (what: string, error: unknown) => void;
 }
 
+const MOVE_COORDINATOR_OPTIONS = {
+  directory: true,
+  groups: true,
+  clock: true,
+  times: { interval: true, removeAfter: true, spreadLeaders: true },
+  isActive: true,
+  keepsKeys: true,
+  onTrouble: true,
+};
+
 /**
  * The reconciling loop. It compares the map with the hosts' reports, and takes the next step for each move and group.
  * Each step depends only on the map and the groups, so another coordinator can take over at any moment.
@@ -82,6 +92,7 @@ export class MoveCoordinator {
   #running: Promise<void> | undefined;
 
   constructor(options: MoveCoordinatorOptions) {
+    warnOfUnknownOptions('MoveCoordinator', options, MOVE_COORDINATOR_OPTIONS);
     this.#options = options;
     this.#times = withDefaults(COORDINATOR_TIMES, options.times);
     this.#spreadAt = options.clock.now();

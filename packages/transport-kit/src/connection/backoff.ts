@@ -1,4 +1,4 @@
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 export interface BackoffOptions {
   /** Milliseconds: the longest wait before the first retry. */
@@ -17,6 +17,7 @@ export class Backoff {
   #failures = 0;
 
   constructor(options: BackoffOptions, random: () => number = Math.random) {
+    warnOfUnknownOptions('Backoff', options, { first: true, cap: true });
     this.#options = options;
     this.#random = random;
   }

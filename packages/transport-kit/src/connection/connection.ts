@@ -1,4 +1,4 @@
-import { errorMessage } from '@lolraft/raft-core/client/internal';
+import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
 import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';
@@ -67,6 +67,7 @@ export class Connection implements Flushable, ChannelEvents {
   readonly #closeTimeout: number;
 
   constructor(channel: Channel, owner: ConnectionOwner, flusher: FlushScheduler, options: ConnectionOptions) {
+    warnOfUnknownOptions('Connection', options, { framing: true, closeTimeout: true });
     this.channel = channel;
     this.owner = owner;
     this.#flusher = flusher;

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lolraft/raft-core';
 import type { Hello, HelloReply, RefusalReason } from '@lolraft/raft-wire';
 import { decodeHelloReply, encodeHello, type FrameType } from '@lolraft/raft-wire';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, type ConnectionOptions, type ConnectionOwner } from './connection.js';
@@ -32,6 +33,7 @@ export class Dial implements ConnectionOwner {
   #settled = false;
 
   constructor(hello: Hello, flusher: FlushScheduler, options: DialOptions, events: DialEvents) {
+    warnOfUnknownOptions('Dial', options, { handshakeTimeout: true, open: true, framing: true, closeTimeout: true });
     this.#events = events;
     this.#opening = options.open({
       onOpen: (channel) => {
@@ -39,7 +41,7 @@ export class Dial implements ConnectionOwner {
           channel.terminate();
           return;
         }
-        this.#connection = new Connection(channel, this, flusher, options);
+        this.#connection = new Connection(channel, this, flusher, forwarded(options));
         this.#connection.accept('helloReply');
         this.#connection.offer('hello', 'control', encodeHello(hello));
         this.#connection.flush();

@@ -1,4 +1,5 @@
 import { ACCESS_ROLES, InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import { checkTokenId, type TokenRecord } from './token.js';
 
 /** A certificate that carries this name, and that the node trusts, has this role. */
@@ -21,6 +22,7 @@ const MAX_RULES = 10_000;
 
 /** @throws {InvalidArgumentError} that never shows a hash. */
 export function checkPolicy(policy: AccessPolicy): AccessPolicy {
+  warnOfUnknownOptions('access', policy, { tokens: true, certificates: true, anonymous: true });
   const { tokens, certificates, anonymous } = policy;
   if (tokens.length + certificates.length > MAX_RULES)
     throw new InvalidArgumentError(`an access policy has at most ${String(MAX_RULES)} tokens and certificates`);

@@ -1,7 +1,7 @@
 import { constants, X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { ClusterId, PeerIdentity } from '@lolraft/raft-core';
-import { InvalidArgumentError, errorMessage } from '@lolraft/raft-core/client/internal';
+import { InvalidArgumentError, errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import {
   createSecureContext,
   TLSSocket,
@@ -51,6 +51,18 @@ export interface TlsOptions extends ClientTlsOptions {
   readonly authorizePeer?: (peer: PeerIdentity, certificate: PeerCertificate) => string | undefined;
 }
 
+/** A node's options also serve its clients. */
+const TLS_OPTIONS = {
+  ca: true,
+  cert: true,
+  key: true,
+  passphrase: true,
+  servername: true,
+  require: true,
+  nodeName: true,
+  authorizePeer: true,
+};
+
 const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value : Buffer.from(value));
 
 const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined =>
@@ -59,6 +71,7 @@ const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined 
 function credentials(
   tls: ClientTlsOptions,
 ): Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase' | 'minVersion' | 'secureOptions'> {
+  warnOfUnknownOptions<Partial<TlsOptions>>('tls', tls, TLS_OPTIONS);
   return {
     minVersion: 'TLSv1.2',
     // Connections are long-lived. A session ticket would be one more secret, and could outlive its certificate.

@@ -1,4 +1,4 @@
-import { ProtocolError, AsyncQueue } from '@lolraft/raft-core/client/internal';
+import { ProtocolError, AsyncQueue, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 
 export interface InboxOptions {
   /** The sender's initial credit. */
@@ -24,6 +24,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
   #owed = 0;
 
   constructor(options: InboxOptions) {
+    warnOfUnknownOptions('Inbox', options, { window: true, grant: true, onFreed: true });
     this.#options = options;
     this.#credit = options.window;
   }

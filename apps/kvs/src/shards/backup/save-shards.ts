@@ -1,6 +1,7 @@
 import { type KvsClient, MAX_KEPT_LEASES } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, encodeResource, groupId, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
 import { readShards, type ReadShardsOptions } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import { JoinedStore } from './joined-store.js';
 import { boundsOf } from '../shard-bounds.js';
 
@@ -26,7 +27,7 @@ export async function* saveShards(
     },
     { ...options, onProgress, onDivergence },
   );
-  const state = await joined.finish((ids) => client.leases.timesToLive(ids, options), MAX_KEPT_LEASES);
+  const state = await joined.finish((ids) => client.leases.timesToLive(ids, forwarded(options)), MAX_KEPT_LEASES);
   const header = joinedHeader(headers);
   let offset = 0;
   // Sessions are left out: their ids are only valid within one group.

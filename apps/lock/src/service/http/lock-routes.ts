@@ -3,6 +3,7 @@ import { Fields } from '@lolraft/cli';
 import { InvalidArgumentError, type LeaderHint, type MethodContext, type MethodRole } from '@lolraft/raft-core';
 import { handleAppCall, json } from '@lolraft/node';
 import { randomBytes } from 'node:crypto';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { LockService } from '../lock-service.js';
 import { lockFailure } from './failures.js';
 import type { LockHttpResponse, LockHttpRequest, LockRoute } from './route.js';
@@ -55,6 +56,7 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
   service: LockService,
   options: LockHttpOptions<R> = {},
 ): LockRoute<R>[] {
+  warnOfUnknownOptions('lockRoutes', options, { leaderUrl: true, passOn: true, authorize: true });
   const { methods } = service;
   const { lookUps } = methods;
   const route = (

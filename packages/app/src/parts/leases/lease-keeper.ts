@@ -1,5 +1,5 @@
 import { type Clock, RaftError, type Timer } from '@lolraft/raft-core';
-import { DeadlineHeap, withDefaults } from '@lolraft/raft-core/internal';
+import { DeadlineHeap, withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { StallAwareClock } from './stall-aware-clock.js';
 import { Checkpointer, type CheckpointDeps } from './checkpointer.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
@@ -107,6 +107,7 @@ export class LeaseKeeper<Id> {
 
   constructor(deps: KeeperDeps<Id>, options: Partial<KeeperOptions> = {}) {
     this.#deps = deps;
+    warnOfUnknownOptions('LeaseKeeper', options, DEFAULT_KEEPER_OPTIONS);
     this.#options = withDefaults(DEFAULT_KEEPER_OPTIONS, options);
   }
 

@@ -29,7 +29,7 @@ export function wrapApp<Inner extends object, Outer = RaftApp>(
 ): NoInfer<Partial<Outer>> {
   const members: Record<string, unknown> = {};
   for (const [name, rule] of Object.entries(rules) as [string, string | ((member: unknown) => unknown)][]) {
-    if (rule === 'unsupported' && has(app, name)) warnOnce(`${wrapper} ignores the app's ${name}`, () => advice);
+    if (rule === 'unsupported' && has(app, name)) warnOnce(`${wrapper} ignores the app's ${name}`, advice);
     if (rule === 'unsupported' || rule === 'own') continue;
     const member: unknown = Reflect.get(app, name);
     if (member === undefined || member === null) continue;

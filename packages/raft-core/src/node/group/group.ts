@@ -38,6 +38,7 @@ import type { CompactionOptions } from '../snapshots/compaction-options.js';
 import type { TakenSnapshot } from '../snapshots/snapshot-waiters.js';
 import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
 import { groupStatus } from './status.js';
+import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 
 /** Whether all changes are moves to addresses that the members already have. */
 function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
@@ -51,6 +52,13 @@ function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Co
     )
   );
 }
+
+const CALLER_OPTIONS = { signal: true, timeout: true, credential: true };
+const SESSION_OPTIONS = { ...CALLER_OPTIONS, acknowledged: true };
+const TUNE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
+const READ_OPTIONS = { ...CALLER_OPTIONS, level: true, room: true };
+const CHANGE_OPTIONS = { ...TUNE_OPTIONS, force: true };
+const WRITE_OPTIONS = { ...CALLER_OPTIONS, session: true, sequence: true, window: true, acknowledge: true };
 
 /** One group on this host, as its callers see it. */
 export class RaftGroup {
@@ -83,6 +91,7 @@ export class RaftGroup {
     options: WriteOptions = {},
     origin?: CallContext,
   ): Promise<WriteResult<Uint8Array | undefined>> {
+    warnOfUnknownOptions('RaftGroup.write', options, WRITE_OPTIONS);
     const { writes, failure } = this.#driver;
     return new Promise((resolve, reject) => writes.write(payload, options, failure, origin, { resolve, reject }));
   }
@@ -106,11 +115,13 @@ export class RaftGroup {
     options: SessionOptions = {},
     origin?: CallContext,
   ): Promise<ClientSessionInfo> {
+    warnOfUnknownOptions('RaftGroup.session', options, SESSION_OPTIONS);
     return this.#driver.writes.operate(operation, session, options, this.#driver.failure, origin);
   }
 
   /** Queries the app at the consistency level `options.level`. The payload is copied before this returns. */
   read(payload: Uint8Array, options: ReadOptions = {}): Promise<ReadResult> {
+    warnOfUnknownOptions('RaftGroup.read', options, READ_OPTIONS);
     const { reads, failure } = this.#driver;
     const { room } = options;
     return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
@@ -171,6 +182,7 @@ export class RaftGroup {
     changes: readonly ConfigurationChange[],
     options: ChangeOptions = {},
   ): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftGroup.changeConfiguration', options, CHANGE_OPTIONS);
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const refusal = refuseRemoval(this.#driver, changes);
     if (refusal !== undefined) return Promise.reject(refusal);
@@ -202,6 +214,7 @@ export class RaftGroup {
     options: CallerOptions = {},
     origin?: CallContext,
   ): Promise<TransferredLeadership> {
+    warnOfUnknownOptions('RaftGroup.transferLeadership', options, CALLER_OPTIONS);
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const request = { type: 'transferLeadership', group: this.id, target } as const;
     const transfer = (): Promise<TransferredLeadership> =>
@@ -237,6 +250,7 @@ export class RaftGroup {
    * @throws {RaftError} for group settings, as `changeMembership`.
    */
   async tune(wanted: ReadonlyMap<string, SettingValue>, options: TuneOptions = {}): Promise<Setting[]> {
+    warnOfUnknownOptions('RaftGroup.tune', options, TUNE_OPTIONS);
     if (wanted.size === 0) return this.getConfig();
     if (this.#driver.failure !== undefined) throw notApplied(this.#driver.failure);
     const changes = settingChanges(this.#settings, wanted);
@@ -274,6 +288,7 @@ export class RaftGroup {
    * @throws {RaftError} as `changeMembership`.
    */
   raiseClusterVersion(version: number, options: TuneOptions = {}): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftGroup.raiseClusterVersion', options, TUNE_OPTIONS);
     return this.changeConfiguration([{ type: 'clusterVersion', version }], options);
   }
 

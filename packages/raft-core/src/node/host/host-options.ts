@@ -19,6 +19,7 @@ import { hostLimits, type HostLimits } from '../limits.js';
 import type { RestoreSource } from '../bootstrap/restore.js';
 import { compactionOptions, type CompactionOptions } from '../snapshots/compaction-options.js';
 import { systemClock } from '../system-clock.js';
+import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 
 export interface GroupOptions {
   readonly app: RaftApp;
@@ -194,6 +195,13 @@ function checkedGroup(
 /** @throws {InvalidArgumentError} that says which option is wrong. */
 export function checkedOptions(options: HostOptions): CheckedHostOptions {
   checkOptionNames('a node', options, HOST_OPTIONS);
+  warnOfUnknownOptions('forward', options.forward, {
+    transport: true,
+    connectTimeout: true,
+    clients: true,
+    readYourWrites: true,
+  });
+  warnOfUnknownOptions('cluster', options.cluster, { id: true, name: true, token: true });
   // Copy the options: `checkGroup` reads them later, when the caller may have changed its object.
   const common = { ...options };
   const checkGroup = (name: string, group: GroupOptions): GroupOptions => checkedGroup(name, group, common);

@@ -48,6 +48,7 @@ import { Semaphore } from '../snapshots/transfer/semaphore.js';
 import { RecordedStart } from './start-history.js';
 import { Scheduler } from './scheduler.js';
 import { waitFor } from '../wait-for.js';
+import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 
 /** The restore sources of the groups that are not in the storage yet. */
 function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
@@ -63,6 +64,8 @@ export interface MountingHostOptions extends HostOptions {
   /** The app's services. A function is called after the groups are loaded and before the host listens. */
   readonly services?: Mounting<RaftHost>;
 }
+
+const GROUP_CALL_OPTIONS = { signal: true, whileListening: true };
 
 /**
  * One node: a transport, a storage and any number of groups. Inputs step the groups' consensus immediately. Their
@@ -498,6 +501,7 @@ export class RaftHost {
    * @throws {StorageFullError | InvalidArgumentError} Nothing was changed.
    */
   createGroup(id: GroupId | string, options: NewGroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
+    warnOfUnknownOptions('RaftHost.createGroup', call, GROUP_CALL_OPTIONS);
     const created = this.#groups.create(id, options, call);
     if (!this.#hasSystemClock || call.whileListening === true || options.members?.length !== 1) return created;
     return created.then(async (group) => {
@@ -513,6 +517,7 @@ export class RaftHost {
    * @throws {GroupNotFoundError | GroupExistsError | GroupRemovedError}
    */
   startGroup(id: GroupId | string, options: GroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
+    warnOfUnknownOptions('RaftHost.startGroup', call, GROUP_CALL_OPTIONS);
     return this.#groups.start(id, options, call);
   }
 
@@ -545,6 +550,7 @@ export class RaftHost {
    * @throws {SnapshotStoreError} if its snapshots cannot be deleted now.
    */
   removeGroup(id: GroupId | string, call: GroupCallOptions = {}): Promise<void> {
+    warnOfUnknownOptions('RaftHost.removeGroup', call, GROUP_CALL_OPTIONS);
     return this.#groups.remove(id, call);
   }
 

@@ -16,6 +16,7 @@ import {
   readBlocks,
   type SummedBytes,
 } from './resource-blocks.js';
+import { warnOfUnknownOptions } from '../../../model/unknown-options.js';
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 /** A piece of at least this size nearly fills a block, and bypasses the buffer. */
@@ -176,6 +177,7 @@ export async function openResource(
   source: AsyncIterable<Uint8Array>,
   options: ResourceOptions = {},
 ): Promise<OpenResource> {
+  warnOfUnknownOptions('openResource', options, { allowsCheckpoint: true });
   const blocks = readBlocks(source, options.allowsCheckpoint === true ? CHECKPOINT_VERSION : undefined);
   try {
     const header = decodeHeader((await expectBlock(blocks, BlockKind.Header)).payload);
