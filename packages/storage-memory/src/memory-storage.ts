@@ -15,6 +15,7 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { MemoryGroup } from './memory-group.js';
 
 export interface MemoryStorageOptions {
@@ -39,6 +40,7 @@ export class MemoryStorage implements RaftStorage {
   #closed = false;
 
   constructor(options: MemoryStorageOptions = {}) {
+    warnOfUnknownOptions('MemoryStorage', options, { random: true });
     this.#store = drawStoreId(options.random ?? secureRandom);
   }
 

@@ -1,6 +1,7 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { RaftError, type Setting, UnavailableError } from '@lolraft/raft-core';
 import { GroupClients } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
 import { findNodes, type ServiceNode } from './service-nodes.js';
@@ -19,7 +20,7 @@ export async function forNodes<T>(
   const { nodes, map } = await findNodes(call, id);
   if (map === undefined)
     return Promise.all(nodes.map((node) => use(node.id, (run) => run(call.client, node.address), node.groups)));
-  const clients = new GroupClients(call.connection);
+  const clients = new GroupClients(forwarded(call.connection));
   const atHost = async ({ id: host, address, groups }: ServiceNode, run: InReplica, count = Infinity) => {
     const results: (readonly Setting[])[] = [];
     for (const group of groups) {

@@ -4,6 +4,7 @@ import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
 import type { SnapshotPart } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { SnapshotCollector, SnapshotCollectorOptions, StateReader } from './app-backup.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
 import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
@@ -26,13 +27,15 @@ export const WAIT_MS = 600_000;
 export async function* freshSnapshot(
   client: RaftClient,
   node: string,
-  { timeout, signal, onDivergence }: SnapshotCollectorOptions,
+  input: SnapshotCollectorOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
+warnOfUnknownOptions('freshSnapshot', input, { timeout: true, signal: true, folder: true, onProgress: true, onDivergence: true });
+const { timeout, signal, onDivergence } = input;
   const options = { timeout, signal };
   const divergence = onDivergence && (await client.status(node, options)).divergence;
   if (divergence !== undefined) onDivergence?.(divergence.message);
   await client.takeSnapshot(node, options);
-  yield* client.readSnapshot(node, options);
+  yield* client.readSnapshot(node, { signal });
 }
 
 const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM'] as const;

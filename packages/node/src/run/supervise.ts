@@ -1,5 +1,6 @@
 import process from 'node:process';
 import type { RaftError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 
 /** A service that runs until the process is stopped. */
@@ -29,12 +30,15 @@ export type End =
 
 const SIGNALS = ['SIGTERM', 'SIGINT'] as const;
 
+const SUPERVISE_OPTIONS = { log: true, start: true, onStarted: true, shutdownTimeout: true, cutShort: true };
+
 /**
  * Runs a service until SIGTERM, SIGINT or its own failure, and shuts it down gracefully. A second signal or the
  * timeout exits the process immediately with the code `cutShort`.
  * @throws any error from `start`, even after a signal.
  */
 export async function supervise<S extends Supervised>(options: SuperviseOptions<S>): Promise<End> {
+  warnOfUnknownOptions('supervise', options, SUPERVISE_OPTIONS);
   const { log, start, onStarted, shutdownTimeout, cutShort } = options;
   const stopRequest = new AbortController();
   const exitNow = (why: string): never => {

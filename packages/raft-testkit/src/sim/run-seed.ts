@@ -1,3 +1,4 @@
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { Administrator } from './actors/administrator.js';
 import { checkHistories } from './checks/check-histories.js';
 import { checkReserve } from './checks/reserve-checks.js';
@@ -53,6 +54,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Promise<SeedRes
 
 /** Runs a fixed scenario. The seed decides everything else. */
 export async function runScenario({ seed, scenario }: Replay, options: RunOptions = {}): Promise<SeedResult> {
+  warnOfUnknownOptions('runScenario', options, { onLine: true, nodes: true, onCluster: true });
   const { onLine, onCluster } = options;
   const cluster = new SimCluster({
     seed: seed + 0x5eed,

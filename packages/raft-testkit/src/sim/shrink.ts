@@ -1,4 +1,5 @@
 import { DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { QUIET_NETWORK } from './network/network-settings.js';
 import { runScenario, type RunOptions, type SeedResult } from './run-seed.js';
 import type { FaultWeights, Scenario } from './scenarios/scenario.js';
@@ -92,6 +93,7 @@ export interface Shrunk extends Replay {
  * which some seed still fails. The result replays exactly, but need not be the smallest possible.
  */
 export async function shrink(failing: SeedResult, options: ShrinkOptions): Promise<Shrunk> {
+  warnOfUnknownOptions('shrink', options, { runs: true, tries: true, run: true, onStep: true, goOn: true });
   const rule = failing.violation?.rule;
   if (rule === undefined) throw new RangeError(`seed ${failing.seed} passes: there is nothing to shrink`);
   let best = failing;

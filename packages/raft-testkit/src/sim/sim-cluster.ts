@@ -44,6 +44,8 @@ import {
   parseStoredGroupName,
   replicaId,
   withDefaults,
+  forwarded,
+  warnOfUnknownOptions,
 } from '@lolraft/raft-core/internal';
 
 export interface ClusterSettings {
@@ -92,6 +94,12 @@ export class SimulationError extends Error {
     this.violation = violation;
   }
 }
+
+const CALLER_OPTIONS = { signal: true, timeout: true, credential: true };
+const READ_OPTIONS = { ...CALLER_OPTIONS, level: true, room: true };
+const CHANGE_OPTIONS = { ...CALLER_OPTIONS, expected: true, force: true };
+const APPLY_OPTIONS = { ...CALLER_OPTIONS, session: true, sequence: true, window: true, acknowledge: true };
+const WRITE_OPTIONS = { ...APPLY_OPTIONS, padding: true };
 
 /**
  * A cluster of real hosts in one process, on simulated clocks, disks and network. Invariants are checked after every
@@ -329,8 +337,11 @@ export class SimCluster {
     options: WriteOptions & { readonly padding?: number } = {},
     done: (end: CallEnd) => void = () => undefined,
   ): SimCall | undefined {
+    warnOfUnknownOptions('SimCluster.write', options, WRITE_OPTIONS);
     const callee = this.#callee(node, command.group);
-    return callee === undefined ? undefined : this.calls.write(callee, command, options.padding ?? 0, options, done);
+    return callee === undefined
+      ? undefined
+      : this.calls.write(callee, command, options.padding ?? 0, forwarded(options), done);
   }
 
   /** A command in a session; see `SimCalls`. */
@@ -340,6 +351,7 @@ export class SimCluster {
 
   /** Returns false if the node is down or has not started. */
   tryInSession(node: SimNode, write: SessionWrite, options: ApplyOptions, done: (end: CallEnd) => void): boolean {
+    warnOfUnknownOptions('SimCluster.tryInSession', options, APPLY_OPTIONS);
     const callee = this.#callee(node, write.call.command?.group ?? 0);
     if (callee === undefined) return false;
     this.calls.tryInSession(callee, write, options, done);
@@ -366,6 +378,7 @@ export class SimCluster {
     options: ReadOptions = {},
     done: (end: CallEnd) => void = () => undefined,
   ): SimCall | undefined {
+    warnOfUnknownOptions('SimCluster.read', options, READ_OPTIONS);
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.read(callee, key, options, done);
   }
@@ -384,6 +397,7 @@ export class SimCluster {
     options: ChangeOptions = {},
     done: (end: CallEnd) => void = () => undefined,
   ): SimCall | undefined {
+    warnOfUnknownOptions('SimCluster.change', options, CHANGE_OPTIONS);
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.change(callee, changes, options, done);
   }
@@ -396,6 +410,7 @@ export class SimCluster {
     options: CallerOptions = {},
     done: (end: CallEnd) => void = () => undefined,
   ): SimCall | undefined {
+    warnOfUnknownOptions('SimCluster.transfer', options, CALLER_OPTIONS);
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.transfer(callee, target, options, done);
   }

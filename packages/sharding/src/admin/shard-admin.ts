@@ -1,3 +1,4 @@
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
@@ -13,6 +14,11 @@ import { checkNoLearner } from './learners.js';
 import { RangeMoves } from './range-moves.js';
 import { renewHost } from './renew-host.js';
 import { ReplicaPlans } from './replica-plans.js';
+import { DIRECTORY_CLIENT_OPTIONS } from '../client/directory-client.js';
+
+const ADMIN_CALL_OPTIONS = { timeout: true, signal: true };
+const SPLIT_OPTIONS = { ...ADMIN_CALL_OPTIONS, hosts: true };
+const RECOVERY_OPTIONS = { hosts: true, group: true, allowEmpty: true, timeout: true };
 
 /**
  * Changes the shards of a running service. The hosts do the work. Each call waits for completion, and can be repeated
@@ -27,6 +33,7 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** @throws {InvalidArgumentError} */
   constructor(options: DirectoryClientOptions) {
+    warnOfUnknownOptions('ShardAdmin', options, DIRECTORY_CLIENT_OPTIONS);
     this.#options = withRelay(options);
     this.#client = new AdminClient(this.#options);
     this.#moves = new RangeMoves(this.#client);
@@ -41,6 +48,7 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** Waits until the map exists, and returns it. The hosts create it as soon as a majority of them runs. */
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.founded', options, ADMIN_CALL_OPTIONS);
     return this.#client.bootstrapped(options);
   }
 
@@ -68,6 +76,7 @@ export class ShardAdmin implements AsyncDisposable {
     { replicas, ...policy }: Partial<ShardPolicy> & { readonly replicas?: number | undefined },
     options: AdminCallOptions = {},
   ): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.configure', options, ADMIN_CALL_OPTIONS);
     checkPolicy(policy);
     await this.#client.change(options, () => ({ type: 'configure', policy, replicas }));
     return this.#client.map();
@@ -79,7 +88,9 @@ export class ShardAdmin implements AsyncDisposable {
    * @returns False if the host had all its replicas already.
    * @throws {RaftError} that names the groups which it could not repair.
    */
-  async renew(host: string, { timeout = ADMIN_TIMEOUT, signal }: AdminCallOptions = {}): Promise<boolean> {
+  async renew(host: string, options: AdminCallOptions = {}): Promise<boolean> {
+    warnOfUnknownOptions('ShardAdmin.renew', options, ADMIN_CALL_OPTIONS);
+    const { timeout = ADMIN_TIMEOUT, signal } = options;
     const clients = { groups: this.#client.groups, directory: this.#client.directory };
     return renewHost(host, {
       ...clients,
@@ -96,6 +107,7 @@ export class ShardAdmin implements AsyncDisposable {
    * @throws {AppError} with `appCode` `REFUSED` if the hosts do not look lost. Nothing was changed then.
    */
   recover(options: RecoveryOptions): Promise<RecoveryResult> {
+    warnOfUnknownOptions('ShardAdmin.recover', options, RECOVERY_OPTIONS);
     return recover(this.#options, options);
   }
 
@@ -104,11 +116,13 @@ export class ShardAdmin implements AsyncDisposable {
    * fewest replicas, among those that are up and have capacity.
    */
   split(at: Key, options: AdminCallOptions & { readonly hosts?: readonly string[] } = {}): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.split', options, SPLIT_OPTIONS);
     return this.#moves.split(at, options);
   }
 
   /** Merges the shard that begins at `at` into the previous one. A group without keys is removed after a while. */
   merge(at: Key, options: AdminCallOptions = {}): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.merge', options, ADMIN_CALL_OPTIONS);
     return this.#moves.merge(at, options);
   }
 
@@ -118,6 +132,7 @@ export class ShardAdmin implements AsyncDisposable {
    * @throws {AppError} with the reason in `appCode`.
    */
   move(range: KeyRange, to: string | readonly string[], options: AdminCallOptions = {}): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.move', options, ADMIN_CALL_OPTIONS);
     return this.#moves.move(range, to, options);
   }
 
@@ -126,6 +141,7 @@ export class ShardAdmin implements AsyncDisposable {
    * @throws {AppError} with `appCode` `REFUSED` if the move has already switched. It then continues.
    */
   cancel(move: number, options: AdminCallOptions = {}): Promise<ShardMap> {
+    warnOfUnknownOptions('ShardAdmin.cancel', options, ADMIN_CALL_OPTIONS);
     return this.#moves.cancel(move, options);
   }
 
@@ -165,6 +181,7 @@ export class ShardAdmin implements AsyncDisposable {
    * is then stale too, so plan again.
    */
   apply(changes: readonly PlannedChange[], options: AdminCallOptions = {}): Promise<void> {
+    warnOfUnknownOptions('ShardAdmin.apply', options, ADMIN_CALL_OPTIONS);
     return this.#replicas.apply(changes, options);
   }
 

@@ -1,3 +1,4 @@
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { addressesOf } from '../client/host-maps.js';
 import type { ServiceHealth } from '../survey/health.js';
@@ -16,7 +17,7 @@ export async function shardsStatus(
   options: DirectoryClientOptions & { readonly group: string },
   table: (rows: string[][]) => string,
 ): Promise<ShardsStatus | undefined> {
-  await using admin = new ShardAdmin(options);
+  await using admin = new ShardAdmin(forwarded(options));
   const health = await admin.healthIfSharded();
   if (health === undefined) return undefined;
   const { map } = health;

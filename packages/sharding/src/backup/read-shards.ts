@@ -7,6 +7,7 @@ import {
   type SnapshotPart,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { shardsOf } from '../directory/shard-map.js';
 import { NOT_HERE } from '../group/not-here.js';
@@ -37,6 +38,8 @@ export interface ShardSnapshot {
 type Visit = (shard: ShardSnapshot) => Promise<void>;
 type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'>;
 
+const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
+
 /**
  * Reads a new snapshot of each shard, in the order of keys. The group that serves the next key takes a snapshot, and
  * that snapshot says where its range ends. The next range begins there. So each key comes once, wherever it moves.
@@ -47,8 +50,10 @@ type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'
 export async function readShards(
   shards: ShardClient,
   visit: Visit,
-  { onProgress, ...options }: ReadShardsOptions,
+  allOptions: ReadShardsOptions,
 ): Promise<ResourceHeader[]> {
+  warnOfUnknownOptions('readShards', allOptions, READ_SHARDS_OPTIONS);
+  const { onProgress, ...options } = allOptions;
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
@@ -64,7 +69,7 @@ export async function readShards(
       const { header, range }: ShardSnapshot = await shards.callAt(
         key,
         (group, _, timeout) => readShard(group, key, visit, { ...options, timeout }),
-        options,
+        forwarded(options),
       );
       headers.push(header);
       next = range.to;
@@ -81,7 +86,7 @@ export async function readShards(
  * @throws {AppError} `NOT_HERE` if it does not.
  */
 async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
-  const { index, value } = await group.read(encodeShardQuery({ type: 'standing' }), options);
+  const { index, value } = await group.read(encodeShardQuery({ type: 'standing' }), forwarded(options));
   const { held, halted } = decodeShardResponse<MoveStatus>(value).value;
   // A group that waits for the end of a recovery only claims its ranges, and may have given them away.
   rangeAround(halted?.isForced === true ? [] : held, key);
@@ -104,7 +109,7 @@ async function readShard(
     const divergence = onDivergence && (await group.status(node, options)).divergence;
     if (divergence !== undefined) onDivergence?.(divergence.message);
     await group.takeSnapshot(node, options);
-    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, options)));
+    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, forwarded(options))));
     try {
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
       const { shard, app } = await openShardState(state);

@@ -1,4 +1,5 @@
 import { encodeResource, groupId, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
 import { readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
@@ -12,12 +13,15 @@ interface Piece {
   readonly bytes: Uint8Array;
 }
 
+const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
+
 /**
  * A backup of all shards of any app, in parts. It reads from the hosts only as fast as the parts are taken. `size` is
  * that of the parts so far.
  * @throws {RaftError} from the iteration.
  */
 export async function* saveBackup(shards: ShardClient, options: ReadShardsOptions): AsyncGenerator<SnapshotPart, void> {
+  warnOfUnknownOptions('saveBackup', options, READ_SHARDS_OPTIONS);
   const pieces = piecesOf(shards, options);
   try {
     const first = (await pieces.next()).value as Piece;

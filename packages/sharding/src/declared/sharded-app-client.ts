@@ -14,6 +14,7 @@ import {
 } from '@lolraft/app/internal';
 import type { CallerOptions } from '@lolraft/raft-client';
 import { AppError, unwrapResponse } from '@lolraft/raft-core';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import {
   type ShardCallOptions,
   ShardClient,
@@ -25,6 +26,9 @@ import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { checkSharded, type ShardedApp } from './sharded-app.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
+
+const SHARD_CALL_OPTIONS = { timeout: true, signal: true };
+const SHARD_READ_OPTIONS = { ...SHARD_CALL_OPTIONS, level: true };
 
 /** A typed client of a declared app on shards. It calls the group of each key, and follows keys that move. */
 export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable {
@@ -56,6 +60,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
    * The shards are asked one after the other, each with the whole `timeout`. The next three methods do the same.
    */
   async status(options?: ShardReadOptions): Promise<AppStatus> {
+    warnOfUnknownOptions('ShardedAppClient.status', options, SHARD_READ_OPTIONS);
     const parts: AppStatus[] = [];
     for await (const part of this.#queryEachShard<AppStatus>('status', '', options)) parts.push(part);
     const needed = parts.flatMap((part) => part.oldestVersionNeeded ?? []);
@@ -72,6 +77,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
 
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
+    warnOfUnknownOptions('ShardedAppClient.failures', options, SHARD_READ_OPTIONS);
     let oldest: Failure[] = [];
     for await (const part of this.#queryEachShard<EncodedFailure[]>('failures', '', options))
       oldest = [...oldest, ...part.map(decodeFailure)]
@@ -82,11 +88,13 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
 
   /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
   retry(key: string, options?: ShardCallOptions): Promise<void> {
+    warnOfUnknownOptions('ShardedAppClient.retry', options, SHARD_CALL_OPTIONS);
     return this.#changeFailure('retry', key, options);
   }
 
   /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
   dismiss(key: string, options?: ShardCallOptions): Promise<void> {
+    warnOfUnknownOptions('ShardedAppClient.dismiss', options, SHARD_CALL_OPTIONS);
     return this.#changeFailure('dismiss', key, options);
   }
 
@@ -143,7 +151,7 @@ function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: ne
         },
         { timeout, signal },
       ),
-    read: (request, key, options) => shards.read(key, request, options),
+    read: (request, key, options) => shards.read(key, request, forwarded(options)),
     stream: (request, key, signal) => streamAt(shards, streams, request, key, signal),
   };
 }

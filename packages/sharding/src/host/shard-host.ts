@@ -1,10 +1,11 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import { type StatusSource, withAdvice } from '@lolraft/raft-client/internal';
+import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
 import type { ShardStatusOptions } from '../monitor/status-source.js';
-import { ShardRuntime } from './shard-runtime.js';
+import { SHARD_RUNTIME_OPTIONS, ShardRuntime } from './shard-runtime.js';
 import type { HostCallOptions, ShardRuntimeOptions } from './shard-runtime-options.js';
 
 /** The options of `RaftHost`, without groups: the shard map decides which groups run here. */
@@ -12,6 +13,25 @@ export interface ShardHostOptions
   extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
     ShardRuntimeOptions,
     HostCallOptions {}
+
+const OPTIONS = {
+  ...SHARD_RUNTIME_OPTIONS,
+  id: true,
+  cluster: true,
+  transport: true,
+  storage: true,
+  snapshots: true,
+  compaction: true,
+  settings: true,
+  forward: true,
+  consensus: true,
+  limits: true,
+  services: true,
+  problems: true,
+  clients: true,
+  credential: true,
+};
+const ADVICE = "for the options of a complete node, such as bootstrap and http, use start() of 'lolraft'";
 
 /**
  * A host of a sharded service. It runs the groups that the shard map places on it, and coordinates moves while it
@@ -33,7 +53,9 @@ export class ShardHost implements AsyncDisposable {
    * Starts the host with the groups in its storage. New groups are created after this resolves.
    * @throws {RaftError} as `RaftHost.start`.
    */
-  static async start({ log, ...options }: ShardHostOptions): Promise<ShardHost> {
+  static async start(input: ShardHostOptions): Promise<ShardHost> {
+    warnOfUnknownOptions('ShardHost.start', input, OPTIONS, ADVICE);
+    const { log, ...options } = forwarded(input);
     const runtime = new ShardRuntime({ ...options, log });
     const { services = [] } = options;
     const host = await RaftHost.start({

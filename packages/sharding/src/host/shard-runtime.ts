@@ -8,6 +8,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -65,6 +66,25 @@ interface Running {
   readonly stopListening: () => void;
 }
 
+export const SHARD_RUNTIME_OPTIONS = {
+  initial: true,
+  members: true,
+  endpoints: true,
+  app: true,
+  zone: true,
+  replicas: true,
+  policy: true,
+  quota: true,
+  conversionObstacle: true,
+  first: true,
+  cuts: true,
+  restore: true,
+  times: { interval: true, removeAfter: true, spreadLeaders: true },
+  clock: true,
+  onTrouble: true,
+  log: true,
+};
+
 /**
  * Makes a `RaftHost` part of a sharded service. Start the host without groups, and with this object's `storedGroups`
  * and `services`. Then `begin` runs the groups that the shard map places on it, and coordinates moves while the host
@@ -84,6 +104,7 @@ export class ShardRuntime implements AsyncDisposable {
   #closing: Promise<void> | undefined;
 
   constructor(options: ShardRuntimeOptions) {
+    warnOfUnknownOptions('ShardRuntime', options, SHARD_RUNTIME_OPTIONS);
     this.#options = options;
     this.#stalledTransfers = new StalledTransfers(options.clock ?? systemClock());
     checkPolicy(options.policy ?? {});
@@ -208,7 +229,9 @@ export class ShardRuntime implements AsyncDisposable {
   }
 
   /** Resolves when the host has started. New groups are created later. @throws {RaftError} Close the host then. */
-  async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
+  async begin(host: RaftHost, allOptions: HostCallOptions): Promise<DirectoryClient> {
+    warnOfUnknownOptions('ShardRuntime.begin', allOptions, { clients: true, credential: true });
+    const { clients: transport, credential } = allOptions;
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
     const restore = this.#options.restore && joinShards(this.#options.restore, app);
     const {

@@ -9,6 +9,7 @@ import {
   type StoreInspection,
 } from '@lolraft/raft-core';
 import { type IdentityFile, readIdentityFile } from '@lolraft/storage-kit/internal';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { DataDirectory } from '../files/directory.js';
 import { HardStateFile } from '../files/hard-state-file.js';
 import type { Slot } from '../files/slot.js';
@@ -63,7 +64,9 @@ export class StoreInspector implements StoreInspection {
    * @throws {StorageLockedError} if the node is running.
    * @throws {CorruptionError} if nothing is readable, or opening the store would destroy the remaining data.
    */
-  static async open(path: string, { isCopy = false }: InspectorOptions = {}): Promise<StoreInspector> {
+  static async open(path: string, allOptions: InspectorOptions = {}): Promise<StoreInspector> {
+    warnOfUnknownOptions('StoreInspector.open', allOptions, { isCopy: true });
+    const { isCopy = false } = allOptions;
     const directory = await existingDirectory(path);
     claim(directory.root);
     try {

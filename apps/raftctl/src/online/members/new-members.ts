@@ -1,6 +1,6 @@
 import type { Connection } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, memberId, forwarded } from '@lolraft/raft-core/internal';
 import { hostsOf, ShardAdmin } from '@lolraft/sharding';
 
 /**
@@ -8,7 +8,7 @@ import { hostsOf, ShardAdmin } from '@lolraft/sharding';
  * @throws {InvalidArgumentError} if one of the hosts would be such a member.
  */
 export async function checkNewMembers(connection: Connection, ids: readonly string[]): Promise<void> {
-  await using admin = new ShardAdmin(connection);
+  await using admin = new ShardAdmin(forwarded(connection));
   const { map } = (await admin.healthIfSharded()) ?? {};
   const { group } = connection;
   const record = map !== undefined && group !== map.first && group !== map.directory ? map.groups[group] : undefined;

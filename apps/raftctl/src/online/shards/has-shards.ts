@@ -1,10 +1,11 @@
 import type { Connection } from '@lolraft/cli';
 import { ShardAdmin } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 
 /** Works through any endpoint, even one without a replica of the directory or of the first group. */
 export async function hasShards(connection: Connection): Promise<boolean> {
-  await using admin = new ShardAdmin(connection);
+  await using admin = new ShardAdmin(forwarded(connection));
   return (await admin.healthIfSharded()) !== undefined;
 }
 

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
 import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
 import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import type { ChangeFlags } from '../members/change.js';
 import { applyPlans, confirmPlan, timeoutOf } from './shard-plans.js';
@@ -19,7 +20,7 @@ type HostCall = OnlineCall<ChangeFlags>;
 
 /** Makes the change in all groups of the host. Undefined if the service has no shards, or the map lacks the host. */
 export async function changeHost(call: HostCall, change: HostChange): Promise<number | undefined> {
-  await using admin = new ShardAdmin(call.connection);
+  await using admin = new ShardAdmin(forwarded(call.connection));
   const health = await admin.healthIfSharded();
   const { id } = change;
   // A learner of the first group may be no host of the map.

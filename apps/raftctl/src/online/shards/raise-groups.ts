@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
 import { type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, forwarded } from '@lolraft/raft-core/internal';
 import { DIRECTORY, ShardClient } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';
 import { absentAdvice } from '../absent-member.js';
@@ -20,7 +20,7 @@ export async function raiseGroups(
   wanted: number | undefined,
   isConfirmed: (from: number, to: number) => Promise<boolean>,
 ): Promise<number> {
-  await using shards = new ShardClient(call.connection);
+  await using shards = new ShardClient(forwarded(call.connection));
   const statuses = new Map<string, NodeStatus>();
   await inEachGroup(shards, call, async (group) => {
     statuses.set(group, await shards.inGroup(group, (client) => client.status()));

@@ -1,6 +1,7 @@
 import { commaList, EXIT, table } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { describeRange, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { confirmDataLoss } from '../../offline/confirm-data-loss.js';
 
@@ -30,7 +31,7 @@ export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promi
     terminal.note('raftctl: nothing was changed');
     return EXIT.failed;
   }
-  await using admin = new ShardAdmin(connection);
+  await using admin = new ShardAdmin(forwarded(connection));
   const allowEmpty = options.allowEmpty === true;
   const result = await admin.recover({ hosts, group, allowEmpty, timeout });
   call.show(

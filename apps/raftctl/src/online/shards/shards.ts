@@ -10,6 +10,7 @@ import {
   shardsOf,
   UnfinishedPlanError,
 } from '@lolraft/sharding';
+import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { boundaryKey } from './boundary-key.js';
 import { isGroupElsewhere } from './group-hosts.js';
@@ -165,7 +166,7 @@ export async function runShards(
   call: OnlineCall<ShardFlags>,
   args: readonly string[],
 ): Promise<number> {
-  await using admin = new ShardAdmin({ ...call.connection, directory: call.namedGroup });
+  await using admin = new ShardAdmin(forwarded({ ...call.connection, directory: call.namedGroup }));
   const [key = '', ...rest] = args;
   const hasKey = action === 'split' || action === 'merge' || action === 'move';
   return await ACTIONS[action](admin, call, hasKey ? await boundaryKey(key, admin, call.client) : key, ...rest);

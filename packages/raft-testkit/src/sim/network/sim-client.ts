@@ -1,5 +1,5 @@
 import { AbortedError, type ClientConnection, type ClientTransport, UnavailableError } from '@lolraft/raft-core';
-import { onAbort, withDefaults } from '@lolraft/raft-core/internal';
+import { onAbort, withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -41,6 +41,7 @@ export class SimClient implements ClientTransport {
   onMessage: ((node: string, message: CallMessage) => void) | undefined;
 
   constructor(cluster: SimCluster, settings: Partial<ClientSettings> = {}) {
+    warnOfUnknownOptions('SimClient', settings, { clock: true, delayMin: true, delayMax: true, silence: true });
     const { kernel } = cluster;
     this.#kernel = kernel;
     this.#cluster = cluster;
