@@ -25,7 +25,6 @@ import {
   ClosedError,
   copyRequest,
   waitFor,
-  forwarded,
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
 import { AddressBook } from './leader/address-book.js';
@@ -226,13 +225,17 @@ export class RaftClient implements AsyncDisposable {
     warnOfUnknownOptions('RaftClient.write', options, WRITE_OPTIONS);
     return new Promise((resolve, reject) => {
       if (options.acknowledge === 'commit') resolve(this.#commit(payload, options));
-      else this.writeThen(payload, forwarded(options), { resolve: (answer) => resolve(plainAnswer(answer)), reject });
+      else this.#write(payload, options, { resolve: (answer) => resolve(plainAnswer(answer)), reject });
     });
   }
 
   /** Like `write`, but with callbacks. Saves a promise for a wrapper that creates its own. */
   writeThen(payload: Uint8Array, options: AnyWriteOptions = {}, end: AnswerEnd): void {
     warnOfUnknownOptions('RaftClient.writeThen', options, ANY_WRITE_OPTIONS);
+    this.#write(payload, options, end);
+  }
+
+  #write(payload: Uint8Array, options: AnyWriteOptions, end: AnswerEnd): void {
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'apply', place);
     const repeatable = idempotent || place !== undefined;

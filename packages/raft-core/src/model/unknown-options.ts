@@ -23,10 +23,10 @@ export function warnOfUnknownOptions<T extends object>(
   known: NoInfer<Readonly<Record<keyof T, unknown>>>,
   advice?: string,
 ): void {
-  if (!isPlain(options)) return;
   for (const name in options) {
     const nested: unknown = known[name as keyof T];
     if (nested === true) continue;
+    if (!isPlain(options)) return;
     const value: unknown = options[name];
     if (isPlain(nested) && isPlain(value)) warnOfUnknownOptions(`${name} of ${what}`, value, nested);
     else if (!(FORWARDED in options) && value !== undefined && !Object.hasOwn(known, name))
@@ -36,8 +36,8 @@ export function warnOfUnknownOptions<T extends object>(
 
 /** Marks checked options that lol passes to a function that knows only some of them, so that it does not warn. */
 export function forwarded<T extends object | undefined>(options: T): T {
-  if (!isPlain(options) || FORWARDED in options) return options;
   // Most calls have no options, and need no copy.
-  for (const _ in options) return { [FORWARDED]: true, ...options };
+  for (const _ in options)
+    return !isPlain(options) || FORWARDED in options ? options : { [FORWARDED]: true, ...options };
   return options;
 }

@@ -35,8 +35,8 @@ export const RECONCILER: readonly Mutant[] = [
     'a-loading-replica-counts-as-empty',
     DELETION,
     REPLICAS,
-    '(loading || appliedIndex',
-    '(loading && appliedIndex',
+    '&& group.isAppBehind)',
+    '&& group.isAppBehind && false)',
   ),
   sharding('an-old-tombstone-deletes-a-new-replica', DELETION, REPLICAS, '(replica === last &&', '(replica >= last &&'),
   sharding(
