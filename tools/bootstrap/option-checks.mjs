@@ -99,7 +99,7 @@ const EXEMPT = [
   // These pass all options to a check, through a field or an interface that `isChecked` cannot follow.
   /^(StoreCalls\.\w+|withRelay|AnyClientTransport) |^RaftHost\.(create|start)Group options$/,
   // Any name is valid: parsed flags, or the caller's own options.
-  /^(connectionOf|checkOptionNames) /,
+  /^(connectionOf|runInteractive|LocalCluster\.open|checkOptionNames) /,
 ];
 
 export function uncheckedParameters(sources) {

@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { onKey } from './keyboard.js';
 import { LocalCluster } from './local-cluster.js';
 import type { LocalApp } from './local-app.js';
@@ -8,11 +7,8 @@ import { onEndingSignal } from './signals.js';
 import { EventReporter } from './event-reporter.js';
 import { clock, instructions, nodeCount, nodeTable, seconds, statusPageList } from './text.js';
 
-const LOCAL_OPTIONS = { data: true, nodes: true, basePort: true, usualPorts: true, statusPage: true, storage: true };
-
 /** Starts the cluster, and prints its events until the user stops it. Resolves with the exit code. */
 export async function runInteractive(app: LocalApp, options: LocalOptions): Promise<number> {
-  warnOfUnknownOptions('runInteractive', options, LOCAL_OPTIONS);
   const folder = path.resolve(options.data ?? app.folder);
   const reporter = new EventReporter((text) => {
     console.log(`${clock()}  ${text}`);

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeStatus } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { addressOf, type ClusterPlan, planCluster, type PlannedNode } from './cluster-plan.js';
 import { FolderLock } from './folder-lock.js';
 import type { LocalApp } from './local-app.js';
@@ -53,8 +52,6 @@ class Node implements LocalNode {
   }
 }
 
-const LOCAL_OPTIONS = { data: true, nodes: true, basePort: true, usualPorts: true, statusPage: true, storage: true };
-
 /** The processes of a local cluster, and their statuses. */
 export class LocalCluster {
   readonly app: LocalApp;
@@ -82,7 +79,6 @@ export class LocalCluster {
    * @throws {LocalFailure}
    */
   static async open(app: LocalApp, folder: string, options: LocalOptions, events: LocalEvents): Promise<LocalCluster> {
-    warnOfUnknownOptions('LocalCluster.open', options, LOCAL_OPTIONS);
     try {
       mkdirSync(folder, { recursive: true });
     } catch (error) {
