@@ -93,7 +93,7 @@ const EXEMPT = [
   // Methods of ports. lol calls them, and an adapter may ignore an option that the port gains.
   /^(\w+Transport|SimClient|SharedConnections)\.connect |^\w+Snapshots\.open |^PipelinedClient/,
   // These get options that another function has checked and completed.
-  /^(Consensus|ConsensusState|Connection\.tick|IdleDetector\.judge|FrameTransport|nodeNameOf|peerProblem) | base$/,
+  /^(Consensus|ConsensusState|Connection\.tick|IdleDetector\.judge|nodeNameOf|peerProblem) | base$/,
   // These run for each message.
   /^(WireReader|decodeWith) /,
   // These pass all options to a check, through a field or an interface that `isChecked` cannot follow.

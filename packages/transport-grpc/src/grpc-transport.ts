@@ -1,5 +1,6 @@
 import { checkOptionNames, type OptionNames } from '@lolraft/raft-core';
 import { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
+import { forwarded } from '@lolraft/raft-core/internal';
 import { GrpcCarrier } from './grpc-carrier.js';
 import { resolveSettings, type GrpcOptions } from './settings.js';
 
@@ -22,6 +23,6 @@ export class GrpcTransport extends FrameTransport {
   constructor(options: GrpcTransportOptions = {}) {
     checkOptionNames('GrpcTransport', options, OPTIONS);
     const settings = resolveSettings(options);
-    super((limits, timings) => new GrpcCarrier(limits, timings, settings, options.tls), options);
+    super((limits, timings) => new GrpcCarrier(limits, timings, settings, options.tls), forwarded(options));
   }
 }

@@ -145,6 +145,7 @@ export class FrameTransport implements Transport {
     this.#tls = options.tls;
     this.#nodes = nodeNameOf(options.tls, ANY_CLUSTER);
     this.#gate = new Gate(options.access, this.#nodes);
+    warnOfUnknownOptions('FrameTransport', options, FRAME_OPTIONS);
     if (typeof options.listen === 'object') warnOfUnknownOptions('listen', options.listen, { host: true, port: true });
     this.#listen = parseListen(options.listen ?? 0);
     this.#limits = resolveLimits(options.limits);

@@ -1,5 +1,6 @@
 import { checkOptionNames, type OptionNames } from '@lolraft/raft-core';
 import { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
+import { forwarded } from '@lolraft/raft-core/client/internal';
 import { WsCarrier } from './ws-carrier.js';
 
 export interface WsTransportOptions extends FrameTransportOptions {
@@ -20,7 +21,7 @@ export class WsTransport extends FrameTransport {
     const { tls, origins = [] } = options;
     super(
       ({ maxFrameBytes }, { closeTimeout }) => new WsCarrier({ maxFrameBytes, closeTimeout, tls, origins }),
-      options,
+      forwarded(options),
     );
   }
 }
