@@ -29,8 +29,14 @@ export async function* freshSnapshot(
   node: string,
   input: SnapshotCollectorOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
-warnOfUnknownOptions('freshSnapshot', input, { timeout: true, signal: true, folder: true, onProgress: true, onDivergence: true });
-const { timeout, signal, onDivergence } = input;
+  warnOfUnknownOptions('freshSnapshot', input, {
+    timeout: true,
+    signal: true,
+    folder: true,
+    onProgress: true,
+    onDivergence: true,
+  });
+  const { timeout, signal, onDivergence } = input;
   const options = { timeout, signal };
   const divergence = onDivergence && (await client.status(node, options)).divergence;
   if (divergence !== undefined) onDivergence?.(divergence.message);

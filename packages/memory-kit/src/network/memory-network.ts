@@ -1,5 +1,11 @@
 import { InvalidArgumentError, systemClock, type Clock, type NodeId } from '@lolraft/raft-core';
-import { isDuplicate, isOnlyKnown, isRunningCopy, warnOfUnknownOptions, withDefaults } from '@lolraft/raft-core/internal';
+import {
+  isDuplicate,
+  isOnlyKnown,
+  isRunningCopy,
+  warnOfUnknownOptions,
+  withDefaults,
+} from '@lolraft/raft-core/internal';
 import type { Connection, Endpoint, Exchange } from './exchange.js';
 import { MemoryClientTransport } from './memory-client.js';
 import { MemoryConnection } from './memory-connection.js';
