@@ -1,4 +1,5 @@
 import { until } from '@lolraft/tool-process-kit';
+import { withAdvice } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { AppError, type App, type AppNode } from '../src/index.js';
@@ -252,7 +253,7 @@ describe('a class app', function () {
     started[2]?.raft.events.on('diverged', ({ message }) => void reports.push(message));
     await started[0]?.write(null);
     await until(() => reports.length > 0, 'n3 has noticed');
-    expect(nodes.lines.find((line) => line.startsWith('replicas differ'))).to.include(reports[0]);
+    expect(nodes.lines.find((line) => line.startsWith('replicas differ'))).to.include(withAdvice(reports[0]));
   });
 
   it('tells a client of a declared app to try again later', async () => {
