@@ -2,7 +2,8 @@ import type { DeclaredApp } from '@lolraft/app';
 import { DeclaredClient, isDeclaredApp } from '@lolraft/app/client/internal';
 import { type AppClient, connectClassApp } from './legacy/class-app/client.js';
 import type { App } from './legacy/class-app/types.js';
-import { type ConnectOptions, openClient } from './open-client.js';
+import { clientOptions, type ConnectOptions, openClient } from './open-client.js';
+import { type ConnectableApp, isShardedApp } from './sharded-app/sharded-app.js';
 
 type Addresses = string | readonly string[];
 
@@ -17,13 +18,17 @@ export function connect<A extends DeclaredApp>(
   addresses: Addresses,
   options?: ConnectOptions,
 ): DeclaredClient<A>;
+/** The same for the result of `shardApp`. Returns a `ShardedAppClient`. */
+export function connect<Client>(app: ConnectableApp<Client>, addresses: Addresses, options?: ConnectOptions): Client;
 /** The same for the class app `A`. */
 export function connect<A extends App>(addresses: Addresses, options?: ConnectOptions): AppClient<A>;
 export function connect(
-  ...args: [DeclaredApp, Addresses, (ConnectOptions | undefined)?] | [Addresses, (ConnectOptions | undefined)?]
-): DeclaredClient<DeclaredApp> | AppClient<App> {
-  if (!isDeclaredApp(args[0])) return connectClassApp(args[0], (args[1] as ConnectOptions | undefined) ?? {});
-  const [app, addresses, options = {}] = args as [DeclaredApp, Addresses, ConnectOptions?];
+  app: DeclaredApp | ConnectableApp<unknown> | Addresses,
+  second?: Addresses | ConnectOptions,
+  options: ConnectOptions = {},
+): unknown {
   const { cluster, timeout } = options;
-  return new DeclaredClient(app, openClient(addresses, options), { cluster, timeout });
+  if (isDeclaredApp(app)) return new DeclaredClient(app, openClient(second as Addresses, options), { cluster, timeout });
+  if (isShardedApp(app)) return app.createClient({ ...clientOptions(second as Addresses, options), cluster });
+  return connectClassApp(app, (second as ConnectOptions | undefined) ?? {});
 }

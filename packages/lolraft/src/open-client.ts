@@ -1,4 +1,4 @@
-import { RaftClient } from '@lolraft/raft-client';
+import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import type { ClientTransport, OptionNames } from '@lolraft/raft-core';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
@@ -33,10 +33,15 @@ const NAMES: OptionNames<ConnectOptions> = {
 };
 
 /**
- * Creates the Raft client that `connect` uses, for any kind of app. It connects at its first call.
+ * Creates the Raft client that `connect` uses for an app without shards. It connects at its first call.
  * @throws {InvalidArgumentError} if an address or option is invalid.
  */
 export function openClient(addresses: string | readonly string[], options: ConnectOptions): RaftClient {
+  return new RaftClient(clientOptions(addresses, options));
+}
+
+/** @throws {InvalidArgumentError} if an address or option is invalid. */
+export function clientOptions(addresses: string | readonly string[], options: ConnectOptions): RaftClientOptions {
   checkOptionNames('connect', options, NAMES, { only: true });
   const { cluster, tls, timeout, attemptTimeout, credential } = options;
   if (cluster !== undefined) checkClusterName(cluster);
@@ -48,11 +53,11 @@ export function openClient(addresses: string | readonly string[], options: Conne
     throw new InvalidArgumentError('connect needs the address of a node, or a list of them');
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
   for (const endpoint of endpoints) transport.checkAddress?.(endpoint);
-  return new RaftClient({
+  return {
     transport,
     endpoints,
     ...(timeout === undefined ? undefined : { timeout }),
     ...(attemptTimeout === undefined ? undefined : { attemptTimeout }),
     ...(credential === undefined ? undefined : { credential }),
-  });
+  };
 }

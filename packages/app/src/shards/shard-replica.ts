@@ -2,8 +2,7 @@ import { type AppHost, InvalidArgumentError, type RaftApp } from '@lolraft/raft-
 import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { Replica } from '../host/replica.js';
-import type { Workers } from '../host/workers.js';
+import { Replica, type ReplicaOptions } from '../host/replica.js';
 import type { Machine } from '../machine/machine.js';
 import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED } from '../machine/messages.js';
 import { TaskDraft } from '../machine/task-draft.js';
@@ -17,16 +16,14 @@ import { REPORTS, rangeOfReport, report } from './range-reports.js';
 import { checkShardKey, entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
 import { hasDataWithoutKey, ShardRunner } from './shard-runner.js';
 
-export interface ShardReplicaOptions {
-  readonly log: (line: string) => void;
-  readonly workers: Workers;
+export interface ShardReplicaOptions extends Omit<ReplicaOptions, 'runner'> {
   /** Whether the group serves a key. */
   readonly serves: (key: string) => boolean;
   /** The ranges that the group serves. */
   readonly held: () => readonly ShardKeyRange[];
 }
 
-const UNSHARDED_DATA = 'the data was written without shards: start the shards on new folders, and copy it by commands';
+const UNSHARDED_DATA = 'the data was written without shards: restore a backup of it into new folders';
 
 /** Tasks whose queue is updated in one turn of the event loop. */
 const TASKS_PER_TURN = 500;
@@ -48,10 +45,10 @@ export class ShardReplica {
   #host: AppHost | undefined;
 
   constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
-    const { log, workers, serves, held } = options;
+    const { log, guard, held } = options;
     this.#options = options;
-    this.#runner = new ShardRunner(log);
-    this.replica = new Replica(declared, { log, workers, serves, runner: this.#runner });
+    this.#runner = new ShardRunner(log, guard);
+    this.replica = new Replica(declared, { ...options, runner: this.#runner });
     this.#machine = this.replica.machine;
     this.#gate = new ImportGate(this.#machine);
     const { app } = this.replica;

@@ -28,7 +28,7 @@ export function checkShardable(app: DeclaredApp): void {
   const latest = versionOf(app);
   if (hasDatabase(app))
     throw new InvalidArgumentError(
-      `${app.name} cannot run on shards, because its state is SQLite: use start of lolraft`,
+      `${app.name} cannot run on shards, because its state is SQLite: start it without shardApp`,
     );
   if (classVersionOf(latest) !== undefined)
     throw new InvalidArgumentError(`${app.name} cannot run on shards, because it follows a class app`);
@@ -43,6 +43,11 @@ export function checkShardable(app: DeclaredApp): void {
   }
 }
 
+/** `lead` on shards, for JavaScript callers. */
+export function refuseLead(): never {
+  throw new InvalidArgumentError('an app with shards has many leaders, so it has no lead: use cron or an effect');
+}
+
 /** Whether a move would leave something behind. Only an app that has run without shards has such data. */
 export function hasDataWithoutKey({ meta, state, tasks }: Contents): boolean {
   if (meta.manifest === undefined) return false;
@@ -55,7 +60,7 @@ export function hasDataWithoutKey({ meta, state, tasks }: Contents): boolean {
   );
 }
 
-function otherFields({ fields, tables }: StoredState): string[] {
+export function otherFields({ fields, tables }: StoredState): string[] {
   return fields.names.filter((name) => !tables.has(name));
 }
 
@@ -167,7 +172,7 @@ function findTaskExcess({ tasks }: Contents, key: string, { changes }: CommandSc
   return size > MAX_TASK_BYTES ? tooManyTasks(key, size) : undefined;
 }
 
-function tooManyTasks(key: string, size: number): AppError {
+export function tooManyTasks(key: string, size: number): AppError {
   return new AppError(
     'KEY_TOO_LARGE',
     `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +
@@ -175,7 +180,7 @@ function tooManyTasks(key: string, size: number): AppError {
   );
 }
 
-function tooManyRows(key: string, size: number): AppError {
+export function tooManyRows(key: string, size: number): AppError {
   return new AppError(
     'KEY_TOO_LARGE',
     `the rows of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +

@@ -1,3 +1,4 @@
+import { decode, decodeMessage, encodeMessage, type KeyFunctions, type Request, shardKeyOfCall } from '@lolraft/app/internal';
 import {
   type Answer,
   type CommitOptions,
@@ -14,18 +15,36 @@ import type { Cluster } from './cluster.js';
 /** A real client whose calls also drive the test cluster. */
 export class ClusterClient extends RaftClient {
   readonly #cluster: Cluster;
+  readonly #keys: KeyFunctions | undefined;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, keys?: KeyFunctions) {
     const { network, addresses, clock } = cluster.nodes;
     super({ transport: network.client(), endpoints: addresses, clock });
     this.#cluster = cluster;
+    this.#keys = keys;
+  }
+
+  /** On shards: adds the key by which a client would route the request. */
+  #withKey(request: Uint8Array): Uint8Array {
+    if (this.#keys === undefined) return request;
+    const { header, input } = decodeMessage<Request>(request);
+    const { type, name } = header;
+    if (type === 'status' || type === 'failures') return request;
+    const key =
+      type === 'retry' || type === 'dismiss' ? this.#keyOfTask(name) : shardKeyOfCall(this.#keys, name, decode(input));
+    return encodeMessage({ ...header, key }, input);
+  }
+
+  #keyOfTask(id: string): string | undefined {
+    const tasks = this.#cluster.nodes.leader?.replica?.machine.tasks.byId.values() ?? [];
+    return [...tasks].find((task) => task.id === id)?.key;
   }
 
   /** If the command throws, the cause of the `AppError` is the original error, with the stack of the command. */
   override write(payload: Uint8Array, options: CommitOptions): Promise<Committed>;
   override write(payload: Uint8Array, options?: WriteOptions | NumberedOptions): Promise<Answer>;
   override async write(payload: Uint8Array, options?: object): Promise<Answer | Committed> {
-    const response = await this.#cluster.write<Answer | Committed>(() => super.write(payload, options));
+    const response = await this.#cluster.write<Answer | Committed>(() => super.write(this.#withKey(payload), options));
     try {
       if (response.value !== undefined) unwrapResponse(response.value);
     } catch (error) {
@@ -38,7 +57,7 @@ export class ClusterClient extends RaftClient {
   }
 
   override read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
-    return this.#cluster.read(() => super.read(payload, options));
+    return this.#cluster.read(() => super.read(this.#withKey(payload), options));
   }
 
   /** Makes each watch use `stream`. */
@@ -56,7 +75,7 @@ export class ClusterClient extends RaftClient {
     const { listeners } = this.#cluster;
     let wake = (): void => undefined;
     const onChange = (): void => wake();
-    const check = this.#cluster.watchCheck(query);
+    const check = this.#cluster.watchCheck(this.#withKey(query));
     check();
     listeners.add(check).add(onChange);
     const stopListening = onAbort(signal, onChange);

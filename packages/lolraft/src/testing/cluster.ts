@@ -23,6 +23,7 @@ const CHECK_INTERVAL = 500;
 /** Runs the calls of a test: waits for their background work, checks the nodes, moves the clock and deploys. */
 export class Cluster {
   readonly name: string;
+  readonly isSharded: boolean;
   readonly nodes: Nodes;
   /** The clock of the app. */
   readonly clock: ManualClock;
@@ -46,7 +47,8 @@ export class Cluster {
   #closing: Promise<void> | undefined;
   #closeReason: unknown;
 
-  constructor(code: Code, settings: ClusterSettings) {
+  constructor(code: Code, settings: ClusterSettings, isSharded: boolean) {
+    this.isSharded = isSharded;
     this.#settings = settings;
     this.clock = new ManualClock(this.#loop, settings.now);
     this.workers = new Workers(code as DeclaredApp);
@@ -190,7 +192,7 @@ export class Cluster {
       // A node that replays the entry must not fail a later call.
       if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
     };
-    return () => new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite });
+    return () => new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite, isSharded: this.isSharded });
   }
 
   /** Returns the error if the new code has not come into force. */

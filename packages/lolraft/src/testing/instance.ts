@@ -9,18 +9,23 @@ import {
   isMessage,
   Replica,
   type ReplicaOptions,
+  ShardReplica,
   TaskDraft,
   textOf,
 } from '@lolraft/app/internal';
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { hosted } from '../legacy/class-app/hosted.js';
 import type { App } from '../legacy/class-app/types.js';
+import { isShardedApp } from '../sharded-app/sharded-app.js';
 import { bytesOf, show } from './difference.js';
 import { AppTestError } from './errors.js';
 import { guard } from './guard.js';
 
 /** A declared app, or a function that creates a class app. */
 export type Code = DeclaredApp | (() => App);
+
+const ALL_KEYS = [{ from: '' }];
+const PIECE_BYTES = 16 * 1024;
 
 /** Describes the action of one log entry. */
 export interface Step {
@@ -33,12 +38,15 @@ export interface Step {
 }
 
 export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
+  /** Whether the app runs as one shard that has all keys. */
+  readonly isSharded?: boolean;
   /** Gets each use of a forbidden function, and the index of the entry that was being applied. */
   readonly report: (error: AppTestError, index?: number) => void;
 }
 
 /** @throws {InvalidArgumentError} */
 export function checkCode(subject: string, code: unknown): void {
+  if (isShardedApp(code)) throw new InvalidArgumentError(`${subject} needs an app without shards`);
   if (typeof code === 'function' ? /^class\b/.test(String(code)) : !isDeclaredApp(code))
     throw new InvalidArgumentError(`${subject} needs the result of defineApp, or a function such as () => new Bank()`);
 }
@@ -57,6 +65,7 @@ export class Instance {
   /** The last error thrown by a command. Callers get only its message. */
   thrown: unknown;
   readonly #report: InstanceOptions['report'];
+  readonly #shard: ShardReplica | undefined;
   #step: Step | undefined;
   /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
   #loggedFailure: { readonly index: number; readonly error: string } | undefined;
@@ -64,7 +73,7 @@ export class Instance {
   #trialError: { readonly error: unknown } | undefined;
 
   /** @throws {InvalidArgumentError} if the app cannot work. @throws {AppTestError} `NONDETERMINISTIC` */
-  constructor(code: Code, { report, ...options }: InstanceOptions) {
+  constructor(code: Code, { report, isSharded = false, ...options }: InstanceOptions) {
     this.#report = report;
     if (typeof code === 'function') {
       const app = guard('the constructor of the app', report, code);
@@ -74,9 +83,24 @@ export class Instance {
       Object.defineProperty(app, 'apply', { value, configurable: true });
     } else {
       if (!hasDatabase(code)) guard('state()', report, code.state);
-      this.replica = new Replica(code, { ...options, guard: (run) => this.#guard(run) });
+      const guarded: ReplicaOptions = { ...options, guard: (run) => this.#guard(run) };
+      if (isSharded) this.#shard = new ShardReplica(code, { ...guarded, serves: () => true, held: () => ALL_KEYS });
+      this.replica = this.#shard?.replica ?? new Replica(code, guarded);
       this.app = this.replica.app;
     }
+  }
+
+  /** On shards: replaces all rows and tasks with what a move would deliver. */
+  moveKeys(): void {
+    const shard = this.#shard;
+    // An import ends the pause of a migration, and would do so only in this copy.
+    if (shard === undefined || shard.replica.machine.meta.pausedFor !== undefined) return;
+    for (let from: string | undefined = ''; from !== undefined; ) {
+      const { bytes, next } = shard.exportKeys({ from }, PIECE_BYTES);
+      shard.importKeys({ from, to: next }, bytes);
+      from = next;
+    }
+    shard.servingChanged(ALL_KEYS);
   }
 
   /** Why this copy, as the leader, has not put its code in force. `since` is the index of the log before the deploy. */

@@ -82,7 +82,7 @@ export class Nodes {
   }
 
   /**
-   * Restarts one follower from a new snapshot, restarts the other from its log, and compares all nodes.
+   * Restarts one follower from a new snapshot and moves its keys, restarts the other from its log, and compares all.
    * @throws {AppTestError}
    */
   async verify(): Promise<void> {
@@ -90,6 +90,7 @@ export class Nodes {
     const [restored, replaying] = this.#followers() as [Node, Node];
     await this.run(restored.raft.takeSnapshot());
     await this.#restart(restored.member, 'restarted from a snapshot');
+    this.#nodes.get(restored.member.id)?.instance.moveKeys();
     const { appliedIndex, snapshotIndex } = replaying.raft.status();
     if (appliedIndex - snapshotIndex > MAX_REPLAY) await this.run(replaying.raft.takeSnapshot());
     await this.#restart(replaying.member, 'which has replayed its log');

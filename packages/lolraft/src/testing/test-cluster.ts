@@ -1,8 +1,9 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
-import { isDeclaredApp, queueOf } from '@lolraft/app/internal';
+import { isDeclaredApp, type KeyFunctions, queueOf, refuseLead } from '@lolraft/app/internal';
 import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
 import { AppClient } from '../legacy/class-app/client.js';
 import type { App } from '../legacy/class-app/types.js';
+import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
 import { checkCode, type Code } from './instance.js';
@@ -35,16 +36,23 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
  * @throws {InvalidArgumentError | AppTestError}
  */
 export function testCluster<A extends DeclaredApp>(app: A, options?: TestClusterOptions): Promise<TestCluster<A>>;
+/** The same for the result of `shardApp`. The rules of shards apply, and one node moves its keys after each write. */
+export function testCluster<A extends DeclaredApp>(
+  app: AppWithKeys<A>,
+  options?: Omit<TestClusterOptions, 'sqlite'>,
+): Promise<ShardedTestCluster<A>>;
 /** The same for a class with `state` and `apply`. `create` returns a new instance for each start of a node. */
 export function testCluster<A extends App>(create: () => A, options?: TestClusterOptions): Promise<ClassTestCluster<A>>;
 export async function testCluster(
-  code: Code,
+  app: Code | AppWithKeys,
   options: TestClusterOptions = {},
-): Promise<TestCluster<DeclaredApp> | ClassTestCluster<App>> {
+): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp> | ClassTestCluster<App>> {
+  const { app: code, keys } = isShardedApp(app) ? app : { app, keys: undefined };
+  if (keys !== undefined && options.sqlite !== undefined) throw noSqlite();
   checkCode('testCluster', code);
-  const cluster = new Cluster(code, settingsOf(options));
+  const cluster = new Cluster(code, settingsOf(options), keys !== undefined);
   await cluster.start();
-  return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster);
+  return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster, keys);
 }
 
 function settingsOf(options: TestClusterOptions): ClusterSettings {
@@ -64,10 +72,17 @@ function isDate(milliseconds: number): boolean {
   return new Date(milliseconds).getTime() === milliseconds;
 }
 
-async function deploy<B extends DeclaredApp>(cluster: Cluster, app: B): Promise<TestCluster<B>> {
+async function deploy<B extends DeclaredApp>(cluster: Cluster, code: B | AppWithKeys<B>): Promise<TestCluster<B>> {
+  if (isShardedApp(code) !== cluster.isSharded)
+    throw new InvalidArgumentError(
+      cluster.isSharded
+        ? 'this cluster has shards, so deploy needs the result of shardApp'
+        : 'a deploy cannot add shards: an app gets them by the restore of its backup',
+    );
+  const { app, keys } = isShardedApp(code) ? (code as AppWithKeys<B>) : { app: code, keys: undefined };
   if (!isDeclaredApp(app)) throw new InvalidArgumentError('deploy needs the result of defineApp');
   await cluster.deploy(app);
-  return new TestCluster(app, cluster);
+  return new TestCluster(app, cluster, keys);
 }
 
 /**
@@ -89,11 +104,14 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
     workers.cron(name, pattern, this.#cluster.tracked(`the cron job ${name}`, job), options);
   };
 
-  readonly lead: Background<A>['lead'] = (work) => this.#cluster.workers.lead(this.#cluster.inBackground(work));
+  readonly lead: Background<A>['lead'] = (work) => {
+ if (this.#cluster.isSharded) refuseLead();
+ this.#cluster.workers.lead(this.#cluster.inBackground(work));
+};
 
   /** @internal Use `testCluster`. */
-  constructor(app: A, cluster: Cluster) {
-    super(app, new ClusterClient(cluster), { cluster: cluster.name });
+  constructor(app: A, cluster: Cluster, keys?: KeyFunctions) {
+    super(app, new ClusterClient(cluster, keys), { cluster: cluster.name });
     this.#cluster = cluster;
     cluster.clients.add({ close: () => super.close() });
   }
@@ -128,6 +146,12 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
   override close(): Promise<void> {
     return this.#cluster.close();
   }
+}
+
+/** A sharded app on three nodes in memory. */
+export interface ShardedTestCluster<A extends DeclaredApp> extends Omit<TestCluster<A>, 'lead' | 'deploy' | 'client'> {
+  /** As `TestCluster.deploy`, for the result of `shardApp`. */
+  deploy<B extends DeclaredApp>(app: AppWithKeys<B>): Promise<ShardedTestCluster<B>>;
 }
 
 /** A class app on three nodes in memory. */

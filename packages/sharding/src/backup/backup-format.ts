@@ -93,6 +93,6 @@ function damaged(problem: string): CorruptionError {
   return new CorruptionError(`the backup is damaged: ${problem}. Restore another one`);
 }
 
-async function* inOrder(pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void> {
+export async function* inOrder(pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void> {
   yield* pieces;
 }

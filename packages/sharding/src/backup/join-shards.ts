@@ -1,4 +1,5 @@
 import {
+  copyBytes,
   encodeResource,
   InvalidArgumentError,
   openResource,
@@ -13,13 +14,18 @@ import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
 import { openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { BackupReader, type SavedShard } from './backup-format.js';
+import { BackupReader, inOrder, type SavedShard } from './backup-format.js';
 
 /** The group name that the factory gets for temporary apps that belong to no group. */
 const NO_GROUP = 'restore';
 const PIECE_BYTES = 256 * 1024;
 
-type NewApp = (group: string) => ShardableApp;
+interface NewApp {
+  (group: string): ShardableApp;
+  /** Checks and converts a state that may have been written without shards. */
+  readonly fromUnsharded?: (snapshot: StoredSnapshot) => Promise<SnapshotSource>;
+}
+
 type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 /**
@@ -32,8 +38,10 @@ export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource
     const { header, sessions, state, close } = await openResource(source());
     try {
       const reader = new BackupReader(state);
-      if (!(await reader.hasShards()))
-        return yield* encodeResource(header, sessions, await stateWithAllKeys(header.group, reader.bytes()));
+      if (!(await reader.hasShards())) {
+        const all = await stateWithAllKeys(header.group, reader.bytes());
+        return yield* encodeResource(header, sessions, await converted(all, header, newApp));
+      }
       const { position, snapshot } = await join(reader.shards(), header, newApp);
       try {
         yield* encodeResource({ ...header, ...position }, [], snapshot.read());
@@ -56,6 +64,18 @@ async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>)
     `restore: this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +
       'Restore a backup of all shards: "raftctl snapshot save" without --group saves one',
   );
+}
+
+async function converted(
+  state: AsyncIterable<Uint8Array>,
+  { index, term, time }: Position,
+  { fromUnsharded }: NewApp,
+): Promise<ReturnType<SnapshotSource['read']>> {
+  if (fromUnsharded === undefined) return state;
+  // An app may read its snapshot several times.
+  const pieces: Uint8Array[] = [];
+  for await (const piece of state) pieces.push(copyBytes(piece));
+  return (await fromUnsharded({ index, term, time, read: () => inOrder(pieces) })).read();
 }
 
 async function join(

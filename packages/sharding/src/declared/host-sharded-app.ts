@@ -1,12 +1,12 @@
 import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
-import { ShardReplica, Workers } from '@lolraft/app/internal';
-import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
+import { assignShardKeys, ShardReplica, Workers } from '@lolraft/app/internal';
+import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { checkSharded, type ShardedApp } from './sharded-app.js';
+import { checkSharded, type AppWithKeys } from './shard-keys.js';
 import { shardWatchService } from './watch-service.js';
 
 /**
@@ -21,11 +21,11 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
  * @throws {InvalidArgumentError}
  */
 export function hostShardedApp<A extends DeclaredApp>(
-  sharded: ShardedApp<A>,
+  sharded: AppWithKeys<A>,
   options: HostAppOptions = {},
 ): HostedShardedApp<A> {
   checkOptionNames('hostShardedApp', options, { log: true }, { only: true });
-  const { app } = checkSharded(sharded);
+  const { app, keys } = checkSharded(sharded);
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
@@ -42,6 +42,7 @@ export function hostShardedApp<A extends DeclaredApp>(
   };
   return Object.assign(appOf, {
     services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
+    fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
   });

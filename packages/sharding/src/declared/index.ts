@@ -1,7 +1,8 @@
 // Runs a declared app on shards. It is a subpath so that other users of this package do not load `@lolraft/app`.
 
 // Shards an app and runs it on a host.
-export { shardApp, type ShardedApp, type ShardKeys } from './sharded-app.js';
+export { shardApp, type ShardedApp } from './sharded-app.js';
+export type { ShardKeys } from './shard-keys.js';
 export { hostShardedApp, type HostedShardedApp } from './host-sharded-app.js';
 
 // The client.

@@ -2,13 +2,14 @@ import type { AppStatus, DeclaredApp, DeclaredClientOptions, Failure } from '@lo
 import {
   Caller,
   type Calls,
-  checkShardKey,
   decodeResult,
   decodeFailure,
   type EncodedFailure,
+  type KeyFunctions,
   MAX_FAILURES,
   type Positioned,
   type Route,
+  shardKeyOfCall,
   type Watches,
   WatchStreams,
 } from '@lolraft/app/internal';
@@ -23,7 +24,7 @@ import {
 } from '../client/shard-client.js';
 import { NOT_HERE } from '../group/not-here.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
-import { checkSharded, type ShardedApp } from './sharded-app.js';
+import { checkSharded, type AppWithKeys } from './shard-keys.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
 
@@ -46,7 +47,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   readonly #caller: Caller<string>;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
-  constructor(sharded: ShardedApp<A>, { cluster, ...options }: ShardedAppClientOptions) {
+  constructor(sharded: AppWithKeys<A>, { cluster, ...options }: ShardedAppClientOptions) {
     const { app, keys } = checkSharded(sharded);
     this.shards = new ShardClient(options);
     this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout: options.timeout });
@@ -127,19 +128,10 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   }
 }
 
-function routeOver(shards: ShardClient, keys: Readonly<Record<string, (input: never) => unknown>>): Route<string> {
+function routeOver(shards: ShardClient, keys: KeyFunctions): Route<string> {
   const streams = new WatchStreams();
   return {
-    keyOf: (name, input) => {
-      let key: unknown;
-      try {
-        key = keys[name]?.(input as never);
-      } catch (error) {
-        throw new AppError('INVALID_INPUT', `the input of ${name} has no shard key: ${String(error)}`);
-      }
-      checkShardKey(key, name);
-      return key;
-    },
+    keyOf: (name, input) => shardKeyOfCall(keys, name, input),
     write: (request, key, { timeout, signal }) =>
       shards.callAt(
         key,

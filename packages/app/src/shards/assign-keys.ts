@@ -1,0 +1,74 @@
+import { InvalidArgumentError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { versionOf } from '../define-app.js';
+import { errorMessage } from '../errors.js';
+import { Machine } from '../machine/machine.js';
+import { Runner } from '../machine/runner.js';
+import type { Task } from '../machine/tasks.js';
+import { decode } from '../state/codec.js';
+import { decodeKey } from '../state/keys.js';
+import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytesOf, taskBytes } from './pieces.js';
+import { entriesOf, isShardKey, type KeyFunctions, shardKeyOf, shardKeyOfCall, shardKeysIn } from './shard-keys.js';
+import { otherFields, tooManyRows, tooManyTasks } from './shard-runner.js';
+
+/** An error names at most this many obstacles. */
+const MAX_NAMED = 10;
+
+/**
+ * Turns the snapshot of an app that has run without shards into that of a shard with all keys. Each timer gets the key
+ * of its command.
+ * @throws {InvalidArgumentError} that names the data that cannot be sharded. @throws {AppError} `WRONG_CODE`
+ */
+export async function assignShardKeys(
+  app: DeclaredApp,
+  keys: KeyFunctions,
+  snapshot: StoredSnapshot,
+): Promise<SnapshotSource> {
+  // No function of the app runs here, so there is nothing to log.
+  const machine = new Machine(versionOf(app), new Runner(() => undefined));
+  await machine.install(snapshot);
+  const obstacles: string[] = [];
+  for (const [, task] of entriesOf(machine.tasks.byId, '')) {
+    const obstacle = task.kind === 'cron' ? undefined : assignKey(machine, keys, task);
+    if (obstacle !== undefined) obstacles.push(obstacle);
+  }
+  if (machine.rules !== undefined)
+    for (const obstacle of stateObstacles(machine)) if (obstacles.push(obstacle) > MAX_NAMED) break;
+  if (obstacles.length === 0) return machine.snapshot();
+  throw new InvalidArgumentError(
+    `the data of ${app.name} cannot be sharded. Correct this in the old cluster, and take a new backup:\n- ` +
+      obstacles.slice(0, MAX_NAMED).join('\n- ') +
+      (obstacles.length > MAX_NAMED ? '\n- and more' : ''),
+  );
+}
+
+/** Returns the reason if the task can get no key. */
+function assignKey({ tasks, rules, latest }: Machine, keys: KeyFunctions, task: Task): string | undefined {
+  const { id, kind, name, input, error } = task;
+  const what = `the ${kind} ${name} (${id})`;
+  if (kind === 'effect')
+    return error === undefined ? `${what} is pending: let it finish` : `${what} has failed: retry or dismiss it`;
+  // A migration may change the input, and the key functions know only that of the latest version.
+  if (rules !== latest) return `${what} is of an older version: deploy version ${latest.app.version} first`;
+  try {
+    tasks.put({ ...task, key: shardKeyOfCall(keys, name, decode(input)) });
+  } catch (cause) {
+    return `${what}: ${errorMessage(cause)}`;
+  }
+  tasks.delete('', id);
+  return undefined;
+}
+
+function* stateObstacles({ state, tasks }: Machine): Generator<string, void, undefined> {
+  for (const field of otherFields(state)) yield `state.${field} is not a Table`;
+  for (const [name, tree] of state.tables)
+    for (const row of tree.keys())
+      if (!isShardKey(shardKeyOf(decodeKey(row))))
+        yield `the row ${JSON.stringify(decodeKey(row))} of state.${name} has no shard key`;
+  for (const key of shardKeysIn([...state.tables.values(), tasks.byId], { from: '\0' })) {
+    const rowSize = rowBytesOf(state, key);
+    if (rowSize > MAX_ROW_BYTES) yield tooManyRows(key, rowSize).message;
+    const taskSize = entriesOf(tasks.byId, key).reduce((sum, [, task]) => sum + taskBytes(task), 0);
+    if (taskSize > MAX_TASK_BYTES) yield tooManyTasks(key, taskSize).message;
+  }
+}
