@@ -10,7 +10,8 @@ import {
   type RaftHost,
   type RestoreSource,
 } from '@lolraft/raft-core';
-import { DIRECTORY, directoryCodec, encodeShardQuery, ShardRuntime } from '@lolraft/sharding';
+import { ShardRuntime } from '@lolraft/sharding';
+import { FailureReporter, PROBE_QUERY, shardComposition, tlsOnly } from '@lolraft/sharding/internal';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
 import { OwnWrites } from '../api/http/own-writes.js';
@@ -23,17 +24,13 @@ import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
 import type { CoverageLookup } from '../service/watch/coverage.js';
 import { WatchService } from '../service/watch/watch-service.js';
-import { FailureReporter } from './failure-reporter.js';
-import { tlsOnly } from './tls-only.js';
 import { StateFolders } from '../service/state-folders.js';
 import { NodeMaintenance } from '../service/maintenance/node-maintenance.js';
 
-const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
 const USERS_ENABLED =
   "the store gets no shards while etcd's users are enabled: " +
   'restart the nodes without --shards, and run "etcdctl auth disable" first';
-const ANY_MAP = directoryCodec.query.encode({});
 
 export interface ShardedSettings
   extends Pick<Settings, 'initial' | 'members' | 'join' | 'dataDir' | 'storage' | 'snapshots'> {
@@ -175,7 +172,7 @@ export function composeSharded(
     members,
     app: newApp,
     endpoints,
-    ...(zone !== undefined && { zone }),
+    zone,
     quota: () => ({ limit: quotaBytes, used: neededBytes(quotaUse()), isFull: isFull(quotaUse()) }),
     replicas: async (host) => {
       if (replicas !== undefined) return replicas;
@@ -194,24 +191,16 @@ export function composeSharded(
     onTrouble: (what, error) => failures.add(what, error),
   });
   const quota = quotaReport(quotaUse);
+  const common = shardComposition(runtime, 'bytes');
   return {
-    metrics: () => [...(quota.metrics?.() ?? []), runtime.monitor().metrics],
-    placement: () => runtime.monitor().placement,
-    statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? 'bytes' : 'hidden' }),
-    notes: [
-      ...(quota.notes ?? []),
-      maintenance.note,
-      { name: 'shards', problem: () => runtime.problem },
-      { name: 'conversion', problem: () => runtime.conversionProblem },
-    ],
-    group: (id) => runtime.storedGroups(id),
+    ...common,
+    metrics: () => [...(quota.metrics?.() ?? []), ...common.metrics()],
+    notes: [...(quota.notes ?? []), maintenance.note, ...common.notes],
     checkStored: (stored) => folders.removeOthersThan(stored),
     failed: folders.damaged,
-    placedGroup: (id) => runtime.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
     clientMemory,
-    barrier: (group, options) => group.read(group.id === DIRECTORY ? ANY_MAP : PROBE_QUERY, options),
     services(host: RaftHost) {
       const watched = watches.mount(host);
       const start = (group: RaftGroup): void => {
@@ -238,7 +227,7 @@ export function composeSharded(
         maintenance.remove(group);
         folders.remove(group);
       });
-      return [...runtime.services, watched, ...service.mounted, maintenance.mount(host)];
+      return [...common.services(), watched, ...service.mounted, maintenance.mount(host)];
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));

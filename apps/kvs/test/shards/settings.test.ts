@@ -3,7 +3,6 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KVS } from '../../src/node-app.js';
 import { initialSplitKeys } from '../../src/shards/initial-split-keys.js';
-import { FailureReporter } from '../../src/shards/failure-reporter.js';
 import { put } from '../support/requests.js';
 import { storeAfter } from '../support/states.js';
 
@@ -34,21 +33,5 @@ describe('the initial split keys', () => {
     expect([...cuts].sort()).to.deep.equal(cuts);
     const many = storeAfter(Array.from({ length: 100 }, (_, i) => put(`user/${String(i).padStart(3, '0')}`)));
     expect(initialSplitKeys(many, 4)).to.deep.equal(['user/025', 'user/050', 'user/075']);
-  });
-});
-
-describe('background failures', () => {
-  it('are reported if they persist, at a limited rate', () => {
-    const warnings: string[] = [];
-    let now = 0;
-    const reporter = new FailureReporter(
-      (text) => void warnings.push(text),
-      () => now,
-    );
-    for (; now < 25_000; now += 500) {
-      reporter.add('lasts', new Error('no way'));
-      if (now % 12_000 === 0) reporter.add('comes again', new Error('once'));
-    }
-    expect(warnings).to.deep.equal(Array.from({ length: 2 }, () => 'lasts: no way; it is tried again'));
   });
 });

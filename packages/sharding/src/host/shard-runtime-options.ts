@@ -27,11 +27,11 @@ export interface ShardRuntimeOptions {
   /** Makes the app of each group that runs here. The host mounts its `services`, if it has any. */
   readonly app: ((group: string) => ShardableApp) & { readonly services?: readonly MountedService[] };
   /** The failure domain of this host, such as a rack. By default each host is its own. */
-  readonly zone?: string;
+  readonly zone?: string | undefined;
   /** Replicas per group. Default: 3. Read at bootstrap, once the first group runs here. */
-  readonly replicas?: number | ((host: RaftHost) => MaybePromise<number>);
+  readonly replicas?: number | ((host: RaftHost) => MaybePromise<number>) | undefined;
   /** The automation policy of a new service. Read at bootstrap; later, use `ShardAdmin.configure`. */
-  readonly policy?: Partial<ShardPolicy>;
+  readonly policy?: Partial<ShardPolicy> | undefined;
   /** The memory of this host for its shards. The host gets no replica that would fill more than 90% of it. */
   readonly quota?: () => HostQuota;
   /** @internal Why the state of the first group cannot be sharded now, and what to do. The status page shows it. */
@@ -57,5 +57,5 @@ export interface HostCallOptions {
   /** The transport over which hosts call each other, with its certificates. */
   readonly clients: ClientTransport;
   /** The token for calls between hosts. With access control, hosts need the role `admin`, by token or certificate. */
-  readonly credential?: string;
+  readonly credential?: string | undefined;
 }

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { tlsOnly } from '../../src/shards/tls-only.js';
+import { tlsOnly } from '../../src/host/tls-only.js';
 
 describe('the client of a host with TLS', () => {
   it('dials no address without TLS', async () => {

@@ -1,0 +1,4 @@
+// For other lol packages only. This API is not stable.
+export { FailureReporter } from './host/failure-reporter.js';
+export { PROBE_QUERY, shardComposition } from './host/shard-composition.js';
+export { tlsOnly } from './host/tls-only.js';
