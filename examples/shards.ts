@@ -1,10 +1,6 @@
-// A stock of goods on three hosts, whose keys are split over groups while it is used. `npm run example shards`
-import { defineApp, Table } from '@lolraft/app';
-import { openStorage } from '@lolraft/data-directory';
-import { ShardAdmin, ShardHost } from '@lolraft/sharding';
-import { hostShardedApp, shardApp, ShardedAppClient } from '@lolraft/sharding/declared';
-import { FsSnapshots } from '@lolraft/snapshot-fs';
-import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+// A stock of goods on three nodes, whose keys are split over groups while it is used. `npm run example shards`
+import { shardApp } from '@lolraft/sharding/declared';
+import { connect, defineApp, start, Table } from 'lolraft';
 
 const stock = defineApp({
   name: 'stock',
@@ -20,23 +16,10 @@ const stock = defineApp({
 // The shard key of each command and query. A call can use only the rows of its key.
 const sharded = shardApp(stock, { deliver: ({ item }) => item, count: (item) => item });
 
-const members = [7001, 7002, 7003].map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
-const endpoints = members.map(({ address }) => address);
-const hosts = await Promise.all(
-  members.map(async ({ id, address }) =>
-    ShardHost.start({
-      ...{ id, members, initial: 'new' as const, cluster: { name: 'stock', token: 'readme' } },
-      app: hostShardedApp(sharded),
-      transport: new WsTransport({ listen: address.replace('ws://', '') }),
-      storage: await openStorage(`data/stock-${id}`),
-      snapshots: new FsSnapshots(`data/stock-${id}/snapshots`),
-      clients: new WsClientTransport(),
-    }),
-  ),
-);
-
-const client = new ShardedAppClient(sharded, { transport: new WsClientTransport(), endpoints });
-const admin = new ShardAdmin({ transport: new WsClientTransport(), endpoints });
+const members = { n1: 'ws://127.0.0.1:7001', n2: 'ws://127.0.0.1:7002', n3: 'ws://127.0.0.1:7003' };
+const nodes = await Promise.all(Object.keys(members).map((id) => start({ id, members, app: sharded })));
+const client = connect(sharded, Object.values(members));
+const { admin } = client;
 
 const items = ['apples', 'figs', 'melons', 'pears'];
 const deliveries = items.map(async (item) => {
@@ -48,5 +31,5 @@ await Promise.all(deliveries);
 for (const { from, group } of (await admin.map()).shards) console.log(`keys from "${from}" are in group ${group}`);
 for (const item of items) console.log(`${await client.queries.count(item)} ${item}`);
 
-await Promise.all([client.close(), admin.close()]);
-await Promise.all(hosts.map((host) => host.close()));
+await client.close();
+await Promise.all(nodes.map((node) => node.close()));

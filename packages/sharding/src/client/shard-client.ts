@@ -25,6 +25,8 @@ import { MovedHosts } from './moved-hosts.js';
 export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryClientOptions, 'directory'> {
   /** Addresses of hosts of the service. Those of the groups come with the map. */
   readonly endpoints: readonly string[];
+  /** @internal A call without its own timeout has none if it begins while this returns true. */
+  readonly isStarting?: (() => boolean) | undefined;
 }
 
 export interface ShardCallOptions {
@@ -55,6 +57,8 @@ const BACKOFF = { min: 2, max: 100 };
 const STALE_AFTER = 30_000;
 /** Minimum milliseconds between background refreshes, which a stale map or an unreachable host triggers. */
 const BACKGROUND_INTERVAL = 1_000;
+/** Milliseconds; the longest that timers can wait. */
+const NO_TIMEOUT = 2 ** 31 - 1;
 
 /** The group is not where the map had it. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
@@ -81,14 +85,14 @@ export class ShardClient implements AsyncDisposable {
   readonly #groups: GroupClients;
   readonly #hosts: MovedHosts;
   readonly #clock: Clock;
-  readonly #timeout: number;
+  readonly #timeout: () => number;
   #readAt = -Infinity;
   #requestedAt = -Infinity;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor(input: ShardClientOptions) {
-    warnOfUnknownOptions('ShardClient', input, { ...GROUP_CLIENT_OPTIONS, endpoints: true, directory: true });
-    const { endpoints, directory, ...options } = forwarded(input);
+    warnOfUnknownOptions('ShardClient', input, { ...GROUP_CLIENT_OPTIONS, endpoints: true, directory: true, isStarting: true });
+    const { endpoints, directory, isStarting, ...options } = forwarded(input);
     const { timeout = 10_000, credential, clock = systemClock() } = options;
     const { transport } = withRelay(options);
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
@@ -97,7 +101,7 @@ export class ShardClient implements AsyncDisposable {
       this.#refreshInBackground(),
     );
     this.#clock = clock;
-    this.#timeout = timeout;
+    this.#timeout = () => (isStarting?.() === true ? NO_TIMEOUT : timeout);
   }
 
   /** The map of shards as of now. */
@@ -198,7 +202,7 @@ export class ShardClient implements AsyncDisposable {
     return this.#groups.call(group, map, run);
   }
 
-  #begin(keys: Keys, { timeout = this.#timeout, signal }: ShardCallOptions): PendingCall {
+  #begin(keys: Keys, { timeout = this.#timeout(), signal }: ShardCallOptions): PendingCall {
     return { keys: rangesOf(keys), deadline: this.#clock.now() + timeout, signal };
   }
 

@@ -1,4 +1,4 @@
-import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
+import type { AppStatus, Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { assignShardKeys, ShardReplica, Workers } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
@@ -6,6 +6,7 @@ import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
+import { combineStatus } from './app-status.js';
 import { checkSharded, type AppWithKeys } from './shard-keys.js';
 import { shardWatchService } from './watch-service.js';
 
@@ -14,7 +15,9 @@ import { shardWatchService } from './watch-service.js';
  * on every host. A cron job runs in one group only: the one with the first keys.
  */
 export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => ShardableApp) &
-  Pick<Background<A>, 'handle' | 'cron'>;
+  Pick<Background<A>, 'handle' | 'cron'> & {
+/** The status of the shards on this host, as far as it has applied their logs. */
+readonly localStatus: () => AppStatus };
 
 /**
  * Prepares a sharded app for a `ShardHost`. Call it once for each host.
@@ -40,7 +43,10 @@ export function hostShardedApp<A extends DeclaredApp>(
       },
     };
   };
+  const { name, version } = app;
+  const empty: AppStatus = { name, version, upgradeError: undefined, timers: 0, effects: 0, failures: 0 };
   return Object.assign(appOf, {
+    localStatus: () => [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
     services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     handle: workers.handle.bind(workers),

@@ -3,6 +3,7 @@
 // Shards an app and runs it on a host.
 export { shardApp, type ShardedApp } from './sharded-app.js';
 export type { ShardKeys } from './shard-keys.js';
+export type { ShardOptions } from './shard-options.js';
 export { hostShardedApp, type HostedShardedApp } from './host-sharded-app.js';
 
 // The client.

@@ -16,6 +16,7 @@ import {
 import type { CallerOptions } from '@lolraft/raft-client';
 import { AppError, unwrapResponse } from '@lolraft/raft-core';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { ShardAdmin } from '../admin/shard-admin.js';
 import {
   type ShardCallOptions,
   ShardClient,
@@ -24,6 +25,7 @@ import {
 } from '../client/shard-client.js';
 import { NOT_HERE } from '../group/not-here.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
+import { combineStatus } from './app-status.js';
 import { checkSharded, type AppWithKeys } from './shard-keys.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
@@ -44,12 +46,16 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   readonly watch: Watches<A['queries'], A['input']>;
   /** The underlying client, for the shard map. */
   readonly shards: ShardClient;
+  /** Splits, merges and moves shards. It closes with this client. */
+  readonly admin: ShardAdmin;
   readonly #caller: Caller<string>;
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor(sharded: AppWithKeys<A>, { cluster, ...options }: ShardedAppClientOptions) {
     const { app, keys } = checkSharded(sharded);
     this.shards = new ShardClient(options);
+    const { transport, endpoints, directory, timeout, credential, clock } = options;
+    this.admin = new ShardAdmin({ transport, endpoints, directory, timeout, credential, clock });
     this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout: options.timeout });
     this.commands = this.#caller.commands as this['commands'];
     this.queries = this.#caller.queries as this['queries'];
@@ -64,16 +70,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     warnOfUnknownOptions('ShardedAppClient.status', options, SHARD_READ_OPTIONS);
     const parts: AppStatus[] = [];
     for await (const part of this.#queryEachShard<AppStatus>('status', '', options)) parts.push(part);
-    const needed = parts.flatMap((part) => part.oldestVersionNeeded ?? []);
-    return parts.reduce((all, part) => ({
-      name: all.name,
-      version: Math.min(all.version, part.version),
-      ...(needed.length > 0 && { oldestVersionNeeded: Math.min(...needed) }),
-      upgradeError: all.upgradeError ?? part.upgradeError,
-      timers: all.timers + part.timers,
-      effects: all.effects + part.effects,
-      failures: all.failures + part.failures,
-    }));
+    return parts.reduce(combineStatus);
   }
 
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
@@ -100,9 +97,9 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   }
 
   /** Ends all calls, watches and connections. */
-  close(): Promise<void> {
+  async close(): Promise<void> {
     this.#caller.close();
-    return this.shards.close();
+    await Promise.all([this.shards.close(), this.admin.close()]);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

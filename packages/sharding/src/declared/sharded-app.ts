@@ -1,4 +1,6 @@
 import type { DeclaredApp } from '@lolraft/app';
+import { type NodeParts, nodeParts } from './node-parts.js';
+import type { ShardOptions } from './shard-options.js';
 import { type AppWithKeys, checkKeys, type ShardKeys } from './shard-keys.js';
 import { ShardedAppClient, type ShardedAppClientOptions } from './sharded-app-client.js';
 
@@ -9,6 +11,8 @@ import { ShardedAppClient, type ShardedAppClientOptions } from './sharded-app-cl
 export interface ShardedApp<A extends DeclaredApp> extends AppWithKeys<A> {
   /** @internal Use `connect`. */
   createClient(options: ShardedAppClientOptions): ShardedAppClient<A>;
+  /** @internal Use `start`. */
+  createNodeParts(options: ShardOptions | undefined, log: (line: string) => void): NodeParts<A>;
 }
 
 /**
@@ -21,6 +25,9 @@ export function shardApp<A extends DeclaredApp>(app: A, keys: NoInfer<ShardKeys<
     ...checkKeys(app, keys),
     createClient(options) {
       return new ShardedAppClient(this, options);
+    },
+    createNodeParts(options, log) {
+      return nodeParts(this, options ?? {}, log);
     },
   };
   return Object.freeze(sharded);

@@ -1,7 +1,6 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import type { ClientTransport } from '@lolraft/raft-core';
-import { ShardedAppClient } from '@lolraft/sharding/declared';
 import { prepareSqlite, quickProgram, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect } from 'lolraft';
 import { shardedTally, tally } from './app.js';
@@ -88,14 +87,6 @@ function forApp(commands: string): string {
     .replaceAll('KVS_', 'APP_');
 }
 
-/** There is no `raftctl init` then, and every first member gets the backup. */
-function withAutomaticBootstrap(commands: string): string {
-  const [restore = ''] = / "APP_RESTORE=.*"/.exec(commands) ?? [];
-  return commands
-    .replaceAll(/^raftctl init\b.*\n/gm, '')
-    .replaceAll(/"APP_MEMBERS=\$restored"$/gm, (members) => members + restore);
-}
-
 export const KINDS = {
   kvs: { hasShards: false, translate: (commands) => commands, open: openKvs },
   'kvs with shards': { hasShards: true, translate: (commands) => commands, open: openKvs },
@@ -111,8 +102,8 @@ export const KINDS = {
   },
   'app with shards': {
     hasShards: true,
-    translate: (commands) => withAutomaticBootstrap(forApp(commands)),
-    open: (connection) => tallyStore(new ShardedAppClient(shardedTally, connection)),
+    translate: forApp,
+    open: ({ transport, endpoints }) => tallyStore(connect(shardedTally, endpoints, { transport })),
   },
   'app in SQLite': {
     hasShards: false,

@@ -1,0 +1,130 @@
+import type { AppStatus, Background } from '@lolraft/app';
+import { refuseLead } from '@lolraft/app/internal';
+import type { Membership } from '@lolraft/node/internal';
+import { type ClientTransport, InvalidArgumentError, type Mounting, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import { appMetrics } from '../declared-app/metrics.js';
+import { type DeclaredNode, loaded } from '../declared-app/node.js';
+import { appNotes } from '../declared-app/notes.js';
+import { snapshotsOnClose } from '../node/last-snapshot.js';
+import { ownClientOptions } from '../node/node-client.js';
+import { checkStartOptions, logOf, type NodeOptions } from '../node/options.js';
+import { openBackup } from '../node/restore.js';
+import { type AppKind, startHost } from '../node/start-host.js';
+import { DIRECTORY } from '../node/stored-shards.js';
+import { type ConnectableApp, noSqlite } from './sharded-app.js';
+
+/** See `NodeParts` of `@lolraft/sharding`. */
+interface NodeParts {
+  readonly handle: unknown;
+  readonly cron: unknown;
+  readonly localStatus: () => AppStatus;
+  readonly convertBackup: (backup: RestoreSource) => RestoreSource;
+  readonly compose: (
+    options: Membership & {
+      readonly restore: RestoreSource | undefined;
+      readonly clients: ClientTransport;
+      readonly credential: string | undefined;
+      readonly usesTls: boolean;
+    },
+  ) => ReturnType<AppKind['compose']>;
+  readonly knowsMap: () => boolean;
+  readonly endpoints: () => readonly string[];
+}
+
+/** What `start` needs of the result of `shardApp`. */
+export interface StartableApp extends ConnectableApp<{ close(): Promise<void> }> {
+  createNodeParts(options: object | undefined, log: (line: string) => void): NodeParts;
+}
+
+/** `S` is the type of the result of `shardApp`. */
+export interface ShardedStartOptions<S extends StartableApp> extends Omit<NodeOptions, 'cluster' | 'services' | 'sqlite'> {
+  /** The result of `shardApp`. */
+  readonly app: S;
+  /** The name of the cluster: 1 to 63 letters, digits, `-` or `_`. By default the name of the app. */
+  readonly cluster?: string;
+  /** The zone of this node, and the replicas, shards and policy of a new service. */
+  readonly shards?: Parameters<S['createNodeParts']>[0];
+  /** Services of your own, which clients call with `RaftClient.call`. */
+  readonly services?: Mounting<RaftHost>;
+}
+
+/** A running node of a sharded app, and a `ShardedAppClient` of its service. `close` stops the node. */
+export type ShardedNode<S extends StartableApp> = ReturnType<S['createClient']> &
+  Pick<Background<S['app']>, 'handle' | 'cron'> &
+  Pick<DeclaredNode<S['app']>, 'id' | 'httpUrl' | 'health' | 'metrics'> & {
+    /** The underlying host, for its groups and events. */
+    readonly host: RaftHost;
+  };
+
+/** `start` for a sharded app. */
+export async function startShardedApp({ shards, services = [], ...rest }: ShardedStartOptions<StartableApp>): Promise<ShardedNode<StartableApp>> {
+  const { app } = rest;
+  const options = { ...rest, cluster: rest.cluster ?? app.app.name };
+  checkStartOptions(options);
+  checkForShards(options);
+  const parts = app.createNodeParts(shards, logOf(options));
+  const started = await startHost(kindOf(parts, services, options), options);
+  const { host, network, httpUrl, health, metrics, close } = started;
+  try {
+    for (const group of [...host.groups.values()]) {
+      await loaded(host, group);
+      // The service removes or renews a replica that has stopped for another reason.
+      if (group.failure?.code === 'APP_FAILED') throw group.failure;
+    }
+    const client = app.createClient({
+      ...ownClientOptions(host, network, options, parts.endpoints()),
+      cluster: options.cluster,
+      isStarting: () => options.timeout === undefined && !parts.knowsMap(),
+    });
+    started.onClose(client.close.bind(client));
+    const { handle, cron } = parts as Pick<ShardedNode<StartableApp>, 'handle' | 'cron'>;
+    // The class of the client is known only now, so no class can extend it.
+    return Object.assign(client, { id: host.id, host, httpUrl, health, metrics, close, handle, cron, lead: refuseLead });
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+function checkForShards({ sqlite, access, credential }: NodeOptions): void {
+  if (sqlite !== undefined) throw noSqlite();
+  if (access === undefined || credential !== undefined || access.anonymous === 'admin') return;
+  if (!access.certificates.some(({ role }) => role === 'admin'))
+    throw new InvalidArgumentError(
+      'nodes move keys, so with shards and access they need the role admin: set credential, or list their certificates',
+    );
+}
+
+function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
+  const { credential, tls } = options;
+  /** As it was saved: the runtime converts it itself. */
+  let restore: RestoreSource | undefined;
+  return {
+    group: DIRECTORY,
+    async openBackup(file) {
+      restore = await openBackup(file, () => undefined);
+      const converted = parts.convertBackup(restore);
+      // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
+      for await (const _ of converted());
+      return converted;
+    },
+    compose(membership, _, { clientTransport: clients }) {
+      const common = parts.compose({ ...membership, restore, clients, credential, usesTls: tls !== undefined });
+      return {
+        ...common,
+        notes: [...(common.notes ?? []), ...appNotes(parts.localStatus)],
+        metrics: () => [...(common.metrics?.() ?? []), appMetrics(parts.localStatus)],
+        services: (host) => [...(common.services?.(host) ?? []), ...(typeof services === 'function' ? services(host) : services)],
+        async attach(host) {
+          const takeSnapshots = snapshotsOnClose(host, options, (group) => group.id !== DIRECTORY && group.status().appliedIndex > 0);
+          const detach = await common.attach(host);
+          return async () => {
+            await detach();
+            await takeSnapshots();
+          };
+        },
+      };
+    },
+    close: async () => undefined,
+  };
+}

@@ -1,0 +1,156 @@
+import { rejects } from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { requestInit } from '@lolraft/raft-core/internal';
+import { Authority } from '@lolraft/raft-testkit/certificates';
+import { saveBackup } from '@lolraft/sharding';
+import { LocalCluster, until } from '@lolraft/tool-process-kit';
+import { createToken } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { connect } from '../../src/client.js';
+import { type DeclaredNode, RaftClient, type ShardedNode, type ShardedStartOptions, start, WsClientTransport } from '../../src/index.js';
+import { freeMembers } from '../support/cluster.js';
+import { bank, sharded, version2 } from './support/bank.js';
+
+type Node = ShardedNode<typeof sharded>;
+
+describe('start of a sharded app', function () {
+  this.timeout(120_000);
+  const nodes = new LocalCluster();
+  const { signal } = new AbortController();
+  beforeEach(async () => void (nodes.members = await freeMembers(['n1'])));
+  afterEach(() => nodes[Symbol.asyncDispose]());
+
+  const run = async (id: string, options: Partial<ShardedStartOptions<typeof sharded>> = {}): Promise<Node> =>
+    nodes.adopt(await start({ ...nodes.options(id), app: sharded, ...options }));
+  const runPlain = async () => nodes.adopt(await start({ ...nodes.options('n1'), app: bank }));
+  const ready = (node: Node) => until(() => node.health().ready, () => node.health().problems.join());
+  const through = async ({ id, host }: Node, added: string) => ({ [id]: host.address, ...(await freeMembers([added])) });
+
+  async function saveAndClose(node: Node | DeclaredNode<typeof bank>): Promise<{ restore: string; folder: string }> {
+    if ('raft' in node) await node.raft.takeSnapshot();
+    const parts = 'raft' in node ? node.raft.readSnapshot(signal) : saveBackup(node.shards, { signal, timeout: 60_000, onProgress: () => undefined });
+    const pieces: Uint8Array[] = [];
+    for await (const { bytes } of parts) pieces.push(Buffer.from(bytes));
+    writeFileSync(nodes.path('backup'), Buffer.concat(pieces));
+    await node.close();
+    return { restore: nodes.path('backup'), folder: nodes.path('restored') };
+  }
+
+  it('runs handlers, and serves clients, health, metrics and the status page', async () => {
+    const members = { n1: 'ws://127.0.0.1:0' };
+    const node = await run('n1', { members, storage: 'memory', http: 0, statusPage: true, shards: { replicas: 1, zone: 'east', splitAt: ['middle'] } });
+    const { address } = node.host;
+    node.handle('credit', ({ to }) => node.commands.deposit(to));
+    await using client = connect(sharded, address, { cluster: 'bank' });
+    await client.commands.send({ from: 'ann', to: 'zoe' });
+    for await (const balance of client.watch.balance('zoe')) if (balance > 0) break;
+    await Promise.all(['ann', 'zoe'].map((owner) => node.commands.depositLater(owner)));
+    const shows = (route: string, ...texts: string[]) =>
+      until(async () => {
+        const response = await fetch(`${node.httpUrl}${route}`);
+        const body = await response.text();
+        return response.ok && texts.every((text) => body.includes(text));
+      }, route);
+    await shows('/readyz');
+    await shows('/metrics', 'lol_shards_ranges 2', 'lol_app_timers 2');
+    await shows('/status', 'east', 'middle');
+    await using raw = new RaftClient({ transport: new WsClientTransport(), endpoints: [address] });
+    expect(await raw.call('lol.metrics.v1.Metrics', 'Read', new Uint8Array())).to.have.length.above(0);
+    await using other = connect(sharded, address, { cluster: 'other' });
+    await rejects(other.queries.balance('ann'), { code: 'IDENTITY_MISMATCH' });
+    await node[Symbol.asyncDispose]();
+    await rejects(node.commands.deposit('ann'), { code: 'CLOSED' });
+    expect(nodes.lines).to.deep.equal([]);
+  });
+
+  for (const options of [{ bootstrap: 'manual' }, { join: true }] as const)
+    it(`joins through a node without groups, and restarts alone, with ${JSON.stringify(options)}`, async () => {
+      const starting = run('n1', { ...options, join: false, shards: { replicas: 1, policy: { automatic: false } } });
+      if ('bootstrap' in options) {
+        await nodes.logged('raftctl init');
+        expect(nodes.nodes.size).to.equal(0);
+        const connection = await new WsClientTransport().connect(nodes.members['n1']!, {});
+        await requestInit(connection, {}).finally(() => connection.close());
+      }
+      const first = await starting;
+      await first.commands.deposit('ann');
+      const second = await run('n2', { ...options, members: await through(first, 'n2') });
+      await ready(second);
+      expect(second.host.groups.size).to.equal(0);
+      const members = await through(second, 'n3');
+      const third = await run('n3', { ...options, members });
+      await ready(third);
+      await Promise.all([second.close(), third.close()]);
+      expect(await (await run('n3', { ...options, members })).queries.balance('ann')).to.equal(1);
+    });
+
+  it('moves keys with TLS and an access policy', async () => {
+    const authority = new Authority('test');
+    const address = nodes.members['n1']!.replace('ws:', 'wss:');
+    const { token, record } = createToken('nodes', 'admin', Date.now() + 3_600_000);
+    const options = {
+      members: { n1: address },
+      tls: { ca: authority.cert, ...authority.issue('n1') },
+      access: { tokens: [record], certificates: [], anonymous: 'read' as const },
+    };
+    await rejects(run('n1', options), /need the role admin/);
+    const node = await run('n1', { ...options, credential: token });
+    await node.commands.deposit('zoe');
+    await node.admin.split('m');
+    await using client = connect(sharded, address, { tls: { ca: authority.cert } });
+    expect(await client.queries.balance('zoe')).to.equal(1);
+    await rejects(client.commands.deposit('zoe'), /role write/);
+  });
+
+  it('restores the backup of an app without shards, and then one of its shards', async () => {
+    const plain = await runPlain();
+    await plain.commands.deposit('zoe');
+    const timer = await plain.commands.depositLater('zoe');
+    const unsharded = await saveAndClose(plain);
+    await rejects(run('n1'), /has the data of an app without shards/);
+    const grown = await run('n1', unsharded);
+    await grown.commands.deposit('zoe');
+    await grown.admin.split('m');
+    const options = { ...(await saveAndClose(grown)), folder: nodes.path('again') };
+    expect(await (await run('n1', options)).commands.cancel({ owner: 'zoe', timer })).to.equal(true);
+    await nodes.stop('n1');
+    expect(await (await run('n1', options)).queries.balance('zoe')).to.equal(2);
+    expect(nodes.output).to.include('is not read');
+  });
+
+  it('names the data of a backup that cannot be sharded, and leaves the folder usable', async () => {
+    const plain = await runPlain();
+    const effect = await plain.commands.send({ from: 'ann', to: 'bob' });
+    await plain.commands.depositLater('');
+    await plain.commands.note({ owner: 7, id: 'a', size: 1 });
+    for (const id of ['a', 'b']) await plain.commands.note({ owner: 'ann', id, size: 600_000 });
+    const options = await saveAndClose(plain);
+    expect(await run('n1', options).catch(String))
+      .to.include(`the effect credit (${effect}) is pending`)
+      .and.include('the shard key of deposit must be')
+      .and.include('the row [7,"a"] of state.notes has no shard key')
+      .and.include('the rows of the shard key "ann" would take');
+    await rejects(run('n1', { ...options, app: version2((row) => row) }), /deploy version 2 first/);
+    await (await run('n1', { folder: options.folder })).commands.deposit('ann');
+  });
+
+  it('refuses its folder to older code, to a restore, and to the app without shards', async () => {
+    const node = await run('n1', { app: version2((row) => row) });
+    await node.commands.deposit('ann');
+    // @ts-expect-error: there are many leaders.
+    expect(() => node.lead(() => undefined)).to.throw('has no lead');
+    await node.close();
+    await rejects(run('n1'), /version 2/);
+    await rejects(run('n1', { restore: 'backup' }), /restore needs a new folder/);
+    await rejects(runPlain(), /has shards/);
+  });
+
+  it('refuses options that cannot work', async () => {
+    // @ts-expect-error: SQLite has no shards.
+    await rejects(run('n1', { sqlite: 'node:sqlite' }), /no option sqlite/);
+    // @ts-expect-error: the app has no keys.
+    await rejects(start({ ...nodes.options('n1'), app: bank, shards: {} }), /result of shardApp/);
+    for (const shards of [4, { count: 4 }, { replicas: 0 }, { zone: '' }, { splitAt: ['b', 'a'] }, { policy: { a: 1 } }])
+      await rejects(run('n1', { shards: shards as object }), { code: 'INVALID_ARGUMENT' });
+  });
+});

@@ -1,0 +1,68 @@
+import type { AppStatus, Background, DeclaredApp } from '@lolraft/app';
+import type { ClientTransport, RaftHost, RestoreSource } from '@lolraft/raft-core';
+import { joinShards } from '../backup/join-shards.js';
+import { FailureReporter } from '../host/failure-reporter.js';
+import { type ShardComposition, shardComposition } from '../host/shard-composition.js';
+import { ShardRuntime } from '../host/shard-runtime.js';
+import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
+import { tlsOnly } from '../host/tls-only.js';
+import { hostShardedApp } from './host-sharded-app.js';
+import type { AppWithKeys } from './shard-keys.js';
+import { checkShardOptions, type ShardOptions } from './shard-options.js';
+
+interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members' | 'restore'> {
+  readonly clients: ClientTransport;
+  readonly credential: string | undefined;
+  readonly usesTls: boolean;
+}
+
+/** What `start` of lolraft needs to run one node of a sharded app. */
+export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'handle' | 'cron'> {
+  readonly localStatus: () => AppStatus;
+  /** Turns a backup into the snapshot of the first group. */
+  readonly convertBackup: (backup: RestoreSource) => RestoreSource;
+  readonly compose: (options: ComposeOptions) => ShardComposition & {
+    readonly attach: (host: RaftHost) => Promise<() => Promise<void>>;
+  };
+  /** Whether the node has read the map of shards since its start. */
+  readonly knowsMap: () => boolean;
+  /** The addresses of the hosts that the node knew at its start. */
+  readonly endpoints: () => readonly string[];
+}
+
+/** @throws {InvalidArgumentError} */
+export function nodeParts<A extends DeclaredApp>(
+  sharded: AppWithKeys<A>,
+  options: ShardOptions,
+  log: (line: string) => void,
+): NodeParts<A> {
+  checkShardOptions(options);
+  const { replicas, zone, policy } = options;
+  const splitAt = [...(options.splitAt ?? [])];
+  const app = hostShardedApp(sharded, { log });
+  const failures = new FailureReporter(log);
+  let composed: ShardRuntime | undefined;
+  return {
+    handle: app.handle,
+    cron: app.cron,
+    localStatus: app.localStatus,
+    convertBackup: (backup) => joinShards(backup, app),
+    knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
+    endpoints: () => composed?.endpoints ?? [],
+    compose({ initial, members, restore, clients, credential, usesTls }) {
+      const runtime = new ShardRuntime({
+        initial, members, restore, app, replicas, zone, policy, log,
+        cuts: () => splitAt,
+        onTrouble: (what, error) => failures.add(what, error),
+      });
+      composed = runtime;
+      return {
+        ...shardComposition(runtime, 'text'),
+        async attach(host) {
+          await runtime.begin(host, { clients: usesTls ? tlsOnly(clients) : clients, credential });
+          return () => runtime.close();
+        },
+      };
+    },
+  };
+}
