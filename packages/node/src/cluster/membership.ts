@@ -3,6 +3,7 @@ import {
   AbortedError,
   type ClusterOption,
   DEFAULT_GROUP,
+  type Initialized,
   type InitOptions,
   type MemberOption,
   type RaftHost,
@@ -62,9 +63,18 @@ export async function waitForCluster(
   const { id, group, signal } = options;
   const { name, members, clusterId } = rule;
   const logged = new Set<string>();
+  const joined = new AbortController();
+  let existing: Initialized | undefined;
   const clients = checkedTransport(options.clients, options.credential, async (connection, call, address) => {
+    if (rule.refusalOf === undefined) return undefined;
     try {
-      const refusal = rule.refusalOf?.(await fetchPeer(connection, address, group, call));
+      const peer = await fetchPeer(connection, address, group, call);
+      const refusal = rule.refusalOf(peer);
+      // `waitForInit` finds only nodes that run the group. With a backup, only those show whether a join is safe.
+      if (refusal === undefined && !peer.runsGroup && peer.hasBootstrapped && options.restore === undefined) {
+        existing = { cluster: { id: peer.clusterId }, initial: 'existing', members };
+        joined.abort();
+      }
       const line = `${address} ${refusal}`;
       if (refusal !== undefined && !logged.has(line)) log.error({}, line);
       logged.add(line);
@@ -87,6 +97,10 @@ export async function waitForCluster(
     clients,
     onConflict: ({ code, message }) => log.error({ code }, withAdvice(message)),
     onWaiting: () => notice(log, {}, waiting),
+    signal: AbortSignal.any([signal, joined.signal]),
+  }).catch((error: unknown) => {
+    if (existing === undefined || !(error instanceof AbortedError)) throw error;
+    return existing;
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
   return { ...found, cluster: { ...found.cluster, name } };

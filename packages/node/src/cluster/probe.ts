@@ -13,7 +13,8 @@ const IDENTITY: TextMethod = { service: 'lol.node.v1.Node', method: 'Identity' }
 interface Identity {
   readonly id: string;
   readonly clusterId: string;
-  /** False if the node only intends to bootstrap that cluster, or does not run the group. */
+  readonly runsGroup: boolean;
+  /** False if the node only intends to bootstrap or join that cluster. */
   readonly hasBootstrapped: boolean;
 }
 
@@ -23,8 +24,8 @@ export interface Peer extends Identity {
   readonly clusterName: string | undefined;
 }
 
-function textService({ service, method }: TextMethod, text: string): MountedService {
-  const handle = async (): Promise<Uint8Array> => new TextEncoder().encode(text);
+function textService({ service, method }: TextMethod, text: () => string): MountedService {
+  const handle = async (): Promise<Uint8Array> => new TextEncoder().encode(text());
   return { name: service, methods: { [method]: { kind: 'unary', role: 'read', handle } } };
 }
 
@@ -41,12 +42,13 @@ async function fetchText(node: ClientConnection, method: TextMethod, call: CallO
 }
 
 export function clusterNameService(name: string): MountedService {
-  return textService(NAME, name);
+  return textService(NAME, () => name);
 }
 
 /** For a node with placed groups. A status request needs a group, and such a node may run none. */
-export function identityService({ id, clusterId }: RaftHost): MountedService {
-  return textService(IDENTITY, `${id} ${clusterId}`);
+export function identityService(host: RaftHost): MountedService {
+  // A host writes its note only after a leader of the directory has responded.
+  return textService(IDENTITY, () => `${host.id} ${host.clusterId} ${host.note === undefined ? 'new' : 'joined'}`);
 }
 
 /** Undefined if the node was not started by `start`, or runs a build without the service. @throws {RaftError} */
@@ -60,12 +62,12 @@ export async function fetchIdentity(node: ClientConnection, group: string, call:
     const response = await node.call({ type: 'status', group: groupId(group) }, call);
     if (response.type !== 'status') throw new ProtocolError('a node did not return its status');
     const { id, clusterId, leader, lastIndex, snapshotIndex } = response.status;
-    return { id, clusterId, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
+    return { id, clusterId, runsGroup: true, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
   } catch (error) {
     if (!(error instanceof RaftError) || !['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code)) throw error;
-    const [id, clusterId] = (await fetchText(node, IDENTITY, call))?.split(' ') ?? [];
+    const [id, clusterId, state] = (await fetchText(node, IDENTITY, call))?.split(' ') ?? [];
     if (id === undefined || clusterId === undefined) throw error;
-    return { id, clusterId, hasBootstrapped: false };
+    return { id, clusterId, runsGroup: false, hasBootstrapped: state === 'joined' };
   }
 }
 
