@@ -28,7 +28,8 @@ export function connect(
   options: ConnectOptions = {},
 ): unknown {
   const { cluster, timeout } = options;
-  if (isDeclaredApp(app)) return new DeclaredClient(app, openClient(second as Addresses, options), { cluster, timeout });
+  if (isDeclaredApp(app))
+    return new DeclaredClient(app, openClient(second as Addresses, options), { cluster, timeout });
   if (isShardedApp(app)) return app.createClient({ ...clientOptions(second as Addresses, options), cluster });
   return connectClassApp(app, (second as ConnectOptions | undefined) ?? {});
 }

@@ -1,9 +1,12 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { isDeclaredApp } from '@lolraft/app/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
-import { checkStartOptions } from './node/options.js';
+import { checkStartOptions, type NodeOptions } from './node/options.js';
+import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
+import { isShardedApp } from './sharded-app/sharded-app.js';
 
 /**
  * Starts a node of a replicated app. By default it talks over WebSockets, and keeps its log and its snapshots in a
@@ -11,14 +14,18 @@ import { checkStartOptions } from './node/options.js';
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
 export function start<A extends DeclaredApp>(options: DeclaredStartOptions<A>): Promise<DeclaredNode<A>>;
+/** The same for the result of `shardApp`. */
+export function start<S extends StartableApp>(options: ShardedStartOptions<S>): Promise<ShardedNode<S>>;
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>>;
 export async function start(
-  options: DeclaredStartOptions<DeclaredApp> | StartOptions<App>,
-): Promise<DeclaredNode<DeclaredApp> | AppNode<App>> {
-  const app = (options as Partial<typeof options> | undefined)?.app;
+  options: DeclaredStartOptions<DeclaredApp> | ShardedStartOptions<StartableApp> | StartOptions<App>,
+): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+  const { app, shards }: { readonly app?: unknown; readonly shards?: unknown } = { ...options };
+  if (isShardedApp(app)) return await startShardedApp(options as ShardedStartOptions<StartableApp>);
+  if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app)) {
-    const declared = { ...options, app, cluster: options.cluster ?? app.name };
+    const declared = { ...(options as NodeOptions), app, cluster: options.cluster ?? app.name };
     checkStartOptions(declared);
     return await startDeclaredApp(declared);
   }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
-import { DEFAULT_GROUP, type RaftNode } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
 import { idOf } from '../node/network.js';
 import { logOf, type NodeOptions } from '../node/options.js';
@@ -90,7 +90,9 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     notes: appNotes(() => app.localStatus()),
   });
   try {
-    await loaded(node.raft);
+    const group = node.host.group(DEFAULT_GROUP);
+    await loaded(node.host, group);
+    if (group.failure !== undefined) throw group.failure;
   } catch (error) {
     await node.close();
     throw error;
@@ -102,14 +104,12 @@ export async function startDeclaredApp<A extends DeclaredApp>(
 const LOAD_POLL_INTERVAL = 5;
 
 /**
- * Resolves once the node has applied what it had stored as committed, or needs a snapshot of a peer.
- * @throws {RaftError} if the node has stopped, such as for code that is too old for its data.
+ * Resolves once the group has applied what it had stored as committed, needs a snapshot of a peer, or has stopped, such
+ * as for code that is too old for its data.
  */
-async function loaded(raft: RaftNode<Uint8Array, Uint8Array>): Promise<void> {
-  const group = raft.host.group(DEFAULT_GROUP);
+export async function loaded(host: RaftHost, group: RaftGroup): Promise<void> {
   const { commitIndex } = group.status();
-  for (;;) {
-    if (group.failure !== undefined) throw group.failure;
+  while (group.failure === undefined && host.groups.get(group.id) === group) {
     const { appliedIndex, snapshot, divergence } = group.status();
     if (divergence !== undefined) return;
     if (snapshot.activity === 'unreadable' || (snapshot.activity !== 'installing' && appliedIndex >= commitIndex))

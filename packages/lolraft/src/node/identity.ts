@@ -1,6 +1,7 @@
 import { type ClusterRule, type Membership, type Peer, probePeers } from '@lolraft/node/internal';
 import {
   clusterIdOf,
+  DEFAULT_GROUP,
   IdentityMismatchError,
   InvalidArgumentError,
   type MemberOption,
@@ -10,6 +11,7 @@ import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
 import { checkFolderName } from './folder-name.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
+import { DIRECTORY, hasJoinedShards, hasShards } from './stored-shards.js';
 import type { Stores } from './stores.js';
 
 /** Whether no leader has written to this storage. It may hold a restored backup, which binds no member to a store. */
@@ -56,11 +58,13 @@ export class ClusterIdentity implements ClusterRule {
   async resolve(stored: StoredState): Promise<Membership | undefined> {
     const { join = false, bootstrap, restore, clusterId } = this.#options;
     const { identity, groups } = stored;
-    if (groups.length > 0) await checkFolderName(this.#stores, this.name);
+    const isUsed = groups.length > 0 || hasJoinedShards(stored);
+    if (isUsed) await checkFolderName(this.#stores, this.name);
     if (identity !== undefined && identity.node !== this.#network.id)
       throw new IdentityMismatchError(
         `${this.#stores.name} belongs to node ${identity.node}, not to ${this.#network.id}: change id or folder`,
       );
+    this.#checkShards(stored);
     if (clusterId !== undefined) {
       if (identity === undefined || identity.cluster === clusterId) return this.#existing(clusterId);
       throw new IdentityMismatchError(
@@ -69,11 +73,10 @@ export class ClusterIdentity implements ClusterRule {
       );
     }
     if (restore !== undefined && !join) {
-      if (groups.length > 0) this.#checkRestoredBefore(restore, stored);
+      if (isUsed) this.#checkRestoredBefore(restore, stored);
       else if (bootstrap !== 'manual') return this.#asConfigured();
     }
-    if (bootstrap === 'manual')
-      return identity === undefined || groups.length === 0 ? undefined : this.#existing(identity.cluster);
+    if (bootstrap === 'manual') return identity === undefined || !isUsed ? undefined : this.#existing(identity.cluster);
     return identity === undefined ? await this.#forNewStorage() : await this.#forUsedStorage(identity.cluster, stored);
   }
 
@@ -89,7 +92,23 @@ export class ClusterIdentity implements ClusterRule {
     return this.#initialMembersOf(id) !== undefined;
   }
 
+  #checkShards(stored: StoredState): void {
+    const { name } = this.#stores;
+    if (this.#group !== DIRECTORY && hasShards(stored))
+      throw new InvalidArgumentError(`${name} has shards, so app must be the result of shardApp`);
+    if (this.#group === DIRECTORY && !hasShards(stored) && !isEmpty(stored))
+      throw new InvalidArgumentError(
+        `${name} has the data of an app without shards. Save a backup of that cluster, and restore it into new folders`,
+      );
+  }
+
   #checkRestoredBefore(file: string, stored: StoredState): void {
+    const hasJoined = hasJoinedShards(stored) || (hasShards(stored) && !isEmpty(stored));
+    // Of all shards, only the first shows a restore, and it may be on other nodes.
+    if (hasJoined && !stored.groups.some(({ group, lastIndex }) => group === DEFAULT_GROUP && lastIndex > 0)) {
+      logOf(this.#options)(`${file} is not read: ${this.#stores.name} is in use. Remove the option restore`);
+      return;
+    }
     // After `raftctl init`, a follower has no members until the leader has sent it the state.
     const waitsForState =
       this.#options.bootstrap === 'manual' &&
@@ -119,7 +138,7 @@ export class ClusterIdentity implements ClusterRule {
       if (!join && isEmpty(stored)) this.#refuseConflict(await this.#probePeers());
       return this.#asConfigured();
     }
-    if (wasRestored(stored)) return this.#existing(id);
+    if (wasRestored(stored) || hasJoinedShards(stored)) return this.#existing(id);
     if (this.#initialMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
     if (join && (await this.#probePeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);

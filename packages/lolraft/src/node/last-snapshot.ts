@@ -6,14 +6,20 @@ import { logOf, type NodeOptions } from './options.js';
 const SNAPSHOT_TIMEOUT = 10_000;
 
 /** Returns the function that takes the snapshots of a graceful shutdown. If they fail, the logs still have all data. */
-export function snapshotsOnClose(host: RaftHost, options: NodeOptions, isWanted: (group: RaftGroup) => boolean): () => Promise<void> {
+export function snapshotsOnClose(
+  host: RaftHost,
+  options: NodeOptions,
+  isWanted: (group: RaftGroup) => boolean,
+): () => Promise<void> {
   // A snapshot would make a divergence permanent. Without one, a replay with the correct code may repair it.
   const diverged = new Set(host.status().flatMap(({ group, divergence }) => (divergence === undefined ? [] : [group])));
   host.events.on('diverged', ({ group }) => diverged.add(group));
   host.events.on('repaired', ({ group }) => diverged.delete(group));
   return async () => {
     if (options.storage === 'memory') return;
-    const groups = [...host.groups.values()].filter((group) => group.failure === undefined && !diverged.has(group.id) && isWanted(group));
+    const groups = [...host.groups.values()].filter(
+      (group) => group.failure === undefined && !diverged.has(group.id) && isWanted(group),
+    );
     let timer: NodeJS.Timeout | undefined;
     try {
       await new Promise((resolve, reject) => {

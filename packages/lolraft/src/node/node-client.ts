@@ -7,6 +7,10 @@ import {
   type ServiceCallOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
+import type { RaftHost } from '@lolraft/raft-core';
+import { onlyClusterWithId } from '../cluster-check.js';
+import { hasPortZero, type Network, ownClientTransport } from './network.js';
+import type { NodeOptions } from './options.js';
 
 /** Milliseconds; the longest that timers can wait. */
 const NO_TIMEOUT = 2 ** 31 - 1;
@@ -47,4 +51,21 @@ export class NodeClient extends RaftClient {
   #withTimeout<O extends CallerOptions>(options: O | undefined): O | CallerOptions | undefined {
     return this.#isStarting && options?.timeout === undefined ? { ...options, timeout: NO_TIMEOUT } : options;
   }
+}
+
+/** How a node calls its own cluster. */
+export function ownClientOptions(
+  { address, clusterId }: RaftHost,
+  network: Network,
+  options: NodeOptions,
+  others: readonly string[] = network.members.map((member) => member.address),
+): RaftClientOptions {
+  const { timeout, attemptTimeout, credential } = options;
+  return {
+    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
+    endpoints: [address, ...others.filter((each) => !hasPortZero(each))],
+    ...(timeout !== undefined && { timeout }),
+    ...(attemptTimeout !== undefined && { attemptTimeout }),
+    ...(credential !== undefined && { credential }),
+  };
 }

@@ -17,6 +17,7 @@ import { ClusterIdentity } from './identity.js';
 import { type Network, networkOf } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 import { Shutdown } from './shutdown.js';
+import { hasJoinedShards } from './stored-shards.js';
 import { openStores } from './stores.js';
 
 /** Milliseconds for which a shutdown lets pending calls finish. */
@@ -105,8 +106,9 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
       waitingTransport: network.newTransport,
       backup: {
         file,
-        open({ groups, removed = [] }) {
-          isNew = groups.length + removed.length === 0;
+        open(stored) {
+          const { groups, removed = [] } = stored;
+          isNew = groups.length + removed.length === 0 && !hasJoinedShards(stored);
           return file !== undefined && isNew && options.join !== true ? kind.openBackup(file) : undefined;
         },
       },

@@ -6,22 +6,16 @@ import {
   type ErrorCode,
   type MaybePromise,
   RaftError,
-  type RaftGroup,
   RaftNode,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
-import { onlyClusterWithId } from '../cluster-check.js';
 import { PROBE_QUERY } from '../probe-query.js';
-import { hasPortZero, type Network, ownClientTransport } from './network.js';
-import { NodeClient } from './node-client.js';
-import { logOf, type NodeOptions } from './options.js';
+import { snapshotsOnClose } from './last-snapshot.js';
+import { NodeClient, ownClientOptions } from './node-client.js';
+import type { NodeOptions } from './options.js';
 import { openBackup } from './restore.js';
 import { type AppKind, type StartedHost, startHost } from './start-host.js';
-
-/** Milliseconds that a shutdown waits for its snapshot. */
-const SNAPSHOT_TIMEOUT = 10_000;
 
 /** A running node with one group, and a client of its cluster. */
 export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
@@ -74,24 +68,20 @@ export async function startNode<C, R, Q, A>(
         ...(typeof services === 'function' ? services(RaftNode.of(host, app.codec)) : services),
         ...(app.servicesToMount ?? []),
       ],
-      attach(host) {
-        const group = host.group(DEFAULT_GROUP);
-        // A snapshot would make a divergence permanent. Without one, a replay with the correct code may repair it.
-        let hasDiverged = group.status().divergence !== undefined;
-        host.events.on('diverged', () => (hasDiverged = true));
-        host.events.on('repaired', () => (hasDiverged = false));
-        return async () => {
-          if (options.storage === 'memory' || hasDiverged || group.failure !== undefined) return;
-          if (lifecycle.wantsSnapshotOnClose?.(group.status().appliedIndex) === true)
-            await takeLastSnapshot(group, logOf(options));
-        };
-      },
+      attach: (host) =>
+        snapshotsOnClose(
+          host,
+          options,
+          (group) =>
+            group.id === DEFAULT_GROUP && lifecycle.wantsSnapshotOnClose?.(group.status().appliedIndex) === true,
+        ),
     }),
     close: async () => lifecycle.close?.(),
   };
   const started = await startHost(kind, options);
   const raft = RaftNode.of(started.host, app.codec);
-  const client = clientOf(raft, started.network, options);
+  const client = new NodeClient(ownClientOptions(started.host, started.network, options));
+  client.homeAddress = raft.address;
   started.onClose(() => client.close());
   const onState = ({ leader }: { readonly leader: string | undefined }): void => {
     if (leader !== undefined) client.leaderSeen();
@@ -99,37 +89,4 @@ export async function startNode<C, R, Q, A>(
   onState(raft.status());
   raft.events.on('state', onState);
   return { ...started, raft, client };
-}
-
-/** If this fails, the log still has all data. */
-async function takeLastSnapshot(group: RaftGroup, log: (line: string) => void): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  try {
-    await new Promise((resolve, reject) => {
-      timer = setTimeout(() => reject(new Error(`it took over ${SNAPSHOT_TIMEOUT} ms`)), SNAPSHOT_TIMEOUT);
-      group.checkpoint().then(resolve, reject);
-    });
-  } catch (error) {
-    log(`no snapshot at this shutdown, so the next start may take longer: ${errorMessage(error)}`);
-  } finally {
-    clearTimeout(timer);
-  }
-}
-
-function clientOf(
-  { address, clusterId }: { readonly address: string; readonly clusterId: string },
-  network: Network,
-  options: NodeOptions,
-): NodeClient {
-  const { members } = network;
-  const { timeout, attemptTimeout, credential } = options;
-  const client = new NodeClient({
-    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
-    endpoints: [address, ...members.map((member) => member.address).filter((each) => !hasPortZero(each))],
-    ...(timeout !== undefined && { timeout }),
-    ...(attemptTimeout !== undefined && { attemptTimeout }),
-    ...(credential !== undefined && { credential }),
-  });
-  client.homeAddress = address;
-  return client;
 }

@@ -1,7 +1,13 @@
 import type { AppStatus, Background } from '@lolraft/app';
 import { refuseLead } from '@lolraft/app/internal';
 import type { Membership } from '@lolraft/node/internal';
-import { type ClientTransport, InvalidArgumentError, type Mounting, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import {
+  type ClientTransport,
+  InvalidArgumentError,
+  type Mounting,
+  type RaftHost,
+  type RestoreSource,
+} from '@lolraft/raft-core';
 import { appMetrics } from '../declared-app/metrics.js';
 import { type DeclaredNode, loaded } from '../declared-app/node.js';
 import { appNotes } from '../declared-app/notes.js';
@@ -37,7 +43,8 @@ export interface StartableApp extends ConnectableApp<{ close(): Promise<void> }>
 }
 
 /** `S` is the type of the result of `shardApp`. */
-export interface ShardedStartOptions<S extends StartableApp> extends Omit<NodeOptions, 'cluster' | 'services' | 'sqlite'> {
+export interface ShardedStartOptions<S extends StartableApp>
+  extends Omit<NodeOptions, 'cluster' | 'services' | 'sqlite'> {
   /** The result of `shardApp`. */
   readonly app: S;
   /** The name of the cluster: 1 to 63 letters, digits, `-` or `_`. By default the name of the app. */
@@ -57,13 +64,19 @@ export type ShardedNode<S extends StartableApp> = ReturnType<S['createClient']> 
   };
 
 /** `start` for a sharded app. */
-export async function startShardedApp({ shards, services = [], ...rest }: ShardedStartOptions<StartableApp>): Promise<ShardedNode<StartableApp>> {
+export async function startShardedApp({
+  shards,
+  services = [],
+  ...rest
+}: ShardedStartOptions<StartableApp>): Promise<ShardedNode<StartableApp>> {
   const { app } = rest;
   const options = { ...rest, cluster: rest.cluster ?? app.app.name };
   checkStartOptions(options);
   checkForShards(options);
   const parts = app.createNodeParts(shards, logOf(options));
-  const started = await startHost(kindOf(parts, services, options), options);
+  // Shards can be numerous and mostly idle, so they may become quiescent.
+  const consensus = { ...options.consensus, rest: options.consensus?.rest ?? true };
+  const started = await startHost(kindOf(parts, services, options), { ...options, consensus });
   const { host, network, httpUrl, health, metrics, close } = started;
   try {
     for (const group of [...host.groups.values()]) {
@@ -79,7 +92,17 @@ export async function startShardedApp({ shards, services = [], ...rest }: Sharde
     started.onClose(client.close.bind(client));
     const { handle, cron } = parts as Pick<ShardedNode<StartableApp>, 'handle' | 'cron'>;
     // The class of the client is known only now, so no class can extend it.
-    return Object.assign(client, { id: host.id, host, httpUrl, health, metrics, close, handle, cron, lead: refuseLead });
+    return Object.assign(client, {
+      id: host.id,
+      host,
+      httpUrl,
+      health,
+      metrics,
+      close,
+      handle,
+      cron,
+      lead: refuseLead,
+    });
   } catch (error) {
     await close();
     throw error;
@@ -114,9 +137,16 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
         ...common,
         notes: [...(common.notes ?? []), ...appNotes(parts.localStatus)],
         metrics: () => [...(common.metrics?.() ?? []), appMetrics(parts.localStatus)],
-        services: (host) => [...(common.services?.(host) ?? []), ...(typeof services === 'function' ? services(host) : services)],
+        services: (host) => [
+          ...(common.services?.(host) ?? []),
+          ...(typeof services === 'function' ? services(host) : services),
+        ],
         async attach(host) {
-          const takeSnapshots = snapshotsOnClose(host, options, (group) => group.id !== DIRECTORY && group.status().appliedIndex > 0);
+          const takeSnapshots = snapshotsOnClose(
+            host,
+            options,
+            (group) => group.id !== DIRECTORY && group.status().appliedIndex > 0,
+          );
           const detach = await common.attach(host);
           return async () => {
             await detach();

@@ -11,7 +11,12 @@ export interface AppWithKeys<A extends DeclaredApp = DeclaredApp> {
 
 /** The result of `shardApp` carries its factories, so that programs without shards need not install that package. */
 export interface ConnectableApp<Client> extends AppWithKeys {
-  createClient(options: RaftClientOptions & { readonly cluster?: string | undefined }): Client;
+  createClient(
+    options: RaftClientOptions & {
+      readonly cluster?: string | undefined;
+      readonly isStarting?: (() => boolean) | undefined;
+    },
+  ): Client;
 }
 
 export function isShardedApp(value: unknown): value is AppWithKeys {

@@ -1,4 +1,11 @@
-import { decode, decodeMessage, encodeMessage, type KeyFunctions, type Request, shardKeyOfCall } from '@lolraft/app/internal';
+import {
+  decode,
+  decodeMessage,
+  encodeMessage,
+  type KeyFunctions,
+  type Request,
+  shardKeyOfCall,
+} from '@lolraft/app/internal';
 import {
   type Answer,
   type CommitOptions,

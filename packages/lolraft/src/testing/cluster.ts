@@ -192,7 +192,8 @@ export class Cluster {
       // A node that replays the entry must not fail a later call.
       if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
     };
-    return () => new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite, isSharded: this.isSharded });
+    return () =>
+      new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite, isSharded: this.isSharded });
   }
 
   /** Returns the error if the new code has not come into force. */

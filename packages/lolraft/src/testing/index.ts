@@ -1,5 +1,11 @@
 // Tests an app on a cluster in one process.
-export { testCluster, type ClassTestCluster, type ShardedTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.js';
+export {
+  testCluster,
+  type ClassTestCluster,
+  type ShardedTestCluster,
+  type TestCluster,
+  type TestClusterOptions,
+} from './test-cluster.js';
 
 // Replays the commands of an app.
 export { replay, type ReplayOptions, type ReplayResult } from './replay.js';

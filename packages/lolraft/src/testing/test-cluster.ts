@@ -105,9 +105,9 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
   };
 
   readonly lead: Background<A>['lead'] = (work) => {
- if (this.#cluster.isSharded) refuseLead();
- this.#cluster.workers.lead(this.#cluster.inBackground(work));
-};
+    if (this.#cluster.isSharded) refuseLead();
+    this.#cluster.workers.lead(this.#cluster.inBackground(work));
+  };
 
   /** @internal Use `testCluster`. */
   constructor(app: A, cluster: Cluster, keys?: KeyFunctions) {

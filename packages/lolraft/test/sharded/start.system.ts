@@ -7,7 +7,14 @@ import { LocalCluster, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { connect } from '../../src/client.js';
-import { type DeclaredNode, RaftClient, type ShardedNode, type ShardedStartOptions, start, WsClientTransport } from '../../src/index.js';
+import {
+  type DeclaredNode,
+  RaftClient,
+  type ShardedNode,
+  type ShardedStartOptions,
+  start,
+  WsClientTransport,
+} from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
 import { bank, sharded, version2 } from './support/bank.js';
 
@@ -23,12 +30,22 @@ describe('start of a sharded app', function () {
   const run = async (id: string, options: Partial<ShardedStartOptions<typeof sharded>> = {}): Promise<Node> =>
     nodes.adopt(await start({ ...nodes.options(id), app: sharded, ...options }));
   const runPlain = async () => nodes.adopt(await start({ ...nodes.options('n1'), app: bank }));
-  const ready = (node: Node) => until(() => node.health().ready, () => node.health().problems.join());
-  const through = async ({ id, host }: Node, added: string) => ({ [id]: host.address, ...(await freeMembers([added])) });
+  const ready = (node: Node) =>
+    until(
+      () => node.health().ready,
+      () => node.health().problems.join(),
+    );
+  const through = async ({ id, host }: Node, added: string) => ({
+    [id]: host.address,
+    ...(await freeMembers([added])),
+  });
 
   async function saveAndClose(node: Node | DeclaredNode<typeof bank>): Promise<{ restore: string; folder: string }> {
     if ('raft' in node) await node.raft.takeSnapshot();
-    const parts = 'raft' in node ? node.raft.readSnapshot(signal) : saveBackup(node.shards, { signal, timeout: 60_000, onProgress: () => undefined });
+    const parts =
+      'raft' in node
+        ? node.raft.readSnapshot(signal)
+        : saveBackup(node.shards, { signal, timeout: 60_000, onProgress: () => undefined });
     const pieces: Uint8Array[] = [];
     for await (const { bytes } of parts) pieces.push(Buffer.from(bytes));
     writeFileSync(nodes.path('backup'), Buffer.concat(pieces));
@@ -38,7 +55,13 @@ describe('start of a sharded app', function () {
 
   it('runs handlers, and serves clients, health, metrics and the status page', async () => {
     const members = { n1: 'ws://127.0.0.1:0' };
-    const node = await run('n1', { members, storage: 'memory', http: 0, statusPage: true, shards: { replicas: 1, zone: 'east', splitAt: ['middle'] } });
+    const node = await run('n1', {
+      members,
+      storage: 'memory',
+      http: 0,
+      statusPage: true,
+      shards: { replicas: 1, zone: 'east', splitAt: ['middle'] },
+    });
     const { address } = node.host;
     node.handle('credit', ({ to }) => node.commands.deposit(to));
     await using client = connect(sharded, address, { cluster: 'bank' });
@@ -150,7 +173,14 @@ describe('start of a sharded app', function () {
     await rejects(run('n1', { sqlite: 'node:sqlite' }), /no option sqlite/);
     // @ts-expect-error: the app has no keys.
     await rejects(start({ ...nodes.options('n1'), app: bank, shards: {} }), /result of shardApp/);
-    for (const shards of [4, { count: 4 }, { replicas: 0 }, { zone: '' }, { splitAt: ['b', 'a'] }, { policy: { a: 1 } }])
+    for (const shards of [
+      4,
+      { count: 4 },
+      { replicas: 0 },
+      { zone: '' },
+      { splitAt: ['b', 'a'] },
+      { policy: { a: 1 } },
+    ])
       await rejects(run('n1', { shards: shards as object }), { code: 'INVALID_ARGUMENT' });
   });
 });

@@ -16,8 +16,9 @@ import { shardWatchService } from './watch-service.js';
  */
 export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => ShardableApp) &
   Pick<Background<A>, 'handle' | 'cron'> & {
-/** The status of the shards on this host, as far as it has applied their logs. */
-readonly localStatus: () => AppStatus };
+    /** The status of the shards on this host, as far as it has applied their logs. */
+    readonly localStatus: () => AppStatus;
+  };
 
 /**
  * Prepares a sharded app for a `ShardHost`. Call it once for each host.
@@ -46,7 +47,8 @@ export function hostShardedApp<A extends DeclaredApp>(
   const { name, version } = app;
   const empty: AppStatus = { name, version, upgradeError: undefined, timers: 0, effects: 0, failures: 0 };
   return Object.assign(appOf, {
-    localStatus: () => [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
+    localStatus: () =>
+      [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
     services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     handle: workers.handle.bind(workers),

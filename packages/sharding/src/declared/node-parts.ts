@@ -51,7 +51,14 @@ export function nodeParts<A extends DeclaredApp>(
     endpoints: () => composed?.endpoints ?? [],
     compose({ initial, members, restore, clients, credential, usesTls }) {
       const runtime = new ShardRuntime({
-        initial, members, restore, app, replicas, zone, policy, log,
+        initial,
+        members,
+        restore,
+        app,
+        replicas,
+        zone,
+        policy,
+        log,
         cuts: () => splitAt,
         onTrouble: (what, error) => failures.add(what, error),
       });

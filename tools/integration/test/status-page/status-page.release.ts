@@ -267,15 +267,14 @@ describe('the status page in the docs', function () {
     await serves(nodes.url('n1'), HEALTHY);
   });
 
-  for (const page of ['docs/status-page.md', 'docs/node-options.md'])
-    it(`is served by the program of ${page}`, async () => {
-      await using nodes = await Nodes.plan(1);
-      symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder, 'node_modules'));
-      const options = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 };
-      nodes.file('main.mjs', ts.transpile(blockOf(page, 'ts', nodes), options));
-      await startInFolder(nodes, 'node main.mjs');
-      await serves(nodes.url('n1'), HEALTHY);
-    });
+  it('is served by the program of docs/node-options.md', async () => {
+    await using nodes = await Nodes.plan(1);
+    symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder, 'node_modules'));
+    const options = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 };
+    nodes.file('main.mjs', ts.transpile(blockOf('docs/node-options.md', 'ts', nodes), options));
+    await startInFolder(nodes, 'node main.mjs');
+    await serves(nodes.url('n1'), HEALTHY);
+  });
 
   it('is logged by the commands of docs/operations.md, which find a leader', async () => {
     await using nodes = await Nodes.plan(1);

@@ -16,27 +16,28 @@ function stepOf({ language, text }: Block): string {
 
 /** Follows the guide. @param programs replace those of the guide that have the same first line. */
 export async function followGuide(programs: readonly string[] = []): Promise<void> {
-const replaced = (text: string): string => programs.find((each) => each.split('\n')[0] === text.split('\n')[0]) ?? text;
-    const ports = await freePorts(6);
-    const script = blocksOf('docs/guide.md')
-      .map((block) => stepOf({ ...block, text: replaced(block.text) }))
-      .join('')
-      .replaceAll(PORTS, (_, kind, node) => String(ports[3 * (kind - 7) + (node - 1)]));
-for (const program of programs) expect(script).to.include(program);
-    const folder = mkdtempSync(path.join(tmpdir(), 'lol-guide-'));
-    try {
-      symlinkSync(await quickModules(), path.join(folder, 'node_modules'));
-      const { code, out, err } = await runShell(script, folder, 570_000, {});
-      expect(code, `${out}\n${err}`).to.equal(0);
-      const results = /paid \d+, and \d+ are left/g;
-      expect(out.match(results)).to.have.lengthOf(3).and.deep.equal(script.match(results));
-      expect(out)
-        .to.match(/ pass 1$/m)
-        .and.match(/^order [\w-]+ is shipped$/m);
-      expect(err)
-        .to.include('version 2 of shop is in force')
-        .and.not.match(/replica|replay|stopped|failed/);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+  const replaced = (text: string): string =>
+    programs.find((each) => each.split('\n')[0] === text.split('\n')[0]) ?? text;
+  const ports = await freePorts(6);
+  const script = blocksOf('docs/guide.md')
+    .map((block) => stepOf({ ...block, text: replaced(block.text) }))
+    .join('')
+    .replaceAll(PORTS, (_, kind, node) => String(ports[3 * (kind - 7) + (node - 1)]));
+  for (const program of programs) expect(script).to.include(program);
+  const folder = mkdtempSync(path.join(tmpdir(), 'lol-guide-'));
+  try {
+    symlinkSync(await quickModules(), path.join(folder, 'node_modules'));
+    const { code, out, err } = await runShell(script, folder, 570_000, {});
+    expect(code, `${out}\n${err}`).to.equal(0);
+    const results = /paid \d+, and \d+ are left/g;
+    expect(out.match(results)).to.have.lengthOf(3).and.deep.equal(script.match(results));
+    expect(out)
+      .to.match(/ pass 1$/m)
+      .and.match(/^order [\w-]+ is shipped$/m);
+    expect(err)
+      .to.include('version 2 of shop is in force')
+      .and.not.match(/replica|replay|stopped|failed/);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }
