@@ -12,6 +12,7 @@ import { appMetrics } from '../declared-app/metrics.js';
 import { type DeclaredNode, loaded } from '../declared-app/node.js';
 import { appNotes } from '../declared-app/notes.js';
 import { snapshotsOnClose } from '../node/last-snapshot.js';
+import { hasPortZero } from '../node/network.js';
 import { ownClientOptions } from '../node/node-client.js';
 import { checkStartOptions, logOf, type NodeOptions } from '../node/options.js';
 import { openBackup } from '../node/restore.js';
@@ -109,8 +110,10 @@ export async function startShardedApp({
   }
 }
 
-function checkForShards({ sqlite, access, credential }: NodeOptions): void {
+function checkForShards({ members, sqlite, access, credential }: NodeOptions): void {
   if (sqlite !== undefined) throw noSqlite();
+  if (Object.values(members).some(hasPortZero))
+    throw new InvalidArgumentError('the map of shards records the addresses of members, so they need a fixed port');
   if (access === undefined || credential !== undefined || access.anonymous === 'admin') return;
   if (!access.certificates.some(({ role }) => role === 'admin'))
     throw new InvalidArgumentError(

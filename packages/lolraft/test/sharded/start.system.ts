@@ -54,9 +54,7 @@ describe('start of a sharded app', function () {
   }
 
   it('runs handlers, and serves clients, health, metrics and the status page', async () => {
-    const members = { n1: 'ws://127.0.0.1:0' };
     const node = await run('n1', {
-      members,
       storage: 'memory',
       http: 0,
       statusPage: true,
@@ -102,7 +100,7 @@ describe('start of a sharded app', function () {
       expect(second.host.groups.size).to.equal(0);
       const members = await through(second, 'n3');
       const third = await run('n3', { ...options, members });
-      await ready(third);
+      await until(async () => 'n3' in (await first.admin.map()).hosts, 'n3 is in the map');
       await Promise.all([second.close(), third.close()]);
       expect(await (await run('n3', { ...options, members })).queries.balance('ann')).to.equal(1);
     });
@@ -173,6 +171,7 @@ describe('start of a sharded app', function () {
     await rejects(run('n1', { sqlite: 'node:sqlite' }), /no option sqlite/);
     // @ts-expect-error: the app has no keys.
     await rejects(start({ ...nodes.options('n1'), app: bank, shards: {} }), /result of shardApp/);
+    await rejects(run('n1', { members: { n1: 'ws://127.0.0.1:0' } }), /fixed port/);
     for (const shards of [
       4,
       { count: 4 },
