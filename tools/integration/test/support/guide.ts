@@ -34,7 +34,7 @@ export async function followGuide(programs: readonly string[] = []): Promise<voi
     expect(out)
       .to.match(/ pass 1$/m)
       .and.match(/^order [\w-]+ is shipped$/m);
-    expect(err)
+    expect(err, err)
       .to.include('version 2 of shop is in force')
       .and.not.match(/replica|replay|stopped|failed/);
   } finally {

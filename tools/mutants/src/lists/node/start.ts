@@ -8,8 +8,8 @@ export const START: readonly Mutant[] = [
     'an-app-with-the-manual-bootstrap-does-not-wait',
     'rule 21: with the manual bootstrap, an empty folder creates no cluster',
     'identity',
-    'groups.length === 0 ? undefined : this.#existing(identity.cluster);',
-    'groups.length === 0 ? this.#asConfigured() : this.#existing(identity.cluster);',
+    '!isUsed ? undefined : this.#existing(identity.cluster);',
+    '!isUsed ? this.#asConfigured() : this.#existing(identity.cluster);',
   ),
   node(
     'a-waiting-app-joins-the-cluster-of-another-app',
