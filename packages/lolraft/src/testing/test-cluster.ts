@@ -79,7 +79,7 @@ async function deploy<B extends DeclaredApp>(cluster: Cluster, code: B | AppWith
         ? 'this cluster has shards, so deploy needs the result of shardApp'
         : 'a deploy cannot add shards: an app gets them by the restore of its backup',
     );
-  const { app, keys } = isShardedApp(code) ? (code as AppWithKeys<B>) : { app: code, keys: undefined };
+  const { app, keys } = isShardedApp(code) ? code : { app: code, keys: undefined };
   if (!isDeclaredApp(app)) throw new InvalidArgumentError('deploy needs the result of defineApp');
   await cluster.deploy(app);
   return new TestCluster(app, cluster, keys);
