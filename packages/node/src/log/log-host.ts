@@ -16,6 +16,9 @@ const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
   stopped: true,
 };
 
+/** A peer shuts down or does not listen yet, or a client has cancelled its dial. */
+const ROUTINE_REASON = /^closing$|ECONNREFUSED|^closed before its handshake was complete: the connection broke$/;
+
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
   const warned = new Set<string>();
@@ -25,6 +28,11 @@ export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
       const { level, message } = line;
       const fields = line.read(event);
       if (fields === undefined) return;
+      const isRoutine = line.event === 'groupMissing' || ROUTINE_REASON.test(String(fields['reason']));
+      if (isRoutine && log.routine !== undefined) {
+        log.routine(fields, message);
+        return;
+      }
       const subject = String(fields['peer'] ?? fields['group']);
       const follows = level === 'info' && NOTICES[line.event];
       if (level === 'warn' && warned.size < MAX_REMEMBERED) warned.add(`${line.event} ${subject}`);
@@ -66,7 +74,8 @@ export const REFUSAL_MESSAGE = 'connection refused';
 function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
   const isRepeated = repetitions(events);
   events.on('connectionRefused', ({ reason, remote }) => {
-    log[isRepeated(remote, reason) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
+    if (log.routine !== undefined && ROUTINE_REASON.test(reason)) log.routine({ reason, remote }, REFUSAL_MESSAGE);
+    else log[isRepeated(remote, reason) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
   });
 }
 

@@ -10,6 +10,8 @@ export type LineLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 export interface Log extends Readonly<Record<LineLevel, WriteLine>> {
   /** For a log that omits `info`: gets those lines of that level that request an action, or end a warning. */
   readonly notice?: WriteLine;
+  /** Gets those warnings that a healthy cluster also has, when nodes restart or replicas move. Default: `warn`. */
+  readonly routine?: WriteLine;
 }
 
 export function notice(log: Log, fields: LogFields, message: string): void {

@@ -16,5 +16,14 @@ export function textLog(print: (line: string) => void): Log {
     print(withoutCredentials(withAdvice(line)).replaceAll(/\p{Cc}/gu, ' '));
   };
   const omit: WriteLine = () => undefined;
-  return { trace: omit, debug: omit, info: omit, notice: write, warn: write, error: write, fatal: write };
+  return {
+    trace: omit,
+    debug: omit,
+    info: omit,
+    routine: omit,
+    notice: write,
+    warn: write,
+    error: write,
+    fatal: write,
+  };
 }
