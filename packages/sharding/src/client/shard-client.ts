@@ -91,7 +91,12 @@ export class ShardClient implements AsyncDisposable {
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor(input: ShardClientOptions) {
-    warnOfUnknownOptions('ShardClient', input, { ...GROUP_CLIENT_OPTIONS, endpoints: true, directory: true, isStarting: true });
+    warnOfUnknownOptions('ShardClient', input, {
+      ...GROUP_CLIENT_OPTIONS,
+      endpoints: true,
+      directory: true,
+      isStarting: true,
+    });
     const { endpoints, directory, isStarting, ...options } = forwarded(input);
     const { timeout = 10_000, credential, clock = systemClock() } = options;
     const { transport } = withRelay(options);
