@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
-import { checkStartOptions, type NodeOptions } from './node/options.js';
+import { checkStartOptions } from './node/options.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
 
@@ -21,14 +21,18 @@ export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<
 export async function start(
   options: DeclaredStartOptions<DeclaredApp> | ShardedStartOptions<StartableApp> | StartOptions<App>,
 ): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+  if (hasShardedApp(options)) return await startShardedApp(options);
   const { app, shards }: { readonly app?: unknown; readonly shards?: unknown } = { ...options };
-  if (isShardedApp(app)) return await startShardedApp(options as ShardedStartOptions<StartableApp>);
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app)) {
-    const declared = { ...(options as NodeOptions), app, cluster: options.cluster ?? app.name };
+    const declared = { ...options, app, cluster: options.cluster ?? app.name };
     checkStartOptions(declared);
     return await startDeclaredApp(declared);
   }
   checkStartOptions(options as StartOptions<App>);
   return await startClassApp(options as StartOptions<App>);
+}
+
+function hasShardedApp(options: { readonly app: unknown } | undefined): options is ShardedStartOptions<StartableApp> {
+  return isShardedApp(options?.app);
 }
