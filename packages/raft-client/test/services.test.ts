@@ -11,8 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { FakeNode } from './support/fake-cluster.js';
-import { payload, text } from './support/fake-cluster.js';
+import { type FakeNode, payload, text } from './support/fake-cluster.js';
 import { start, watch, type Fixture } from './support/fixture.js';
 
 const LOCK = 'lol.lock.v1.Lock';

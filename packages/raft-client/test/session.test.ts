@@ -9,8 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { Answer } from '../src/index.js';
-import type { RaftClientOptions } from '../src/index.js';
+import type { Answer, RaftClientOptions } from '../src/index.js';
 import { type FakeCluster, type FakeNode, payload, SILENCE, text } from './support/fake-cluster.js';
 import { type Fixture, type Settled, start as startAny, watch } from './support/fixture.js';
 

@@ -4,4 +4,4 @@ export { checkEmpty, checkNoConversion, explain, listDirectory, makePrivate, res
 export { type IdentityFile, readIdentityFile, writeIdentityFile } from './identity-file.js';
 export { readNotesFile, writeNotesFile } from './notes-file.js';
 export { packBatches } from './pack.js';
-export { replaceFile, syncDirectory } from './retrying.js';
+export { syncDirectory } from './retrying.js';

@@ -34,7 +34,7 @@ import { claim, release } from './open-directories.js';
 
 const STORE_RECORD_VERSION = 1;
 /** Keys that one batch deletes; more would hold up the event loop. */
-export const DELETES_PER_BATCH = 4096;
+const DELETES_PER_BATCH = 4096;
 
 /** The parts of a store that is open. */
 export interface OpenStore {

@@ -1,13 +1,13 @@
-import type {
-  EntryBatch,
-  GroupId,
-  GroupWrite,
-  RaftStorage,
-  StorageCapabilities,
-  StoredGroup,
-  StoredState,
+import {
+  ClosedError,
+  type EntryBatch,
+  type GroupId,
+  type GroupWrite,
+  type RaftStorage,
+  type StorageCapabilities,
+  type StoredGroup,
+  type StoredState,
 } from '@lolraft/raft-core';
-import { ClosedError } from '@lolraft/raft-core';
 
 /** A handle to an in-memory store that survives `close`, like a disk. */
 export class KeptStorage implements RaftStorage {

@@ -1,7 +1,6 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
-import type { Command, Operation } from '@lolraft/kvs-client';
-import { QUOTA_EXCEEDED } from '@lolraft/kvs-client';
+import { type Command, type Operation, QUOTA_EXCEEDED } from '@lolraft/kvs-client';
 import { AppError } from '@lolraft/raft-core';
 import { MAX_BUDGET_BYTES } from '../api/memory/memory-budget.js';
 import { mebibytes } from './quota-use.js';
@@ -61,7 +60,7 @@ export function defaultQuotaBytes(): number {
 }
 
 /** The largest quota that fits the heap of this process, in bytes. */
-export function heapQuotaBytes(): number {
+function heapQuotaBytes(): number {
   return (getHeapStatistics().heap_size_limit * HEAP_FRACTION) / HEAP_SHARE;
 }
 
@@ -76,7 +75,7 @@ export function heapWarning(quotaBytes: number): string | undefined {
 }
 
 /** The approximate bytes that a command may add to the state; 0 if it adds no key or lease. */
-export function growthOf(command: Command | Operation): number {
+function growthOf(command: Command | Operation): number {
   switch (command.type) {
     case 'put':
       return (

@@ -19,7 +19,7 @@ export interface HistoryOptions {
 }
 
 /** The retention of a new store: up to a million revisions, the most that earlier builds support. */
-export function newRetention(quotaBytes: number): Retention {
+function newRetention(quotaBytes: number): Retention {
   return { revisions: MAX_RETENTION_REVISIONS, bytes: Math.floor(quotaBytes * HISTORY_SHARE) };
 }
 

@@ -2,8 +2,7 @@ import { ByteReader, LENGTH_BYTES } from '@lolraft/app/parts';
 import { leaseRoutingKey } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
 import { varintLength, writeVarint } from '../machine/tree/bytes.js';
-import type { Bounds, Key } from '../machine/tree/keys.js';
-import { keyBytes } from '../machine/tree/keys.js';
+import { type Bounds, type Key, keyBytes } from '../machine/tree/keys.js';
 import type { MovedLease, Store } from '../machine/state/store.js';
 import type { Version } from '../machine/tree/version.js';
 import { DamagedValueError } from '../machine/values/salvage.js';
@@ -145,7 +144,7 @@ export function decodeKeys(bytes: Uint8Array): DecodedKeys {
 }
 
 /** The keys cannot move now. The move waits until the cause is gone. */
-export class FixedKeysError extends Error {
+class FixedKeysError extends Error {
   constructor(why: string) {
     super(`${why}: its shard stays whole`);
     this.name = 'FixedKeysError';

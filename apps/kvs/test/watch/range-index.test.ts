@@ -1,8 +1,7 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import type { Bounds } from '../../src/machine/tree/keys.js';
-import { within } from '../../src/machine/tree/keys.js';
+import { type Bounds, within } from '../../src/machine/tree/keys.js';
 import { RangeIndex } from '../../src/service/watch/range-index.js';
 
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', 'ÿ'), minLength: 1, maxLength: 3 });

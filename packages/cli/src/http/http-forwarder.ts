@@ -6,7 +6,7 @@ import type { HttpResponse, HttpRequest } from '@lolraft/node';
 import type { TlsOptions } from '@lolraft/transport-ws';
 
 /** Marks a forwarded request, which is not forwarded again. */
-export const FORWARDED_HEADER = 'lol-forwarded';
+const FORWARDED_HEADER = 'lol-forwarded';
 /** The response headers that are relayed to the caller. */
 const RESPONSE_HEADERS = ['retry-after', 'location'];
 const REQUEST_HEADERS = ['authorization', 'content-type', 'traceparent', 'tracestate'];

@@ -1,5 +1,4 @@
-import type { NodeStatus } from '@lolraft/raft-core';
-import { type ClientConnection, DEFAULT_GROUP, RaftError } from '@lolraft/raft-core';
+import { type ClientConnection, DEFAULT_GROUP, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import type { WsClientTransport } from '@lolraft/transport-ws';
 
 const INTERVAL_MS = 500;

@@ -33,7 +33,7 @@ export async function findFreePorts(count: number): Promise<number> {
 }
 
 /** The port that client commands use if no endpoints are specified. */
-export const DEFAULT_PORT = 7_001;
+const DEFAULT_PORT = 7_001;
 
 /** The first of `count` consecutive free ports, starting at the default port if possible. */
 export async function findUsualPorts(count: number, usual = DEFAULT_PORT): Promise<number> {

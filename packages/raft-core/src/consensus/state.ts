@@ -1,8 +1,7 @@
 import { findMember, isBlank, membersOf, type Configuration, type Member } from '../model/configuration.js';
 import type { RestoreCommand } from '../ports/app.js';
 import type { EntryBatch } from '../model/entry-batch.js';
-import type { LeaderHint, RaftError } from '../model/errors.js';
-import { invariant } from '../model/errors.js';
+import { invariant, type LeaderHint, type RaftError } from '../model/errors.js';
 import { SINCE } from '../model/features.js';
 import type { GroupSettings } from '../model/group-settings.js';
 import type { NodeId, StoreId } from '../model/ids.js';

@@ -10,8 +10,7 @@ import {
   SNAPSHOT_ACTIVITIES,
   SNAPSHOT_OPERATIONS,
 } from '../../src/definition/label-values.js';
-import type { LabelName, MetricDefinition } from '../../src/index.js';
-import { ALL_METRICS } from '../../src/index.js';
+import { ALL_METRICS, type LabelName, type MetricDefinition } from '../../src/index.js';
 
 /** Labels that the scraper adds. */
 const SCRAPE_LABELS = ['instance', 'job'];

@@ -30,13 +30,13 @@ import {
 import fc from 'fast-check';
 import {
   type ClientMessage,
+  fromWireError,
   type Hello,
   type HelloReply,
   type LinkMessage,
   type ServerMessage,
   type WireError,
 } from '../../src/index.js';
-import { fromWireError } from '../../src/index.js';
 
 /** Indexes, terms and the like, with their edges. */
 export const uint53 = fc.oneof(

@@ -1,5 +1,5 @@
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
-import type { DirectoryClientOptions } from '../client/directory-client.js';
+import { DIRECTORY_CLIENT_OPTIONS, type DirectoryClientOptions } from '../client/directory-client.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
@@ -14,7 +14,6 @@ import { checkNoLearner } from './learners.js';
 import { RangeMoves } from './range-moves.js';
 import { renewHost } from './renew-host.js';
 import { ReplicaPlans } from './replica-plans.js';
-import { DIRECTORY_CLIENT_OPTIONS } from '../client/directory-client.js';
 
 const ADMIN_CALL_OPTIONS = { timeout: true, signal: true };
 const SPLIT_OPTIONS = { ...ADMIN_CALL_OPTIONS, hosts: true };

@@ -1,7 +1,6 @@
 import { IdentityMismatchError, InvalidArgumentError } from '@lolraft/raft-core';
-import type { ShardRange } from '../directory/shard-map.js';
+import type { ShardMap, ShardRange } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
-import type { ShardMap } from '../directory/shard-map.js';
 
 /** The keys of a command or query are in more than one shard. There are no transactions over several shards. */
 export class CrossShardError extends InvalidArgumentError {

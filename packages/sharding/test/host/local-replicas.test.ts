@@ -1,7 +1,6 @@
-import type { NewGroupOptions } from '@lolraft/raft-core';
+import { type NewGroupOptions, RaftGroup } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { RaftGroup } from '@lolraft/raft-core';
 import { HostNote } from '../../src/host/host-note.js';
 import { LocalReplicas } from '../../src/host/local-replicas.js';
 import { ALL_KEYS, EMPTY_MAP, type KeyRange, type ShardMap } from '../../src/index.js';

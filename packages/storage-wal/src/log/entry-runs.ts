@@ -3,7 +3,7 @@ import { packBatches } from '@lolraft/storage-kit/internal';
 import type { EntryRun } from './group-change.js';
 
 /** Maximum size of the entries in a record, unless it has only one. So a small read loads little extra. */
-export const RUN_BYTES = 256 * 1024;
+const RUN_BYTES = 256 * 1024;
 
 /** Entries for one record, and their bytes, not copied. */
 export interface PackedRun {

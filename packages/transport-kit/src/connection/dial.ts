@@ -1,6 +1,12 @@
 import type { NodeId } from '@lolraft/raft-core';
-import type { Hello, HelloReply, RefusalReason } from '@lolraft/raft-wire';
-import { decodeHelloReply, encodeHello, type FrameType } from '@lolraft/raft-wire';
+import {
+  decodeHelloReply,
+  encodeHello,
+  type FrameType,
+  type Hello,
+  type HelloReply,
+  type RefusalReason,
+} from '@lolraft/raft-wire';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from './close-codes.js';

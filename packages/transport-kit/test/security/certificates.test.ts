@@ -2,8 +2,16 @@ import type { ClusterId, NodeId, PeerIdentity } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { PeerCertificate } from 'node:tls';
-import { DEFAULT_NODE_NAME, isOutOfDate, namesOf, NodeName, nodeNameOf, peerProblem } from '../../src/index.js';
-import type { ChannelSecurity, TlsOptions } from '../../src/index.js';
+import {
+  type ChannelSecurity,
+  DEFAULT_NODE_NAME,
+  isOutOfDate,
+  namesOf,
+  NodeName,
+  nodeNameOf,
+  peerProblem,
+  type TlsOptions,
+} from '../../src/index.js';
 
 const CLUSTER = 'c'.repeat(32) as ClusterId;
 const n1 = 'n1' as NodeId;

@@ -1,5 +1,10 @@
-import type { AppliedCommand, RaftApp, SnapshotSource, StoredSnapshot } from '@lolraft/raft-core';
-import { crc32c } from '@lolraft/raft-core';
+import {
+  type AppliedCommand,
+  crc32c,
+  type RaftApp,
+  type SnapshotSource,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

@@ -4,7 +4,7 @@ import { ByteWriter } from './byte-writer.js';
 import type { Shape } from './shape.js';
 
 /** The first byte of each command, result, query and query response. */
-export const FORMAT_VERSION = 1;
+const FORMAT_VERSION = 1;
 
 /** Encodes the format version and then the value into a new buffer. */
 export function encodeAs<T>(shape: Shape<T>, value: T): Uint8Array {

@@ -1,5 +1,4 @@
-import type { QueryResponse, ObjectInfo, SessionInfo, StakeInfo } from '../model/queries.js';
-import { MAX_LIST } from '../model/queries.js';
+import { MAX_LIST, type ObjectInfo, type QueryResponse, type SessionInfo, type StakeInfo } from '../model/queries.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { AcquireResult, LeaveResult } from '../model/results.js';
 import { decodeAs, encodeAs, unknownVariant } from './envelope.js';

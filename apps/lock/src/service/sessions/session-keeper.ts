@@ -1,7 +1,13 @@
 import { type KeeperOptions, type KeeperDeps, LeaseKeeper } from '@lolraft/app/parts';
 import type { Clock, RaftError } from '@lolraft/raft-core';
-import type { ExpireResult, ExpireSessions, LockEvent, SessionId, SessionInfo } from '../../machine/index.js';
-import { MAX_EXPIRY_BATCH } from '../../machine/index.js';
+import {
+  type ExpireResult,
+  type ExpireSessions,
+  type LockEvent,
+  MAX_EXPIRY_BATCH,
+  type SessionId,
+  type SessionInfo,
+} from '../../machine/index.js';
 
 export type SessionCheckpoints = NonNullable<KeeperDeps<SessionId>['checkpoints']>;
 

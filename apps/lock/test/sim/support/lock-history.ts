@@ -1,11 +1,11 @@
 import {
   checkLinearizability,
+  type Kernel,
   type LockInput,
-  type LockOutput,
   lockModel,
+  type LockOutput,
   type Operation,
 } from '@lolraft/raft-testkit';
-import type { Kernel } from '@lolraft/raft-testkit';
 
 type LockOperation = Operation<LockInput, LockOutput>;
 

@@ -183,7 +183,7 @@ async function refuseExisting(into: string): Promise<void> {
 }
 
 /** Makes the survivor the only voter, and marks unlisted former members as removed. @throws {InvalidArgumentError} */
-export function recoveredConfiguration(
+function recoveredConfiguration(
   former: Configuration,
   node: NodeId,
   members: readonly RecoveredMember[] | undefined,

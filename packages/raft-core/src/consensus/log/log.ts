@@ -1,5 +1,4 @@
-import type { EntryBatch as Batch } from '../../model/entry-batch.js';
-import { EntryBatch } from '../../model/entry-batch.js';
+import { EntryBatch, type EntryBatch as Batch } from '../../model/entry-batch.js';
 import { invariant } from '../../model/errors.js';
 import { pushCompact } from '../push-compact.js';
 import { LogSize, splitBatch } from './log-size.js';

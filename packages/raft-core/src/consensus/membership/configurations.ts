@@ -1,5 +1,5 @@
-import type { Configuration } from '../../model/configuration.js';
 import {
+  type Configuration,
   decodeConfiguration,
   isBlank,
   membersOf,

@@ -1,6 +1,5 @@
 import type { Kernel } from '@lolraft/raft-testkit';
-import type { KeyRange, ShardApp } from '../../../src/index.js';
-import { commonRange, describeRange } from '../../../src/index.js';
+import { commonRange, describeRange, type KeyRange, type ShardApp } from '../../../src/index.js';
 
 interface Seen {
   index: number;

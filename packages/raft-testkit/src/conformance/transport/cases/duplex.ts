@@ -10,10 +10,9 @@ import {
 import { pattern } from '../../../aids/bytes.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import { check, equal } from '../../checks.js';
-import type { NodeSettings } from '../world.js';
+import { inWorld, type NodeSettings } from '../world.js';
 import { markHandled, rejection } from '../waiting.js';
 import type { TransportFactory } from '../suite.js';
-import { inWorld } from '../world.js';
 
 type OnDuplex = NonNullable<NodeSettings['onDuplex']>;
 type Messages = AsyncIterable<Uint8Array>;
