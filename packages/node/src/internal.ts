@@ -2,6 +2,7 @@
 export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from './cluster/probe.js';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
+export { certificateOf } from './http/responder.js';
 export { textLog } from './log/text-log.js';
 export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';

@@ -1,14 +1,10 @@
 import { RaftError, SnapshotStoreError, StorageFullError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorCode } from '@lolraft/storage-kit';
 
 const FULL = new Set(['ENOSPC', 'EDQUOT']);
 /** Errors that may clear up without intervention. */
 const TRANSIENT = new Set(['EMFILE', 'ENFILE', 'EAGAIN', 'EINTR', 'EBUSY', 'ENOMEM', 'ESTALE', 'ETIMEDOUT']);
-
-/** The `code` of an error from the file system (`ENOENT`, ...). */
-export function errorCode(error: unknown): string | undefined {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
-}
 
 /** Converts a file system error to a snapshot store error. Returns a `RaftError` unchanged. */
 export function failure(error: unknown, action: string, file: string): Error {

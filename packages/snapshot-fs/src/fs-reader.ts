@@ -6,7 +6,8 @@ import {
   SnapshotStoreError,
   type OpenOptions,
 } from '@lolraft/raft-core';
-import { errorCode, failure } from './failures.js';
+import { errorCode } from '@lolraft/storage-kit';
+import { failure } from './failures.js';
 import { BLOCK_BYTES, readFully } from './file-bytes.js';
 import { READ, type File, type FileSystem } from './file-system.js';
 import { decodeHeader, HEADER_BYTES, type ResourceHeader } from './resource-header.js';

@@ -19,7 +19,8 @@ import {
   type SnapshotWriter,
 } from '@lolraft/raft-core';
 import { kindOfTag } from '@lolraft/raft-core/internal';
-import { errorCode, failure } from './failures.js';
+import { errorCode } from '@lolraft/storage-kit';
+import { failure } from './failures.js';
 import { nodeFileSystem, type File, type FileSystem } from './file-system.js';
 import { openResource, readResource } from './fs-reader.js';
 import { CHECKPOINT_BYTES, FsWriter } from './fs-writer.js';

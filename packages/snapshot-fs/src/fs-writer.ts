@@ -9,7 +9,8 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { errorCode, failure } from './failures.js';
+import { errorCode } from '@lolraft/storage-kit';
+import { failure } from './failures.js';
 import { BLOCK_BYTES, checksumOf, readFully, writeFully } from './file-bytes.js';
 import { CREATE, type File, type FileSystem } from './file-system.js';
 import type { ResourceFiles } from './layout.js';

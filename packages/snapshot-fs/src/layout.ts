@@ -7,7 +7,7 @@ import {
   type SnapshotName,
   type SnapshotOwner,
 } from '@lolraft/raft-core';
-import { errorCode } from './failures.js';
+import { errorCode } from '@lolraft/storage-kit';
 import type { FileSystem } from './file-system.js';
 
 const PARTIAL = '.partial';

@@ -1,7 +1,9 @@
 // Only for the storages of lol. These exports are not stable.
+export { integerInRange, isRefusal } from './checks.js';
 export { damage, mixed } from './damage.js';
 export { checkEmpty, checkNoConversion, explain, listDirectory, makePrivate, resolveDirectory } from './directory.js';
 export { type IdentityFile, readIdentityFile, writeIdentityFile } from './identity-file.js';
+export { kernelId } from './kernel-id.js';
 export { readNotesFile, writeNotesFile } from './notes-file.js';
 export { packBatches } from './pack.js';
 export { syncDirectory } from './retrying.js';

@@ -1,4 +1,5 @@
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core';
+import { integerInRange } from '@lolraft/storage-kit/internal';
 
 const MIB = 1024 * 1024;
 
@@ -32,9 +33,4 @@ export function checkOptions(options: RocksStorageOptions): Required<RocksStorag
     writeBufferBytes: integerInRange('writeBufferBytes', options.writeBufferBytes ?? 32 * MIB, MIB, 1024 * MIB),
     boundIntervalMs: integerInRange('boundIntervalMs', options.boundIntervalMs ?? 200, 1, 3_600_000),
   };
-}
-
-function integerInRange(name: string, value: number, low: number, high: number): number {
-  if (Number.isSafeInteger(value) && value >= low && value <= high) return value;
-  throw new InvalidArgumentError(`${name} is ${value}: expected an integer from ${low} to ${high}`);
 }

@@ -3,22 +3,21 @@ import {
   ClosedError,
   CorruptionError,
   type EntryBatch,
+  type GroupId,
+  type GroupWrite,
   IdentityMismatchError,
   InternalError,
   InvalidArgumentError,
   RaftError,
-  StorageFailedError,
-  StorageFullError,
-  type GroupId,
-  type GroupWrite,
   type RaftStorage,
   type StorageCapabilities,
+  StorageFailedError,
   type StoredGroup,
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
+import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
 import type { SlotChange } from './files/hard-state-file.js';
 import { RocksSpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
@@ -298,11 +297,4 @@ function copyOf(state: StoredGroup | undefined): StoredGroup | undefined {
 function creatingSlot({ log, next: { hardState, notes } }: WritePlan): SlotChange {
   const kept = notes === undefined ? undefined : Buffer.from(notes);
   return { group: log.group, state: 'creating', hardState, bound: { index: 0, term: 0 }, notes: kept };
-}
-
-/** Whether the error rejected a change before any of it was written. */
-function isRefusal(error: unknown): boolean {
-  return (
-    error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError
-  );
 }

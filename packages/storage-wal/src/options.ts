@@ -1,4 +1,5 @@
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core';
+import { integerInRange } from '@lolraft/storage-kit/internal';
 
 const MIB = 1024 * 1024;
 export const DEFAULT_SEGMENT_BYTES = 64 * MIB;
@@ -30,9 +31,4 @@ export function checkOptions(options: WalStorageOptions): Required<WalStorageOpt
     segmentBytes: integerInRange('segmentBytes', options.segmentBytes ?? DEFAULT_SEGMENT_BYTES, 64 * 1024, 1024 * MIB),
     markIntervalMs: integerInRange('markIntervalMs', options.markIntervalMs ?? 100, 1, 3_600_000),
   };
-}
-
-function integerInRange(name: string, value: number, low: number, high: number): number {
-  if (Number.isSafeInteger(value) && value >= low && value <= high) return value;
-  throw new InvalidArgumentError(`${name} is ${value}: expected an integer from ${low} to ${high}`);
 }

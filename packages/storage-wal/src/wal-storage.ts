@@ -12,13 +12,12 @@ import {
   type RaftStorage,
   type StorageCapabilities,
   StorageFailedError,
-  StorageFullError,
   type StoredGroup,
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { SpaceGuard, isOutOfDescriptors } from '@lolraft/storage-kit';
-import { readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
+import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
 import { LockRemovedError } from './files/directory-lock.js';
@@ -281,11 +280,4 @@ export class WalStorage implements RaftStorage {
     if (this.#closing !== undefined) throw new ClosedError(`the store in ${this.#path}`);
     this.#failure.check();
   }
-}
-
-/** Whether the error rejected a change before any of it was written. */
-function isRefusal(error: unknown): boolean {
-  return (
-    error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError
-  );
 }

@@ -167,7 +167,7 @@ function targetOf(url: string): URL {
   return new URL(`http://localhost${url}`);
 }
 
-function certificateOf(socket: Socket): PeerCertificate | undefined {
+export function certificateOf(socket: Socket): PeerCertificate | undefined {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
   const certificate = socket.getPeerCertificate();
   return Object.keys(certificate).length > 0 ? certificate : undefined;

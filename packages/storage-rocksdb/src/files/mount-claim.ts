@@ -1,9 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { readdir, readFile, rm, stat, statfs, writeFile } from 'node:fs/promises';
-import { hostname } from 'node:os';
+import { readdir, rm, stat, statfs, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageLockedError } from '@lolraft/raft-core';
-import { errorCode } from '@lolraft/storage-kit';
+import { kernelId } from '@lolraft/storage-kit/internal';
 
 /** RocksDB ignores files with such names. */
 const PREFIX = 'LOCK-';
@@ -68,16 +67,6 @@ async function mountOf(folder: string): Promise<string> {
   if (process.platform !== 'linux' || !LOCKS_PER_MOUNT.has((await statfs(folder)).type)) return COHERENT;
   const [kernel, { dev }] = await Promise.all([kernelId(), stat(folder)]);
   return createHash('sha256').update(`${kernel} ${dev}`).digest('hex').slice(0, 12);
-}
-
-async function kernelId(): Promise<string> {
-  try {
-    return await readFile('/proc/sys/kernel/random/boot_id', 'latin1');
-  } catch (error) {
-    // systemd can hide the file.
-    if (['ENOENT', 'EACCES', 'EPERM'].includes(errorCode(error) ?? '')) return hostname();
-    throw error;
-  }
 }
 
 function lockedElsewhere(folder: string, name: string): StorageLockedError {

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readFile, stat, statfs } from 'node:fs/promises';
-import { hostname } from 'node:os';
-import { errorCode } from '@lolraft/storage-kit';
+import { stat, statfs } from 'node:fs/promises';
+import { kernelId } from '@lolraft/storage-kit/internal';
 
 const LOCAL = 'l';
 const SHARED = 's';
@@ -44,14 +43,4 @@ async function isLocal(folder: string): Promise<boolean> {
   if (process.platform === 'linux') return LOCAL_TYPES.has(Number(BigInt.asUintN(32, type)));
   // macOS has no fixed numbers for its file systems.
   return type === (await statfs('/', { bigint: true })).type;
-}
-
-async function kernelId(): Promise<string> {
-  try {
-    return await readFile('/proc/sys/kernel/random/boot_id', 'latin1');
-  } catch (error) {
-    // macOS has no such file, and systemd can hide it.
-    if (['ENOENT', 'EACCES', 'EPERM'].includes(errorCode(error) ?? '')) return hostname();
-    throw error;
-  }
 }

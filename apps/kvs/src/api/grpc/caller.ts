@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { type PeerCertificate, TLSSocket } from 'node:tls';
+import type { PeerCertificate } from 'node:tls';
+import { certificateOf } from '@lolraft/node/internal';
 import type { Headers } from '../http2/headers.js';
 import type { GrpcCaller } from './contract.js';
 
@@ -19,12 +20,6 @@ export class Peer {
     this.#hasReadCertificate = true;
     return this.#certificate;
   }
-}
-
-function certificateOf(socket: Socket): PeerCertificate | undefined {
-  if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  const certificate = socket.getPeerCertificate();
-  return Object.keys(certificate).length > 0 ? certificate : undefined;
 }
 
 /** The caller of one call. Properties that few methods use are created lazily. */

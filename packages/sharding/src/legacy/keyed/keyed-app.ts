@@ -14,6 +14,7 @@ import { type AppLogOptions, type Warn, warnings } from '../../group/warnings.js
 import { holdsKey, type Key, type KeyRange } from '../../keys/key-range.js';
 import { describeProblem, jsonProblem } from './json-problem.js';
 import { UndoLog } from './undo-log.js';
+import { sortedKeys } from '../../group/shard-comparison.js';
 
 /** The result of a command: the key's new value, and the response. */
 export interface Applied<V, R> {
@@ -102,7 +103,7 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOption
         format: 'keyed-json-1',
         state: () => {
           const view = values.clone();
-          return { read: () => pieces(entriesFrom(view, { from: '' }), sortFields) };
+          return { read: () => pieces(entriesFrom(view, { from: '' }), sortedKeys) };
         },
       },
       keysOfCommand: (command) => app.keyOf(command),
@@ -159,20 +160,12 @@ function applyChecked<C, V, R>(
   }
 }
 
-/**
- * A replacer for `JSON.stringify`. A snapshot drops undefined fields, so correct replicas may differ in their order.
- */
-function sortFields(_: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
 function* pieces(
   entries: Iterable<readonly [Key, unknown]>,
-  replacer?: typeof sortFields,
+  replacer?: typeof sortedKeys,
 ): Generator<Uint8Array, void, undefined> {
   let lines = '';
   for (const entry of entries) {
