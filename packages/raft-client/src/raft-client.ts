@@ -22,8 +22,10 @@ import type {
 } from '@lolraft/raft-core';
 import {
   AbortedError,
+  CALLER_OPTIONS,
   ClosedError,
   copyRequest,
+  READ_OPTIONS,
   waitFor,
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
@@ -101,8 +103,6 @@ export interface Answer {
 /** Receives the result of a write or a read. */
 export type AnswerEnd = CallEnd<Answer, { readonly payload: Uint8Array }>;
 
-const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
-const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
 const RAISE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
 const ANY_WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, place: true };
 const CHANGE_OPTIONS = { ...RAISE_OPTIONS, force: true };

@@ -5,7 +5,13 @@ export { backoff } from './internal/backoff.js';
 export { errorMessage } from './internal/error-message.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
-export { forwarded, warnOfUnknownOptions } from './model/unknown-options.js';
+export {
+  CALLER_OPTIONS,
+  forwarded,
+  READ_OPTIONS,
+  warnOfUnknownOptions,
+  WRITE_OPTIONS,
+} from './model/unknown-options.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { MAX_ADDRESS, checkPriority } from './model/configuration.js';
 export { copyBytes } from './model/copy-bytes.js';

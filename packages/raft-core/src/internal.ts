@@ -32,7 +32,13 @@ export { varintLength, writeVarint } from './internal/varint.js';
 export { TYPED_APP_RULES } from './node/app/typed-app.js';
 export { wrapApp } from './node/app/wrap-app.js';
 export { ChunkReader } from './internal/chunk-reader.js';
-export { forwarded, warnOfUnknownOptions } from './model/unknown-options.js';
+export {
+  CALLER_OPTIONS,
+  forwarded,
+  READ_OPTIONS,
+  warnOfUnknownOptions,
+  WRITE_OPTIONS,
+} from './model/unknown-options.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';

@@ -1,5 +1,10 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { checkOptionNames, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import {
+  CALLER_OPTIONS,
+  checkOptionNames,
+  READ_OPTIONS,
+  warnOfUnknownOptions,
+} from '@lolraft/raft-core/client/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
@@ -34,9 +39,6 @@ export type Calls<F, I, Options> = {
 export type Watches<F, I> = {
   readonly [N in keyof F]: Method<InputOf<F[N], I, N>, WatchOptions, AsyncGenerator<ResultOf<F[N]>, void, undefined>>;
 };
-
-const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
-const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
 
 /** A typed client of a declared app. It finds and follows the leader, and retries calls if that is safe. */
 export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {

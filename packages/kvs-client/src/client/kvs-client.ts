@@ -8,7 +8,7 @@ import {
   type WatchOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { forwarded, READ_OPTIONS, warnOfUnknownOptions, WRITE_OPTIONS } from '@lolraft/raft-core/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type {
   Compare,
@@ -68,8 +68,6 @@ export interface TxnOutcome {
 
 const LIST_AND_WATCH_OPTIONS = { signal: true, prevKv: true, only: true };
 const WATCH_KEYS_OPTIONS = { ...LIST_AND_WATCH_OPTIONS, fromRevision: true };
-const WRITE_OPTIONS = { idempotent: true, signal: true, timeout: true, traceparent: true, tracestate: true };
-const READ_OPTIONS = { level: true, signal: true, timeout: true, traceparent: true, tracestate: true };
 const GET_OPTIONS = { ...READ_OPTIONS, revision: true };
 const CHANGE_OPTIONS = { ...WRITE_OPTIONS, guard: true };
 const RANGE_OPTIONS = { ...GET_OPTIONS, limit: true, keysOnly: true };

@@ -1,7 +1,13 @@
 import { KeepAlive, LeaseTime as ClientTime } from '@lolraft/raft-client/leases';
 import type { CallerOptions, RaftClient, ReadOptions, WriteOptions } from '@lolraft/raft-client';
 import { type Clock, ClosedError } from '@lolraft/raft-core';
-import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import {
+  CALLER_OPTIONS,
+  forwarded,
+  READ_OPTIONS,
+  warnOfUnknownOptions,
+  WRITE_OPTIONS,
+} from '@lolraft/raft-core/internal';
 import { decodeLeaseTimes, decodeTtls, encodeNamedLeases, type LeaseTime } from '../codec/lessor-codec.js';
 import { type LESSOR_METHODS, LESSOR_SERVICE } from '../model/lessor.js';
 import { MAX_KEPT_LEASES, PAGE_KEYS } from '../model/limits.js';
@@ -21,9 +27,6 @@ export interface GrantOptions extends WriteOptions {
   readonly id?: number;
 }
 
-const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
-const WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true };
-const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
 const GRANT_OPTIONS = { ...WRITE_OPTIONS, id: true };
 
 /**

@@ -1,7 +1,7 @@
 import type { ReadOptions } from '@lolraft/raft-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { CrossShardError } from '@lolraft/sharding/client';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { READ_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type { KeyRange, RangeRequest } from '../model/requests.js';
 import { nextKey, type Range, rangeOf } from './keys.js';
@@ -97,8 +97,6 @@ export interface ReadPage extends RangePage {
   /** Pinned to the same revision until the end of the shard. Undefined if the range has no more keys. */
   readonly next: RangeRequest | undefined;
 }
-
-const READ_OPTIONS = { level: true, signal: true, timeout: true, traceparent: true, tracestate: true };
 
 /**
  * Reads one page. Returns undefined if the shard cannot serve the previous page's revision, for example because the

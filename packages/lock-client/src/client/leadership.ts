@@ -1,5 +1,5 @@
 import type { CallerOptions } from '@lolraft/raft-client';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { PROCLAIM } from '../codec/methods.js';
 import type { ClientSession } from './sessions/client-session.js';
 import type { Hold, Lock, ReleaseOptions } from './hold.js';
@@ -51,7 +51,7 @@ export class HeldLeadership implements Leadership {
   }
 
   proclaim(value: Uint8Array | string, options: CallerOptions = {}): Promise<void> {
-    warnOfUnknownOptions('proclaim', options, { signal: true, timeout: true, traceparent: true, tracestate: true });
+    warnOfUnknownOptions('proclaim', options, CALLER_OPTIONS);
     // Calls are serialized, so that a retry cannot overwrite a later value.
     const done = this.#last.then(async () => {
       const { name, token } = this.#hold;

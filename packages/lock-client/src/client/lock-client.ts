@@ -1,6 +1,6 @@
 import { ClosedError, InvalidArgumentError, systemClock } from '@lolraft/raft-core';
 import { type CallerOptions, RaftClient } from '@lolraft/raft-client';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { proto } from '../codec/generated.js';
 import { BREAK, CHECK, DESCRIBE, LIST_OBJECTS, LIST_SESSIONS, NAMESPACE, SET_QUOTAS } from '../codec/methods.js';
 import {
@@ -48,7 +48,7 @@ export interface NamespaceOptions extends CallerOptions {
 const SESSION_OPTIONS = { ttl: true, owner: true, namespace: true, signal: true };
 const BARRIER_OPTIONS = { parties: true, session: true, ttl: true, namespace: true };
 const TRY_ACQUIRE_OPTIONS = { session: true, signal: true, ttl: true, namespace: true, atLeastFor: true };
-const NAMESPACE_OPTIONS = { namespace: true, signal: true, timeout: true, traceparent: true, tracestate: true };
+const NAMESPACE_OPTIONS = { namespace: true, ...CALLER_OPTIONS };
 const ACQUIRE_OPTIONS = { ...TRY_ACQUIRE_OPTIONS, wait: true };
 const DESCRIBE_OPTIONS = { ...NAMESPACE_OPTIONS, limit: true };
 const CAMPAIGN_OPTIONS = { ...ACQUIRE_OPTIONS, value: true };

@@ -3,6 +3,11 @@ import { warnOnce } from '../internal/warn-once.js';
 /** A property, so that it survives a spread. */
 const FORWARDED = Symbol('forwarded options');
 
+/** The options of every call, read and write of a client. Several packages accept them. */
+export const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
+export const READ_OPTIONS = { ...CALLER_OPTIONS, level: true };
+export const WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true };
+
 type Fields = Readonly<Record<PropertyKey, unknown>>;
 
 /** An instance of a class, such as an `AbortController`, can serve as options. Its other fields are no mistakes. */
