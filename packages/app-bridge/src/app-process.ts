@@ -18,7 +18,7 @@ export class AppProcess {
 
   constructor({ file, args = [], cwd, env = {} }: AppCommand, address: string, token: string) {
     this.#child = spawn(file, args, {
-      ...(cwd === undefined ? undefined : { cwd }),
+      cwd,
       env: { ...process.env, ...env, LOL_APP_ADDRESS: address, LOL_APP_TOKEN: token },
       stdio: ['ignore', 'inherit', 'inherit'],
     });

@@ -24,7 +24,7 @@ export interface RaftClientOptions {
   /** By default `main`. */
   readonly group?: string;
   /** Timeout of calls that have none of their own: 10,000. */
-  readonly timeout?: number;
+  readonly timeout?: number | undefined;
   /** Time for one attempt of a read or of an idempotent write: 3,000. */
   readonly attemptTimeout?: number;
   /** Time to connect: 2,000. */
@@ -56,7 +56,7 @@ export interface RaftClientOptions {
    */
   readonly session?: boolean;
   /** Bearer token to send with every call. */
-  readonly credential?: string;
+  readonly credential?: string | undefined;
   readonly clock?: Clock;
 }
 

@@ -63,16 +63,16 @@ export interface FrameTransportOptions {
   /** `host:port`, `[v6]:port`, a port, or `{ host, port }`; loopback unless a host is named. Default: a free port. */
   readonly listen?: string | number | { readonly host?: string; readonly port: number };
   /** The address at which others reach this node. Default: the listen address. Required if that is a wildcard. */
-  readonly advertise?: string;
+  readonly advertise?: string | undefined;
   /** The certificates for incoming and outgoing connections. Without them, traffic is not encrypted. */
-  readonly tls?: TlsOptions;
+  readonly tls?: TlsOptions | undefined;
   /** The access policy for clients. Without one, every client has full access. */
-  readonly access?: AccessPolicy;
+  readonly access?: AccessPolicy | undefined;
   /** Called at startup if the node is exposed, or waits for its host name. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: string) => void;
   readonly limits?: Partial<TransportLimits>;
   /** Limits the requests and responses of all clients together. Default: only each connection is limited. */
-  readonly clientMemory?: ClientMemory;
+  readonly clientMemory?: ClientMemory | undefined;
   /** Milliseconds. */
   readonly timings?: TimingOptions;
 }
@@ -91,8 +91,8 @@ export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
 
 /** The options that can change while a node runs. */
 export interface ReloadOptions {
-  readonly tls?: TlsOptions;
-  readonly access?: AccessPolicy;
+  readonly tls?: TlsOptions | undefined;
+  readonly access?: AccessPolicy | undefined;
 }
 
 /** A placeholder for validating a name pattern before the cluster id is known. */

@@ -111,7 +111,7 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
   if (version > best.clusterVersion && !(await isConfirmed(call, best.clusterVersion, version))) return EXIT.failed;
   const options = {
     ...(expected === undefined ? undefined : { expected: wholeNumber(expected, 'expected') }),
-    ...(call.namedTimeout === undefined ? undefined : { timeout: call.namedTimeout }),
+    timeout: call.namedTimeout,
   };
   const { index } = await call.client.raiseClusterVersion(version, options).catch((error: unknown) => {
     if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION' || advice.length === 0) throw error;

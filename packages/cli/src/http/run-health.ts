@@ -18,11 +18,7 @@ function tlsOf(raw: RawSettings): HealthProbeTls | undefined {
   };
   const ca = read('tlsCa');
   const [cert, key] = mode === 'server' ? [] : [read('tlsCert'), read('tlsKey')];
-  return {
-    ...(ca === undefined ? undefined : { ca }),
-    ...(cert === undefined ? undefined : { cert }),
-    ...(key === undefined ? undefined : { key }),
-  };
+  return { ca, cert, key };
 }
 
 /** Reads the node's settings, which say how to reach it. @throws {InvalidArgumentError} */
@@ -54,7 +50,7 @@ export function runHealth(name: string, endpoint: 'livez' | 'readyz', options: O
       url: localUrl(listenAddress(listen), tls !== undefined),
       endpoint,
       timeout: milliseconds(text(raw, 'timeout') ?? '', 'timeout'),
-      ...(tls === undefined ? undefined : { tls }),
+      tls,
     });
     print(report.trimEnd());
     return isPassed ? EXIT.ok : EXIT.failed;

@@ -20,7 +20,7 @@ interface AttachDeps {
 }
 
 export function httpsOf({ cert, key, ca }: TlsOptions, { httpTls }: Settings): HttpTls {
-  return { cert, key, requireCertificate: httpTls === 'mutual', ...(ca === undefined ? undefined : { ca }) };
+  return { cert, key, requireCertificate: httpTls === 'mutual', ca };
 }
 
 /**

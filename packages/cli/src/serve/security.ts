@@ -56,12 +56,7 @@ function readTls({ tlsCert, tlsKey, tlsCa, tlsNodeName, tlsRequire }: Settings):
   checkTls('tlsCert with tlsKey', own);
   const trusted = tlsCa === undefined ? undefined : { ca: readPemFile(tlsCa, 'tlsCa') };
   checkTls('tlsCa', trusted);
-  return {
-    ...own,
-    ...trusted,
-    require: tlsRequire,
-    ...(tlsNodeName === undefined ? undefined : { nodeName: tlsNodeName }),
-  };
+  return { ...own, ...trusted, require: tlsRequire, nodeName: tlsNodeName };
 }
 
 function checkTls(name: string, tls: ClientTlsOptions | undefined): void {

@@ -28,15 +28,7 @@ export async function openTransport(
   clientMemory?: ClientMemory,
 ): Promise<ReloadableTransport> {
   const { listen, advertise } = settings;
-  const options = {
-    listen,
-    ...(advertise === undefined ? undefined : { advertise }),
-    ...(tls === undefined ? undefined : { tls }),
-    ...(access === undefined ? undefined : { access }),
-    ...(clientMemory === undefined ? undefined : { clientMemory }),
-    onWarning,
-    limits: connectionLimits().transport,
-  };
+  const options = { listen, advertise, tls, access, clientMemory, onWarning, limits: connectionLimits().transport };
   if (!usesGrpc(settings)) return new WsTransport(options);
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
   return new GrpcTransport(options);

@@ -145,7 +145,7 @@ export class StoreCalls {
     const send = (client: RaftClient, group: string, timeout = options.timeout): Promise<Uint8Array> =>
       client.call(SHARD_SERVICE, method, new TextEncoder().encode(`${prefix}${group}`), {
         ...options,
-        ...(timeout !== undefined && { timeout }),
+        timeout,
         idempotent: true,
       });
     await this.#router.routing.callKeyOwner(part.key, send, options).catch(throwKvsError);

@@ -49,7 +49,7 @@ export class LockCalls {
     target: proto.WatchRequest.$Properties,
     signal: AbortSignal | undefined,
   ): AsyncGenerator<LockEvent, void, undefined> {
-    const options = { idempotent: true, ...(signal === undefined ? undefined : { signal }) };
+    const options = { idempotent: true, signal };
     try {
       for await (const bytes of this.#raft.stream(
         LOCK_SERVICE,

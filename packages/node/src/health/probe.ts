@@ -4,9 +4,9 @@ import { UnavailableError } from '@lolraft/raft-core';
 import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 
 export interface HealthProbeTls {
-  readonly ca?: string;
-  readonly cert?: string;
-  readonly key?: string;
+  readonly ca?: string | undefined;
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
 }
 
 export interface HealthProbeOptions {
@@ -15,7 +15,7 @@ export interface HealthProbeOptions {
   readonly endpoint: 'livez' | 'readyz';
   /** Milliseconds. */
   readonly timeout: number;
-  readonly tls?: HealthProbeTls;
+  readonly tls?: HealthProbeTls | undefined;
 }
 
 const MAX_REPORT = 64 * 1024;

@@ -9,7 +9,7 @@ export interface HttpTls {
   readonly cert: Pem;
   readonly key: Pem;
   /** The CAs that sign client certificates. Required with `requireCertificate`. */
-  readonly ca?: Pem | readonly Pem[];
+  readonly ca?: Pem | readonly Pem[] | undefined;
   /** Whether clients must present a certificate signed by `ca`. Default: false. */
   readonly requireCertificate?: boolean;
   /** Whether to request an optional client certificate. Default: false. */

@@ -13,13 +13,13 @@ import type { CheckedOptions } from '../options.js';
 
 export interface CallerOptions {
   /** Aborts the call. The outcome of a write that was already sent is then unknown. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /** Milliseconds for all attempts together. */
-  readonly timeout?: number;
+  readonly timeout?: number | undefined;
   /** W3C `traceparent`. */
-  readonly traceparent?: string;
+  readonly traceparent?: string | undefined;
   /** W3C `tracestate`, sent along with `traceparent`. */
-  readonly tracestate?: string;
+  readonly tracestate?: string | undefined;
 }
 
 export type CallSelector = (request: ServiceRequest, end: object) => boolean;

@@ -51,7 +51,7 @@ export class RaftNode<C, R, Q = C, A = R> {
   /** See `RaftHost.start`. */
   static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
     const { app, restore, services = [], ...hostOptions } = options;
-    const group = { app, ...(restore === undefined ? undefined : { restore }) };
+    const group = { app, restore };
     const mounting = (host: RaftHost): readonly MountedService[] => [
       ...(typeof services === 'function' ? services(new RaftNode(host, app.codec)) : services),
       ...(app.servicesToMount ?? []),

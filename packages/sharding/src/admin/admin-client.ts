@@ -45,7 +45,7 @@ export class AdminClient {
   constructor(options: DirectoryClientOptions) {
     const { transport, clock = systemClock(), credential } = options;
     this.directory = new DirectoryClient(options);
-    const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
+    const caller = { transport, clock, credential };
     this.groups = new GroupClients(caller, options.endpoints);
     this.#anyHost = new AnyHost({ ...caller, endpoints: options.endpoints }, options.timeout ?? CALL_TIMEOUT);
     this.clock = clock;

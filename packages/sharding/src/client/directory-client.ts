@@ -57,14 +57,7 @@ export class DirectoryClient implements AsyncDisposable {
     warnOfUnknownOptions('DirectoryClient', allOptions, DIRECTORY_CLIENT_OPTIONS);
     const { transport, endpoints, directory = DIRECTORY, timeout, credential, clock } = allOptions;
     this.#clock = clock ?? systemClock();
-    const options = {
-      transport,
-      endpoints,
-      group: directory,
-      clock: this.#clock,
-      ...(timeout === undefined ? undefined : { timeout }),
-      ...(credential === undefined ? undefined : { credential }),
-    };
+    const options = { transport, endpoints, group: directory, clock: this.#clock, timeout, credential };
     this.#client = new RaftClient(options);
     this.#endpoints = endpoints;
     this.#group = directory;

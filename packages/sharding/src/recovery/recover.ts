@@ -71,7 +71,7 @@ export async function recover(
   for (const id of options.hosts) nodeId(id);
   const { transport, endpoints, credential, clock = systemClock() } = connection;
   const { timeout = TIMEOUT } = options;
-  const caller = { transport, clock, timeout, ...(credential !== undefined && { credential }) };
+  const caller = { transport, clock, timeout, credential };
   const client = new RaftClient({ ...caller, endpoints });
   const groups = new GroupClients(caller);
   const close = (): Promise<unknown> => Promise.all([client.close(), groups.close()]);

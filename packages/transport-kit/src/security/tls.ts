@@ -43,7 +43,7 @@ export interface TlsOptions extends ClientTlsOptions {
    * contain `{cluster}` for the cluster id, and may also begin with `DNS:` or `CN:`. A peer needs a certificate with
    * its own name. A certificate that names a node is never treated as a client's.
    */
-  readonly nodeName?: string;
+  readonly nodeName?: string | undefined;
   /**
    * Replaces the `nodeName` check. Returns undefined if the certificate authenticates the peer, and otherwise the
    * reason. Not called for a peer without a certificate if `require` is `nobody`.

@@ -80,7 +80,7 @@ export class SessionPool {
     for (;;) {
       const sentAt = clock.now();
       if (sentAt >= deadline) throw new SessionExpiredError('the session could not be opened within its time to live');
-      const callOptions = { timeout: deadline - sentAt, ...(signal === undefined ? undefined : { signal }) };
+      const callOptions = { timeout: deadline - sentAt, signal };
       const response = await calls.call(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, callOptions);
       if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
       if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');

@@ -31,7 +31,7 @@ export interface GroupOptions {
    * Bootstraps the group from a snapshot of another group (see `RaftGroup.readSnapshot`). It must be the same on each
    * initial member, and is ignored after the bootstrap.
    */
-  readonly restore?: RestoreSource;
+  readonly restore?: RestoreSource | undefined;
 }
 
 /** Options for creating a group on a running host (see `RaftHost.createGroup`). */
@@ -188,7 +188,7 @@ function checkedGroup(
     app,
     compaction: compactionOptions(withDefaults(host.compaction ?? {}, compaction)),
     settings: checkBootstrapSettings(withDefaults(withDefaults({}, host.settings), settings)),
-    ...(restore === undefined ? undefined : { restore }),
+    restore,
   };
 }
 

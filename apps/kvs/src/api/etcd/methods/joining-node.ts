@@ -24,7 +24,7 @@ export async function nodeIdAt(
     transport: new AnyClientTransport(tls),
     endpoints: [address],
     group: DEFAULT_GROUP,
-    ...(credential === undefined ? undefined : { credential }),
+    credential,
   });
   try {
     const { id, clusterId } = await client.status(address, { timeout: STATUS_TIMEOUT_MS, signal: gone });
