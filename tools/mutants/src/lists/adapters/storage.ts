@@ -134,10 +134,10 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (this.#failure !== undefined) throw this.#failure;\n  }',
     '}',
   ),
-  rocks(
+  kit(
     'a-refusal-poisons-the-store',
     'rule 17: the reserve refuses, and everything else goes on',
-    'rocks-storage',
+    'checks',
     'error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError',
     'error instanceof InvalidArgumentError || error instanceof IdentityMismatchError',
   ),
