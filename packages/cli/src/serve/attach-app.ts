@@ -60,5 +60,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   let problem: string | undefined;
   monitoring.notes.unshift({ name: 'files', problem: () => problem });
   const watcher = watchSecrets(settings, secrets, reloads, (found) => (problem = found), log);
-  return async () => void (await Promise.all([detach?.(), watcher?.close()]));
+  return async () => {
+    await Promise.all([detach?.(), watcher?.close()]);
+  };
 }

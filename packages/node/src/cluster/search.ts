@@ -83,7 +83,7 @@ export async function findCluster(options: SearchOptions, timeout: number, log: 
   const clock = systemClock();
   const end = clock.now() + timeout;
   log.info({ members: addresses }, 'looking up the cluster to join');
-  for (let loggedAt = clock.now(); ; await waitFor(clock, RETRY_DELAY, signal)) {
+  for (let loggedAt = clock.now(); ; ) {
     try {
       return await withProbes(options, Math.min(ATTEMPT_TIMEOUT, end - clock.now()), (probes) => Promise.any(probes));
     } catch (error) {
@@ -91,10 +91,12 @@ export async function findCluster(options: SearchOptions, timeout: number, log: 
       if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
       if (clock.now() + RETRY_DELAY >= end)
         throw new UnavailableError(`no member to join responded in ${timeout} ms: ${details}`, 'not_applied', error);
-      if (clock.now() - loggedAt < WARNING_INTERVAL) continue;
-      loggedAt = clock.now();
-      log.warn({ seconds: Math.round((end - loggedAt) / 1000) }, `no member to join responds, retrying: ${details}`);
+      if (clock.now() - loggedAt >= WARNING_INTERVAL) {
+        loggedAt = clock.now();
+        log.warn({ seconds: Math.round((end - loggedAt) / 1000) }, `no member to join responds, retrying: ${details}`);
+      }
     }
+    await waitFor(clock, RETRY_DELAY, signal);
   }
 }
 
