@@ -89,10 +89,10 @@ describe('a store without shards', function () {
     // A transfer fails while the two nodes still elect a leader.
     const client = fleet.client(...ids);
     await until(async () => {
-      const transferred = await client.transferLeadership(nodeId('n1')).catch((error: unknown) => {
-        if (!(error instanceof TransferFailedError)) throw error;
+      await client.transferLeadership(nodeId('n1')).catch((error: unknown) => {
+        if (!(error instanceof TransferFailedError || String(error).includes('n1 leads already'))) throw error;
       });
-      return transferred !== undefined;
+      return (await client.status()).leader === 'n1';
     }, 'n1 leads');
     await output(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs')]);
     await fleet.terminate('n1');

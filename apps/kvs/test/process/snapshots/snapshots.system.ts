@@ -106,11 +106,13 @@ describe('snapshots of three processes', function () {
       const node = processes.cluster.addresses[1] ?? '';
       const requested = await kvs('snapshot', 'now', '--node', node, '--json', ...cluster);
       expect(JSON.parse(requested.out)).to.deep.equal({ node, requested: true });
+      const { appliedIndex } = await retryUnavailable(() => processes.client.status(node));
       const waited = await kvs('snapshot', 'now', '--wait', '--node', node, '--json', ...cluster);
       const { index } = JSON.parse(waited.out) as { index: number };
-      expect(index).to.be.at.least(3);
+      expect(index).to.be.at.least(Math.max(3, appliedIndex));
       const recorded = (await retryUnavailable(() => processes.client.status(node))).snapshotIndex;
-      expect(recorded, 'the node has what was waited for').to.be.at.least(index);
+      // The export follows the recorded checkpoint, and may include a later comparison entry.
+      expect(recorded, 'the node has what was waited for').to.be.at.least(appliedIndex);
 
       // A save that is interrupted while the node does not respond leaves no file.
       const paused = await processes.follower();
