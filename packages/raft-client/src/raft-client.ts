@@ -25,6 +25,7 @@ import {
   CALLER_OPTIONS,
   ClosedError,
   copyRequest,
+  forwarded,
   READ_OPTIONS,
   waitFor,
   warnOfUnknownOptions,
@@ -225,17 +226,13 @@ export class RaftClient implements AsyncDisposable {
     warnOfUnknownOptions('RaftClient.write', options, WRITE_OPTIONS);
     return new Promise((resolve, reject) => {
       if (options.acknowledge === 'commit') resolve(this.#commit(payload, options));
-      else this.#write(payload, options, { resolve: (answer) => resolve(plainAnswer(answer)), reject });
+      else this.writeThen(payload, forwarded(options), { resolve: (answer) => resolve(plainAnswer(answer)), reject });
     });
   }
 
   /** Like `write`, but with callbacks. Saves a promise for a wrapper that creates its own. */
   writeThen(payload: Uint8Array, options: AnyWriteOptions = {}, end: AnswerEnd): void {
     warnOfUnknownOptions('RaftClient.writeThen', options, ANY_WRITE_OPTIONS);
-    this.#write(payload, options, end);
-  }
-
-  #write(payload: Uint8Array, options: AnyWriteOptions, end: AnswerEnd): void {
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'apply', place);
     const repeatable = idempotent || place !== undefined;

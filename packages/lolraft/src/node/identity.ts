@@ -230,6 +230,12 @@ export class ClusterIdentity implements ClusterRule {
 
   #probePeers(): Promise<Peer[]> {
     const { peers: addresses, clientTransport: clients } = this.#network;
-    return probePeers({ addresses, clients, group: this.#group, credential: this.#options.credential });
+    return probePeers({
+      addresses,
+      clients,
+      withNames: true,
+      group: this.#group,
+      credential: this.#options.credential,
+    });
   }
 }

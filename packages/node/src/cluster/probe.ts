@@ -77,8 +77,10 @@ export async function fetchPeer(
   address: string,
   group: string,
   call: CallOptions,
+  withName = true,
 ): Promise<Peer> {
-  return { address, ...(await fetchIdentity(node, group, call)), clusterName: await fetchClusterName(node, call) };
+  const identity = await fetchIdentity(node, group, call);
+  return { address, ...identity, clusterName: withName ? await fetchClusterName(node, call) : undefined };
 }
 
 /**

@@ -173,7 +173,7 @@ export class ServiceCalls {
       let hasBegun = false;
       try {
         const left = end === Infinity ? undefined : { timeout: end - clock.now() };
-        for await (const item of begin(link, { ...caller, ...left })) {
+        for await (const item of begin(link, { ...caller, ...left } as CallOptions)) {
           if (item.type !== 'invokeItem') throw new InternalError('unexpected item in a service stream');
           hasBegun = true;
           yield item.bytes;

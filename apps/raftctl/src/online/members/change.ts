@@ -93,7 +93,7 @@ export async function makeChange(
     const { index } = await client.changeMembership(changes, {
       force,
       ...(expected === undefined ? undefined : { expected }),
-      timeout: namedTimeout,
+      ...(namedTimeout === undefined ? undefined : { timeout: namedTimeout }),
     });
     watching.abort();
     await watch;
