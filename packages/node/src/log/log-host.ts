@@ -16,8 +16,11 @@ const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
   stopped: true,
 };
 
-/** A peer shuts down or does not listen yet, or a client has cancelled its dial. */
-const ROUTINE_REASON = /^closing$|ECONNREFUSED|^closed before its handshake was complete: the connection broke$/;
+/** A peer shuts down or is starting, or a client has cancelled its dial. */
+const ROUTINE_REASON =
+  /^closing$|ECONNREFUSED|has no cluster yet|^closed before its handshake was complete: the connection broke$/;
+/** Milliseconds after which a peer that cannot be dialled is no longer routine. */
+const ROUTINE_OUTAGE = 10_000;
 
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
@@ -73,8 +76,13 @@ export const REFUSAL_MESSAGE = 'connection refused';
  */
 function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
   const isRepeated = repetitions(events);
+  const failingSince = new Map<string, number>();
+  events.on('peerUp', () => failingSince.clear());
   events.on('connectionRefused', ({ reason, remote }) => {
-    if (log.routine !== undefined && ROUTINE_REASON.test(reason)) log.routine({ reason, remote }, REFUSAL_MESSAGE);
+    const since = failingSince.get(remote) ?? performance.now();
+    if (reason.startsWith('dialling')) failingSince.set(remote, since);
+    const isRoutine = ROUTINE_REASON.test(reason) && performance.now() - since < ROUTINE_OUTAGE;
+    if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
     else log[isRepeated(remote, reason) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
   });
 }

@@ -31,6 +31,20 @@ describe('the text log of a node', () => {
       ]);
     });
 
+  it('prints that a peer does not listen only if that lasts', () => {
+    const { events, lines } = logged();
+    try {
+      const counts = [0, 9_000, 11_000, 12_000].map((now) => {
+        performance.now = () => now;
+        events.emit('connectionRefused', { remote: 'ws://a', reason: 'dialling n2 failed: ECONNREFUSED' });
+        return lines.length;
+      });
+      expect(counts).to.deep.equal([0, 0, 1, 1]);
+    } finally {
+      Reflect.deleteProperty(performance, 'now');
+    }
+  });
+
   it('prints a repeated refusal once, as one line without a password', () => {
     const { events, lines } = logged();
     for (let i = 0; i < 3; i++) events.emit('connectionRefused', { remote: 'ws://me:secret@a', reason: 'one\ntwo' });
