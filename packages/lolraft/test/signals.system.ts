@@ -22,6 +22,14 @@ const program = (members: object): string => `
 describe('a program that receives a termination signal', function () {
   this.timeout(300_000);
 
+  it('ends while its storage hangs at the start', () => {
+    const load = 'new Promise(() => { setInterval(() => {}, 1000); setImmediate(() => process.kill(process.pid)); })';
+    const stores = `storage: { load: () => ${load} }, snapshots: {},`;
+    const source = program({ n1: 'ws://127.0.0.1:0' }).replace('members,', `members, ${stores}`);
+    const options = { timeout: 60_000, killSignal: 'SIGKILL' } as const;
+    expect(spawnSync(process.execPath, ['--input-type=module', '--eval', source], options).signal).to.equal('SIGTERM');
+  });
+
   for (const signal of ['SIGINT', 'SIGTERM'] as const)
     for (const [ids, goal] of [
       [['n1'], '\n3\n'],

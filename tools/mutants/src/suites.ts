@@ -114,6 +114,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
+    { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/run-node/ },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
     { project: 'packages/node', only: /^(http|health)\b/ },
   ],

@@ -58,7 +58,8 @@ interface Migration {
 }
 
 const CLASS_DATA =
-  'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate';
+  'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate' +
+  '. If it is a backup of shards, start the result of shardApp instead';
 
 /** The replicated state of a declared app, as a function of its log. */
 export class Machine implements Contents, EngineMachine {

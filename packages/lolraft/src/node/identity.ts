@@ -1,4 +1,12 @@
-import { type ClusterRule, type Membership, type Peer, probePeers } from '@lolraft/node/internal';
+import {
+  type ClusterRule,
+  type Membership,
+  type Peer,
+  findCluster,
+  probePeers,
+  type SearchOptions,
+  textLog,
+} from '@lolraft/node/internal';
 import {
   clusterIdOf,
   DEFAULT_GROUP,
@@ -13,6 +21,9 @@ import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 import { DIRECTORY, hasJoinedShards, hasShards } from './stored-shards.js';
 import type { Stores } from './stores.js';
+
+/** Milliseconds for which a node that joins shards waits for a host to respond. */
+const JOIN_TIMEOUT = 60_000;
 
 /** Whether no leader has written to this storage. It may hold a restored backup, which binds no member to a store. */
 function isEmpty({ groups }: StoredState): boolean {
@@ -55,7 +66,7 @@ export class ClusterIdentity implements ClusterRule {
    * @returns Undefined if the node must wait for its cluster: the bootstrap is manual, and the storage is new.
    * @throws {IdentityMismatchError | InvalidArgumentError} that says which option to change.
    */
-  async resolve(stored: StoredState): Promise<Membership | undefined> {
+  async resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined> {
     const { join = false, bootstrap, restore, clusterId } = this.#options;
     const { identity, groups } = stored;
     const isUsed = groups.length > 0 || hasJoinedShards(stored);
@@ -77,6 +88,7 @@ export class ClusterIdentity implements ClusterRule {
       else if (bootstrap !== 'manual') return this.#asConfigured();
     }
     if (bootstrap === 'manual') return identity === undefined || !isUsed ? undefined : this.#existing(identity.cluster);
+    if (identity === undefined && join && this.#group === DIRECTORY) return await this.#joinShards(signal);
     return identity === undefined ? await this.#forNewStorage() : await this.#forUsedStorage(identity.cluster, stored);
   }
 
@@ -119,9 +131,17 @@ export class ClusterIdentity implements ClusterRule {
     logOf(this.#options)(`${file} is not read: ${this.#stores.name} was restored before. Remove the option restore`);
   }
 
+  /** `members` may name any hosts, so only they know the cluster id. */
+  async #joinShards(signal: AbortSignal): Promise<Membership> {
+    const peer = await findCluster({ ...this.#search, signal }, JOIN_TIMEOUT, textLog(logOf(this.#options)));
+    const refusal = this.refusalOf(peer);
+    if (refusal !== undefined) throw new IdentityMismatchError(`${peer.address} ${refusal}`);
+    return this.#existing(peer.clusterId);
+  }
+
   async #forNewStorage(): Promise<Membership> {
     const { cluster, join = false } = this.#options;
-    const peers = await this.#probePeers();
+    const peers = await probePeers(this.#search);
     if (!peers.some((peer) => peer.clusterId === this.#ownId)) {
       const smaller = peers.find((peer) => this.#initialMembersOf(peer.clusterId) !== undefined);
       if (smaller !== undefined) return this.#inSmallerCluster(smaller.clusterId);
@@ -135,12 +155,12 @@ export class ClusterIdentity implements ClusterRule {
   async #forUsedStorage(id: string, stored: StoredState): Promise<Membership> {
     const { cluster, join = false } = this.#options;
     if (id === this.#ownId) {
-      if (!join && isEmpty(stored)) this.#refuseConflict(await this.#probePeers());
+      if (!join && isEmpty(stored)) this.#refuseConflict(await probePeers(this.#search));
       return this.#asConfigured();
     }
     if (wasRestored(stored) || hasJoinedShards(stored)) return this.#existing(id);
     if (this.#initialMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
-    if (join && (await this.#probePeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
+    if (join && (await probePeers(this.#search)).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
     throw new IdentityMismatchError(
       `${this.#stores.name} was made with another cluster name or other members. Use the cluster and members with ` +
@@ -151,7 +171,7 @@ export class ClusterIdentity implements ClusterRule {
 
   /** Asks the members why the core does not bootstrap the cluster `id`. Undefined if they show no conflict. */
   async explainBlock(id: string): Promise<{ advice: string; mustStop: boolean } | undefined> {
-    const advice = this.#conflictWith(await this.#probePeers(), id);
+    const advice = this.#conflictWith(await probePeers(this.#search), id);
     // A restored node stays up: otherwise the members without the backup would miss it, and bootstrap an empty cluster.
     return advice === undefined ? undefined : { advice, mustStop: id === this.#ownId };
   }
@@ -203,6 +223,8 @@ export class ClusterIdentity implements ClusterRule {
   }
 
   #inSmallerCluster(id: string): Membership {
+    // A host of shards adds itself.
+    if (this.#group === DIRECTORY) return this.#existing(id);
     const first = this.#initialMembersOf(id) ?? [];
     const added = this.members.filter((member) => !first.includes(member));
     logOf(this.#options)(
@@ -221,21 +243,17 @@ export class ClusterIdentity implements ClusterRule {
 
   /** The addresses tell apart two clusters with one name, such as a test's and the real one. */
   #named(members: readonly MemberOption[]): { readonly name: string; readonly token: string } {
-    return { name: this.#options.cluster, token: JSON.stringify(members.map(({ address }) => address).sort()) };
+    const token = JSON.stringify(members.map(({ address }) => address).sort());
+    // A node with shards must not take part in the cluster of the same app without them.
+    return { name: this.name, token: this.#group === DIRECTORY ? `${token} shards` : token };
   }
 
   #idOf(members: readonly MemberOption[]): string {
     return clusterIdOf(this.#named(members), members);
   }
 
-  #probePeers(): Promise<Peer[]> {
+  get #search(): SearchOptions {
     const { peers: addresses, clientTransport: clients } = this.#network;
-    return probePeers({
-      addresses,
-      clients,
-      withNames: true,
-      group: this.#group,
-      credential: this.#options.credential,
-    });
+    return { addresses, clients, withNames: true, group: this.#group, credential: this.#options.credential };
   }
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Health } from '@lolraft/node';
 import { endOnSignal, type RunningNode } from '@lolraft/node/internal';
 import type { RaftHost } from '@lolraft/raft-core';
@@ -5,6 +6,8 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** Milliseconds for which a node serves after a signal that the program handles, if the program does not close it. */
 const GRACE_PERIOD = 30_000;
+/** Milliseconds for which a signal waits for a start to end. */
+const START_TIMEOUT = 1_000;
 
 interface ShutdownDeps {
   /** Starts the node. `signal` fires at SIGINT or SIGTERM. */
@@ -32,7 +35,7 @@ export class Shutdown {
     // After `stop`, the client stays open: its calls would reject, and crash the program before the signal ends it.
     if (onSignals)
       this.#stopListening = endOnSignal({
-        stop: () => this.#logged(this.#stop()),
+        stop: () => this.#stopAtSignal(),
         drain: () => this.#logged(this.#drain()),
       });
   }
@@ -57,6 +60,12 @@ export class Shutdown {
   /** Undefined if the start has failed, which `started` reports. */
   #node(): Promise<RunningNode | undefined> {
     return this.#starting.catch(() => undefined);
+  }
+
+  /** A start may be slow or stuck, and has no leadership to hand over yet. */
+  async #stopAtSignal(): Promise<void> {
+    const stopped = this.#logged(this.#stop());
+    if (await Promise.race([this.#node().then(() => true), sleep(START_TIMEOUT, false)])) await stopped;
   }
 
   async #drain(): Promise<void> {

@@ -53,6 +53,27 @@ describe('start of a sharded app', function () {
     return { restore: nodes.path('backup'), folder: nodes.path('restored') };
   }
 
+  it('has another cluster id than the app without shards, and another after the restore of a sole member', async () => {
+    const plain = await runPlain();
+    await plain.close();
+    const node = await run('n1', { folder: nodes.path('shards') });
+    await node.commands.deposit('ann');
+    const { restore, folder } = await saveAndClose(node);
+    const restored = await run('n1', { restore, folder });
+    await ready(restored);
+    await restored.close();
+    expect(new Set([plain.raft, node.host, restored.host].map(({ clusterId }) => clusterId)).size).to.equal(3);
+    expect((await run('n1', { folder })).host.clusterId).to.equal(restored.host.clusterId);
+  });
+
+  it('waits for the host through which it joins', async () => {
+    const members = { ...nodes.members, ...(await freeMembers(['n2'])) };
+    const joining = run('n2', { members, join: true });
+    await until(() => nodes.lines.join().includes('no member to join responds'), 'n2 waits');
+    const first = await run('n1');
+    expect((await joining).host.clusterId).to.equal(first.host.clusterId);
+  });
+
   it('runs handlers, and serves clients, health, metrics and the status page', async () => {
     const node = await run('n1', {
       storage: 'memory',

@@ -30,8 +30,10 @@ export interface ClusterRule {
   readonly join?: readonly string[] | undefined;
   /** The id that a manual bootstrap must give the cluster. */
   readonly clusterId?: string | undefined;
+  /** Whether the user chooses the token, and so can give a restored cluster another id. */
+  readonly hasOwnToken?: boolean;
   /** @returns Undefined if the manual bootstrap decides. @throws {RaftError} that says which option to change. */
-  resolve(stored: StoredState): Promise<Membership | undefined>;
+  resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined>;
   /** Why a waiting node must not join the cluster of this peer. */
   refusalOf?(peer: Peer): string | undefined;
 }
@@ -39,16 +41,6 @@ export interface ClusterRule {
 /** Members have an `initialStore` only if they come from the record of a manual bootstrap. */
 export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
   return members.some(({ initialStore }) => initialStore !== undefined);
-}
-
-/**
- * The cluster of a node with placed groups. The id of a restored cluster depends on the backup, which is not read
- * again, and only the first group shows that there was one. So the options cannot always confirm the stored id.
- */
-export function placedCluster(cluster: ClusterOption, stored: StoredState, hasBackup: boolean): ClusterOption {
-  const { identity, groups, removed = [] } = stored;
-  if ('id' in cluster || identity === undefined || groups.length + removed.length === 0) return cluster;
-  return hasBackup || removed.includes(DEFAULT_GROUP) ? { id: identity.cluster, name: cluster.name } : cluster;
 }
 
 /**

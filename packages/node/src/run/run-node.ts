@@ -3,7 +3,8 @@ import {
   type ClientTransport,
   DEFAULT_GROUP,
   groupId,
-  type GroupOptions,
+  type HostOptions,
+  systemClock,
   type MaybePromise,
   RaftHost,
   type RaftStorage,
@@ -12,12 +13,12 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
+import { restoreDigest } from '@lolraft/raft-core/internal';
 import {
   type ClusterRule,
   isBootstrapRecord,
   logWaiting,
   type Membership,
-  placedCluster,
   waitForCluster,
 } from '../cluster/membership.js';
 import { identityService } from '../cluster/probe.js';
@@ -74,7 +75,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
-    let membership = await cluster.resolve(stored);
+    let membership = await cluster.resolve(stored, signal);
     const restore = await backup.open(stored);
     if (membership === undefined) {
       const wait = { id, group, storage, clients, credential, restore, signal, transport: options.waitingTransport };
@@ -93,11 +94,9 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       id,
       ...membership,
       ...composition.host,
-      groups: await initialGroups(options.groups, app, membership, stored, restore),
-      ...(placed && {
-        storedGroups: placed,
-        cluster: placedCluster(membership.cluster, stored, backup.file !== undefined),
-      }),
+      ...(placed === undefined
+        ? { groups: Object.fromEntries(options.groups.map((each) => [each, { ...app.group(groupId(each)), restore }])) }
+        : { groups: {}, storedGroups: placed, ...(await placedRestore(options, placed, membership, stored, restore)) }),
       storage,
       ...(snapshots && { snapshots }),
       problems: monitoring.notes,
@@ -123,23 +122,28 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   }
 }
 
-/** The groups with which the host starts. An app that places its groups creates them later. */
-async function initialGroups(
-  groups: readonly string[],
-  app: AppParts,
-  { initial, members }: Membership,
-  { groups: kept, removed = [] }: StoredState,
+/**
+ * An app that places its groups creates them after its host has started. The cluster id must still depend on the
+ * backup, so that nodes of the old cluster, or with another backup, never take part.
+ */
+async function placedRestore(
+  { backup, cluster: rule }: RunOptions,
+  optionsOf: NonNullable<AppParts['placedGroup']>,
+  { cluster, initial, members }: Membership,
+  { identity, groups, removed = [] }: StoredState,
   restore: RestoreSource | undefined,
-): Promise<Record<string, GroupOptions>> {
-  if (app.placedGroup === undefined)
-    return Object.fromEntries(groups.map((id) => [id, { ...app.group(groupId(id)), ...(restore && { restore }) }]));
-  const isAutomatic = initial === 'new' && !isBootstrapRecord(members) && kept.length + removed.length === 0;
-  if (restore === undefined || !isAutomatic) return {};
-  // The cluster id then depends on the backup, so members with different backups never form one cluster.
-  if (members.length > 1) return { [DEFAULT_GROUP]: { ...app.placedGroup(DEFAULT_GROUP), restore } };
+): Promise<Partial<Pick<HostOptions, 'cluster' | 'groups'>>> {
+  if ('id' in cluster) return {};
+  if (identity !== undefined && groups.length + removed.length > 0) {
+    // The backup is not read again, and only the first group shows that there was one.
+    const mayBeRestored = backup.file !== undefined || removed.includes(DEFAULT_GROUP);
+    return mayBeRestored ? { cluster: { id: identity.cluster, name: cluster.name } } : {};
+  }
+  if (restore === undefined || initial !== 'new') return {};
+  if (members.length > 1) return { groups: { [DEFAULT_GROUP]: { ...optionsOf(DEFAULT_GROUP), restore } } };
   // A sole member first listens for a service that exists. It reads the backup now, while its storage is not bound.
-  for await (const _ of restore());
-  return {};
+  const digest = await restoreDigest(systemClock(), new Map([[DEFAULT_GROUP, restore]]));
+  return rule.hasOwnToken === true ? {} : { cluster: { ...cluster, token: cluster.token + digest } };
 }
 
 function running(host: RaftHost, group: string, detach: () => MaybePromise<void>, options: RunOptions): RunningNode {

@@ -18,6 +18,13 @@ export const START: readonly Mutant[] = [
     'if (clusterName === this.name ||',
     'if (clusterName !== undefined ||',
   ),
+  mutantsOf('packages/node/src/run')(
+    'a-sole-restored-host-keeps-the-old-cluster-id',
+    'rule 19: a node takes part only in its own cluster',
+    'run-node',
+    'cluster.token + digest',
+    'cluster.token',
+  ),
   node(
     'a-folder-opens-under-any-cluster-name',
     'rule 19: a node takes part only in its own cluster',
