@@ -249,7 +249,7 @@ describe('the option restore', function () {
     const folder = path.join(nodes.folder, 'new');
     for (const end of ['.cut', '.flipped', '.missing'])
       expect((await failure(nodes.start(new Counter(), { folder, restore: restore + end }))).message).to.include(
-        'is not a complete backup',
+        end === '.missing' ? 'cannot be read: ENOENT' : 'is not a complete backup',
       );
     for (const state of [0, [], {}, { orders: [] }])
       expect((await failure(nodes.start({ state, apply: () => 0 }, { folder, restore }))).message).to.include(

@@ -20,7 +20,7 @@ import { newDescription, runSameCode } from './members.js';
 import { versionsInUse } from './needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
-import { Upgrader } from './upgrade.js';
+import { Upgrader, warnOfOtherMigration } from './upgrade.js';
 import type { Workers } from './workers.js';
 
 export interface ReplicaOptions extends EngineOptions {
@@ -171,6 +171,7 @@ export class Replica {
     const { meta, rules } = this.machine;
     if (this.#hasCheckedSource || rules === undefined || meta.now < this.#startedAt) return;
     this.#hasCheckedSource = true;
+    warnOfOtherMigration(meta.manifest as Manifest, rules, this.#options.log);
     const changed = changedCommands(meta.manifest as Manifest, rules.manifest);
     if (changed.length > 0)
       this.#options.log(

@@ -2,6 +2,7 @@ import { type AppHost, waitFor } from '@lolraft/raft-core';
 import { backoff, TimeSlicer, complete, type Stepwise } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
+import type { Version } from '../define-app.js';
 import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { type Leader, writeEntry } from './leader.js';
 import { describeMembers, type Member } from './members.js';
@@ -206,11 +207,22 @@ async function amend(leader: Leader, inForce: Manifest): Promise<void> {
   if (!(await writeEntry(leader, { type: 'upgrade', target, removes }))) return;
   const added = missingFrom(inForce.commands, target.commands);
   if (added.length > 0) leader.log(`these commands are new: ${added.join(', ')}`);
+  warnOfOtherMigration(inForce, leader.machine.latest, leader.log);
   const changed = changedCommands(inForce, target);
   if (changed.length > 0)
     leader.log(
       `the code of ${changed.join(', ')} has changed, and the version of ${target.name} is still ${target.version}. ` +
         'If a command behaves differently now, that needs a new version: a replay would give other results',
+    );
+}
+
+/** Code may drop a migration that has run. One that is added or changed afterwards does not run. */
+export function warnOfOtherMigration(inForce: Manifest, code: Version, log: (line: string) => void): void {
+  const hasMigration = code.migrate !== undefined || Object.keys(code.migrateRows).length > 0;
+  if (hasMigration && inForce.sources.at(-1) !== code.manifest.sources.at(-1))
+    log(
+      `the migration to version ${inForce.version} has changed, but that version is already in force here, ` +
+        'so it does not run again. If it gives other results now, correct the data in a new version',
     );
 }
 

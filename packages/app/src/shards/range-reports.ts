@@ -20,7 +20,7 @@ export function rangeOfReport({ input }: Message<Request>): ShardKeyRange {
   }
   const { from, to } = range ?? {};
   if (typeof from === 'string' && (to === undefined || typeof to === 'string')) return { from, to };
-  throw new InvalidArgumentError('this app runs on shards: call it with a ShardedAppClient');
+  throw new InvalidArgumentError('this app runs on shards: pass the result of shardApp to connect');
 }
 
 /**

@@ -216,6 +216,7 @@ function headerOf(payload: Uint8Array): Partial<Entry> {
 }
 
 function checkRequestKey(key: string | undefined, name: string): asserts key is string {
-  if (key === undefined) throw new InvalidArgumentError('this app runs on shards: call it with a ShardedAppClient');
+  if (key === undefined)
+    throw new InvalidArgumentError('this app runs on shards: pass the result of shardApp to connect');
   checkShardKey(key, name);
 }

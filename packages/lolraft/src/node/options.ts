@@ -102,7 +102,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
+const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?: unknown }> = {
   id: REQUIRED,
   cluster: REQUIRED,
   members: REQUIRED,
@@ -125,6 +125,7 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   clientTransport: true,
   services: true,
   restore: true,
+  shards: true,
   sqlite: true,
   http: true,
   statusPage: true,

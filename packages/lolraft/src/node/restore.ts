@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { access, constants } from 'node:fs/promises';
 import {
   changeSnapshot,
   openResource,
@@ -29,6 +30,7 @@ export async function openBackup(
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(createReadStream(file))).state;
   }
+  await step(`${file} cannot be read`, () => access(file, constants.R_OK));
   const { index, term, time } = await step(`${file} is not a complete backup`, async () => {
     const { header, state } = await openResource(createReadStream(file));
     // Reading verifies the checksums.

@@ -25,6 +25,7 @@ interface NodeParts {
   readonly handle: unknown;
   readonly cron: unknown;
   readonly localStatus: () => AppStatus;
+  readonly failedMigrations: () => string;
   readonly convertBackup: (backup: RestoreSource) => RestoreSource;
   readonly compose: (
     options: Membership & {
@@ -138,7 +139,7 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
       const common = parts.compose({ ...membership, restore, clients, credential, usesTls: tls !== undefined });
       return {
         ...common,
-        notes: [...(common.notes ?? []), ...appNotes(parts.localStatus)],
+        notes: [...(common.notes ?? []), ...appNotes(parts.localStatus, () => ` in ${parts.failedMigrations()}`)],
         metrics: () => [...(common.metrics?.() ?? []), appMetrics(parts.localStatus)],
         services: (host) => [
           ...(common.services?.(host) ?? []),

@@ -93,6 +93,17 @@ describe('the second deploy', function () {
     expect(await bank.status()).to.include({ version: 2, upgradeError: undefined });
   });
 
+  it('warns of a migration that is added to the version in force, but not of one that is removed', async () => {
+    await using service = await Service.of(v2, 2);
+    await service.node.commands.pay('a');
+    await service.deploy(defineApp({ ...v2 }));
+    await service.node.commands.pay('b');
+    expect(service.lines.join()).not.to.include('the migration to');
+    await service.deploy(defineApp({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: 9 }) }), ['n1']);
+    await service.node.commands.pay('c');
+    await service.logged('n1: the migration to version 2 has changed');
+  });
+
   it('tries a corrected migration only after all members have restarted with it', async () => {
     await using service = await Service.of(v1, 2);
     await service.node.commands.pay('a');

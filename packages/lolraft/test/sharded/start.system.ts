@@ -3,12 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { saveBackup } from '@lolraft/sharding';
+import { shardApp } from '@lolraft/sharding/declared';
 import { LocalCluster, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { connect } from '../../src/client.js';
 import {
   type DeclaredNode,
+  defineApp,
   RaftClient,
   type ShardedNode,
   type ShardedStartOptions,
@@ -103,6 +105,33 @@ describe('start of a sharded app', function () {
     await node[Symbol.asyncDispose]();
     await rejects(node.commands.deposit('ann'), { code: 'CLOSED' });
     expect(nodes.lines).to.deep.equal([]);
+  });
+
+  it('reports the shard whose migration fails, and warns that a correction skips the other', async () => {
+    const old = await run('n1', { shards: { replicas: 1, splitAt: ['middle'] } });
+    await Promise.all(['ann', 'zoe'].map((owner) => old.commands.deposit(owner)));
+    await until(async () => {
+      const { shards, moves } = await old.admin.map();
+      return shards.length === 2 && moves.length === 0;
+    }, 'both shards');
+    await old.close();
+    const app = version2((row) => (row[0] === 'ann' ? expect.fail('no ann') : row));
+    const node = nodes.adopt(await start({ ...nodes.options('n1'), app }));
+    await until(async () => {
+      const { hosts, map } = await node.admin.health();
+      return hosts[0]?.failedChecks?.some(({ text }) => text.includes(`has failed in ${map.shards[0]?.group},`));
+    }, 'the report');
+    await until(() => nodes.lines.some((line) => /version 2 .*is in force/.test(line)), 'the other shard');
+    await node.close();
+    const corrected = defineApp({ ...bank, version: 2, previous: bank, migrate: (state) => state });
+    nodes.adopt(await start({ ...nodes.options('n1'), app: shardApp(corrected, sharded.keys) }));
+    await until(() => nodes.lines.some((line) => line.includes('migration to version 2 has changed')), 'the warning');
+  });
+
+  it('explains to a sharded client that the cluster has no shards', async () => {
+    await runPlain();
+    await using client = connect(sharded, Object.values(nodes.members));
+    await rejects(client.queries.balance('ann'), { code: 'GROUP_NOT_FOUND', message: /runs without shards/ });
   });
 
   for (const options of [{ bootstrap: 'manual' }, { join: true }] as const)

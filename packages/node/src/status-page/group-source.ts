@@ -7,7 +7,7 @@ import {
   type RaftHost,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { type ProblemText, type StatusSource, survey } from '@lolraft/raft-client/internal';
+import { type StatusSource, survey, unknownOf } from '@lolraft/raft-client/internal';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { groupReport } from './group-report.js';
 
@@ -19,16 +19,12 @@ export interface StatusCaller {
 
 /** Each group costs one request for each member. */
 const MAX_GROUPS = 64;
-const TOO_MANY: ProblemText = {
-  severity: 'unknown',
-  text: `only the first ${MAX_GROUPS} groups of this node are checked`,
-  advice: 'run "raftctl status --group NAME" for the others',
-};
-const NO_GROUP: ProblemText = {
-  severity: 'unknown',
-  text: 'this node runs no group',
-  advice: 'open the page of a member',
-};
+const TOO_MANY = unknownOf(
+  'notSurveyed',
+  `only the first ${MAX_GROUPS} groups of this node are checked`,
+  'run "raftctl status --group NAME" for the others',
+);
+const NO_GROUP = unknownOf('notMember', 'this node runs no group', 'open the page of a member');
 
 /** What a `StatusPage` shows of a host without shards: the survey of `raftctl status`, for each of its groups. */
 export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusSource {

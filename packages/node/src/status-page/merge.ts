@@ -1,6 +1,6 @@
-import type { ProblemText } from '@lolraft/raft-client/internal';
+import type { Problem } from '@lolraft/raft-client/internal';
 
-type OfNode = Pick<ProblemText, 'node' | 'detail'>;
+type OfNode = Pick<Problem, 'node' | 'detail'>;
 
 const compare = (a = '', b = ''): number => a.localeCompare(b, 'en', { numeric: true });
 
@@ -28,14 +28,14 @@ export function mergeDetails(items: readonly OfNode[]): string {
 }
 
 /** Lists each problem once. Those with a `node` come last, in an order that is the same on every node. */
-export function mergeProblems(problems: readonly ProblemText[]): ProblemText[] {
+export function mergeProblems(problems: readonly Problem[]): Problem[] {
   // Several groups report the same problem of a node.
   const distinct = [...new Map(problems.map((problem) => [problem.text, problem])).values()];
   const ofNodes = distinct.filter(({ node }) => node !== undefined);
   const merged = groupBy(ofNodes, ({ node = '', text }) => text.slice(node.length)).flatMap(([rest, same]) =>
-    same
-      .slice(0, 1)
-      .map(({ severity, advice }) => ({ severity, text: nodeList(same) + rest, detail: mergeDetails(same), advice })),
+    same.slice(0, 1).map(({ kind, severity, advice }) => {
+      return { kind, severity, text: nodeList(same) + rest, detail: mergeDetails(same), advice };
+    }),
   );
   return [...distinct.filter(({ node }) => node === undefined), ...merged];
 }

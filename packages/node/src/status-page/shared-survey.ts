@@ -56,7 +56,7 @@ export class SharedSurvey implements Disposable {
       const text = 'this node cannot survey the cluster';
       const advice = 'open the page of another node, or run "raftctl status"';
       return {
-        problems: [{ severity: 'unknown', text, detail: errorMessage(error), advice }],
+        problems: [{ kind: 'notSurveyed', severity: 'unknown', text, detail: errorMessage(error), advice }],
         summary: [],
         members: [],
       };

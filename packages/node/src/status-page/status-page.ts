@@ -3,9 +3,10 @@ import {
   type ClusterReport,
   type MemberRow,
   noteProblem,
-  type ProblemText,
   Progress,
+  stallProblems,
   type StatusSource,
+  unknownOf,
 } from '@lolraft/raft-client/internal';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Check } from '../health/check.js';
@@ -14,7 +15,6 @@ import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../h
 import { Activity } from './activity.js';
 import { mergeProblems } from './merge.js';
 import { SharedSurvey } from './shared-survey.js';
-import { stallProblems } from './stalls.js';
 import { pageHeaders, renderPage } from './view/page.js';
 
 export interface StatusPageOptions {
@@ -26,18 +26,17 @@ export interface StatusPageOptions {
   readonly notes?: readonly Check[];
 }
 
-const NOT_STARTED: ProblemText = {
-  severity: 'unknown',
-  text: 'this node is starting, or waits for its cluster',
-  advice:
-    'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs ' +
+const NOT_STARTED = unknownOf(
+  'notSurveyed',
+  'this node is starting, or waits for its cluster',
+  'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs ' +
     '"raftctl init", once. If this node has lost its data, read docs/runbooks/damaged-directory.md',
-};
-const OVERDUE: ProblemText = {
-  severity: 'unknown',
-  text: 'not all nodes have responded yet',
-  advice: 'wait a few seconds. A node that hangs is then shown as down',
-};
+);
+const OVERDUE = unknownOf(
+  'notSurveyed',
+  'not all nodes have responded yet',
+  'wait a few seconds. A node that hangs is then shown as down',
+);
 
 /**
  * A read-only web page about a node's cluster, at `/status`. It checks no rights: mount it beside `/metrics`. It is
@@ -77,11 +76,11 @@ export class StatusPage implements Disposable {
       ...(health === undefined ? [] : [...health.live(), ...health.ready()]),
       ...notes.map((note) => ({ name: note.name, problem: note.problem() })),
     ];
-    // Every source covers the checks of groups, for all nodes.
-    const own = results.flatMap(({ name, problem }): ProblemText[] =>
-      problem === undefined || name.startsWith('group/') || report.coveredChecks?.includes(name) === true
-        ? []
-        : [noteProblem(node, problem)],
+    // Every source covers the checks of groups. Sharding has its own rules for some others, such as `quota`.
+    const isCovered = (name: string): boolean =>
+      name.startsWith('group/') || report.problems.some((each) => each.kind === name && each.node === undefined);
+    const own = results.flatMap(({ name, problem }) =>
+      problem === undefined || isCovered(name) ? [] : noteProblem(node, problem),
     );
     return { ...report, problems: mergeProblems([...report.problems, ...own]) };
   }

@@ -1,10 +1,9 @@
 import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
-import { type ClusterReport, noteProblem, Progress } from '@lolraft/raft-client/internal';
+import { type ClusterReport, noteProblem, Progress, stallProblems } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupReport } from '../../src/status-page/group-report.js';
 import { mergeProblems } from '../../src/status-page/merge.js';
-import { stallProblems } from '../../src/status-page/stalls.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
@@ -116,6 +115,7 @@ describe('the problems of a group', () => {
     const note = 'the store is full, and refuses puts (1 of 1 MiB): delete keys';
     expect(mergeProblems(['n10', 'n2', 'n1', 'n2'].map((id) => noteProblem(id, note)))).to.deep.equal([
       {
+        kind: 'quota',
         severity: 'error',
         text: 'n1, n2, n10: the store is full, and refuses puts',
         detail: '1 of 1 MiB',

@@ -1,10 +1,15 @@
 import { runInNewContext } from 'node:vm';
-import { type ClusterReport, type ProblemText, Progress, type ShardRow } from '@lolraft/raft-client/internal';
+import {
+  type ClusterReport,
+  type Problem,
+  Progress,
+  type ShardRow,
+  stallProblems,
+} from '@lolraft/raft-client/internal';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { SharedSurvey } from '../../src/status-page/shared-survey.js';
-import { stallProblems } from '../../src/status-page/stalls.js';
 import { html } from '../../src/status-page/view/html.js';
 import { renderPage } from '../../src/status-page/view/page.js';
 
@@ -69,7 +74,9 @@ describe('the HTML of the status page', () => {
   it('stays small with 1,000 shards and problems, and keeps the worst problem', () => {
     const row = { from: '""', state: 'healthy', leader: 'n1', hosts: 'n1', replicas: '1 of 1', size: '0 B' } as const;
     const shards = Array.from({ length: 1_000 }, (_, i): ShardRow => ({ ...row, group: `g${i}` }));
-    const problems = shards.map((_, i): ProblemText => ({ severity: i === 500 ? 'error' : 'warning', text: `p${i}` }));
+    const problems = shards.map(
+      (_, i): Problem => ({ kind: 'check', severity: i === 500 ? 'error' : 'warning', text: `p${i}` }),
+    );
     const render = (page: number): string =>
       renderPage({
         node: 'n1',

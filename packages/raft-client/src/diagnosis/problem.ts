@@ -7,14 +7,14 @@ const KINDS = {
     ...(['noLeader', 'noMajority', 'severalClusters', 'down', 'handshake', 'statusRefused', 'noReplica'] as const),
     ...(['stopped', 'oldCopy', 'diverged', 'snapshotUnreadable', 'snapshotBlocks'] as const),
     // Found by sharding.
-    ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas'] as const),
+    ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
   ],
   passing: [
     ...(['staleLeader', 'secondHistory', 'notMember', 'notSurveyed', 'learner', 'notFollowing', 'lag'] as const),
     ...(['otherNode', 'otherCluster', 'otherDirectory', 'disconnected'] as const),
-    ...(['snapshotFailed', 'diskFull', 'diskSlow', 'quota', 'check'] as const),
+    ...(['snapshotFailed', 'diskFull', 'diskSlow', 'quota', 'check', 'applyStalled', 'loadStalled'] as const),
     // Found by sharding. A diverged replica that has stopped serving is also `replicaMissing`.
-    ...(['underReplicated', 'shardDiverged'] as const),
+    ...(['underReplicated', 'shardDiverged', 'moveStalled', 'drainBlocked', 'conversion', 'noMap'] as const),
   ],
 };
 
@@ -23,8 +23,8 @@ export type ProblemKind = (typeof KINDS)[keyof typeof KINDS][number];
 /** `unknown`: the node lacks the information to say that all is well. */
 export type Severity = 'error' | 'warning' | 'unknown';
 
-/** What the status page may show of a problem. */
-export interface ProblemText {
+export interface Problem {
+  readonly kind: ProblemKind;
   readonly severity: Severity;
   readonly text: string;
   /** The id with which `text` begins. If it is set, the page merges the same problem of several nodes. */
@@ -33,10 +33,6 @@ export interface ProblemText {
   readonly detail?: string | undefined;
   /** What to do. Absent if `text` says it. */
   readonly advice?: string | undefined;
-}
-
-export interface Problem extends ProblemText {
-  readonly kind: ProblemKind;
   /** The endpoint whose response shows the problem. */
   readonly endpoint?: string | undefined;
   /** Its wording in the tables of the command lines. It may quote keys and errors of the app. */
@@ -66,6 +62,10 @@ export function errorOf(kind: ProblemKind, text: string, advice: string | undefi
 
 export function warningOf(...[kind, text, advice, more]: Parameters<typeof errorOf>): Problem {
   return errorOf(kind, text, advice, { severity: 'warning', ...more });
+}
+
+export function unknownOf(...[kind, text, advice, more]: Parameters<typeof errorOf>): Problem {
+  return errorOf(kind, text, advice, { severity: 'unknown', ...more });
 }
 
 export function diskFullProblem(node: string): Problem {

@@ -1,7 +1,7 @@
 // What the status page shows. The page is in node and one source is in sharding, and neither imports the other.
 // All strings are plain text. None may contain values, secrets, or the error messages of an app.
 import type { MemberState } from './members.js';
-import type { ProblemText } from './problem.js';
+import type { Problem } from './problem.js';
 
 /** A member of a group, or a host of a sharded service. Fields are undefined if they are unknown or do not apply. */
 export interface MemberRow {
@@ -44,15 +44,13 @@ interface Backlog {
   readonly applied: number;
   /** Whether the replica fetches or installs a snapshot, which may take longer than an entry. */
   readonly isLoading?: boolean | undefined;
-  /** The bytes of that snapshot that have arrived, if that is known. */
+  /** Grows with the bytes of that snapshot that have arrived, if those are known. */
   readonly received?: number | undefined;
 }
 
 export interface ClusterReport {
   /** Empty only if the cluster is known to be healthy. */
-  readonly problems: readonly ProblemText[];
-  /** Names of the node's own health checks that `problems` already covers. */
-  readonly coveredChecks?: readonly string[];
+  readonly problems: readonly Problem[];
   /** The working replicas that have entries left to apply. That is a problem only if `applied` stays the same. */
   readonly backlogs?: readonly Backlog[];
   readonly summary: readonly (readonly [label: string, value: string])[];

@@ -79,7 +79,7 @@ export class DirectoryClient implements AsyncDisposable {
         throw error;
       const hasNewAddress = (): boolean => this.#client.addresses.some((address) => !tried.includes(address));
       if (!hasNewAddress()) await this.#untilHint(hasNewAddress, this.#hosts.poll(this.recent));
-      if (!hasNewAddress()) throw error;
+      if (!hasNewAddress()) throw this.recent.epoch === 0 ? withNoShardsHint(error) : error;
       return await run(this.#client);
     } finally {
       timer.cancel();
@@ -184,4 +184,11 @@ export class DirectoryClient implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+/** Changes the error in place, so that it keeps its class. */
+function withNoShardsHint(error: RaftError): RaftError {
+  if (error.code !== 'GROUP_NOT_FOUND') return error;
+  const message = `${error.message}: if the cluster runs without shards, use a client or app without shards`;
+  return Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
 }

@@ -18,6 +18,8 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
   Pick<Background<A>, 'handle' | 'cron'> & {
     /** The status of the shards on this host, as far as it has applied their logs. */
     readonly localStatus: () => AppStatus;
+    /** @internal The groups on this host whose last migration has failed. */
+    readonly failedMigrations: () => string[];
   };
 
 /**
@@ -49,6 +51,10 @@ export function hostShardedApp<A extends DeclaredApp>(
   return Object.assign(appOf, {
     localStatus: () =>
       [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
+    failedMigrations: () =>
+      [...running].flatMap(([{ group }, { replica }]) =>
+        replica.requests.status().upgradeError === undefined ? [] : group,
+      ),
     services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     handle: workers.handle.bind(workers),

@@ -6,6 +6,7 @@ import { type ShardComposition, shardComposition } from '../host/shard-compositi
 import { ShardRuntime } from '../host/shard-runtime.js';
 import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
 import { tlsOnly } from '../host/tls-only.js';
+import { namesText } from '../survey/diagnose.js';
 import { hostShardedApp } from './host-sharded-app.js';
 import type { AppWithKeys } from './shard-keys.js';
 import { checkShardOptions, type ShardOptions } from './shard-options.js';
@@ -19,6 +20,8 @@ interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members'
 /** What `start` of lolraft needs to run one node of a sharded app. */
 export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'handle' | 'cron'> {
   readonly localStatus: () => AppStatus;
+  /** Names the groups on this node whose last migration has failed. */
+  readonly failedMigrations: () => string;
   /** Turns a backup into the snapshot of the first group. */
   readonly convertBackup: (backup: RestoreSource) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
@@ -46,6 +49,7 @@ export function nodeParts<A extends DeclaredApp>(
     handle: app.handle,
     cron: app.cron,
     localStatus: app.localStatus,
+    failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup) => joinShards(backup, app),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
     endpoints: () => composed?.endpoints ?? [],

@@ -22,7 +22,9 @@ export function checkShardOptions(options: ShardOptions): void {
   checkOptionNames('shards', options, NAMES, { only: true });
   const { replicas = 1, zone, splitAt = [], policy = {} } = options;
   if (!Number.isSafeInteger(replicas) || replicas < 1)
-    throw new InvalidArgumentError(`shards.replicas must be a positive integer, not ${replicas}`);
+    throw new InvalidArgumentError(
+      `shards.replicas must be a positive integer, not ${typeof replicas === 'string' ? `the string "${replicas}"` : replicas}`,
+    );
   if (zone !== undefined && !isText(zone, MAX_ZONE))
     throw new InvalidArgumentError(`shards.zone must be a string of 1 to ${MAX_ZONE} characters`);
   const isInOrder = (key: unknown, i: number): boolean => isText(key, MAX_BOUNDARY) && key > (splitAt[i - 1] ?? '');

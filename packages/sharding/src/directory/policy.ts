@@ -41,9 +41,10 @@ export function checkPolicy(policy: object): void {
       );
     if (value === undefined) continue;
     const least = name === 'maxChanges' ? 1 : 0;
+    const unit = name.endsWith('After') ? ', in milliseconds' : '';
     if (name === 'automatic') {
       if (typeof value !== 'boolean') throw new InvalidArgumentError('automatic must be true or false');
     } else if (!Number.isSafeInteger(value) || Number(value) < least)
-      throw new InvalidArgumentError(`${name} must be an integer of at least ${least}`);
+      throw new InvalidArgumentError(`${name} must be an integer of at least ${least}${unit}`);
   }
 }

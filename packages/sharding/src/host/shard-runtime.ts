@@ -22,7 +22,7 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
-import { StalledTransfers } from '../monitor/stalled-transfers.js';
+import { StalledTransfers } from '../survey/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
 import { NO_HOSTS_KNOWN, statusWithoutMap } from '../monitor/status-without-map.js';
 import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';

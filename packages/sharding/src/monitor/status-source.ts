@@ -4,7 +4,6 @@ import {
   lagProblems,
   type MemberRow,
   type MoveRow,
-  type ProblemText,
   type ShardRow,
   type StatusSource,
 } from '@lolraft/raft-client/internal';
@@ -13,11 +12,11 @@ import type { Survey } from '../directory/map-service.js';
 import { groupOf, lastFrom, type ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
 import { quotaText, sizeText } from '../survey/diagnose.js';
+import { diagnoseOnHost, ownAddressProblem } from '../survey/diagnose-on-host.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
 import type { HostReport, ReplicaReport, Reports } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
-import type { Stalled, StalledTransfers } from './stalled-transfers.js';
-import { ownAddressProblem, statusProblems } from './status-problems.js';
+import type { Stalled, StalledTransfers } from '../survey/stalled-transfers.js';
 
 export interface ShardStatusOptions {
   /**
@@ -39,11 +38,6 @@ type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
 
 const MAX_KEY_LENGTH = 48;
 const WORST_FIRST: readonly ShardRow['state'][] = ['unavailable', 'under-replicated', 'healthy'];
-const INFERRED_MAP: ProblemText = {
-  severity: 'unknown',
-  text: 'the directory has not confirmed the shard map',
-  advice: 'check that this host reaches the hosts of the directory',
-};
 
 /** @throws {InvalidArgumentError} */
 export function shardStatusSource(deps: StatusDeps, options: ShardStatusOptions): StatusSource {
@@ -70,12 +64,7 @@ function reportOf(view: ServiceView, stalled: Stalled, keys: KeyFormat): Cluster
   const shards = shardRows(health, keys);
   const moves = moveRows(health);
   return {
-    problems: [
-      ...statusProblems(view, health, stalled),
-      ...members.flatMap(({ id, lag }) => lagProblems(id, lag)),
-      ...(map.isInferred === true ? [INFERRED_MAP] : []),
-    ],
-    coveredChecks: ['quota', 'conversion'],
+    problems: [...diagnoseOnHost(view, health, stalled), ...members.flatMap(({ id, lag }) => lagProblems(id, lag))],
     backlogs: backlogsOf(view, health),
     summary: [
       ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],

@@ -1,13 +1,12 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type MemberStatus, MethodNotFoundError } from '@lolraft/raft-core';
-import type { ClusterReport, MemberRow, ProblemText } from '@lolraft/raft-client/internal';
+import type { ClusterReport, MemberRow, Problem } from '@lolraft/raft-client/internal';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import { fetchReport } from '../directory/map-service.js';
-import { ownAddressProblem } from './status-problems.js';
+import { diagnoseWithoutMap, memberProblem, NO_MAP } from '../survey/diagnose-on-host.js';
 
 /** Milliseconds in which a member must respond. */
 const TIMEOUT = 2_000;
-const NO_MAP = { severity: 'unknown', text: 'this host has no shard map yet' } as const;
 
 export const NO_HOSTS_KNOWN: ClusterReport = {
   problems: [{ ...NO_MAP, advice: 'check that the other hosts run with shards, and that this one can reach them' }],
@@ -30,14 +29,9 @@ export async function statusWithoutMap(
   const found = await Promise.all(members.map((member) => surveyMember(client, member, self))).finally(() =>
     client.close(),
   );
-  // While the app refuses, a restart with shards would be the wrong advice.
-  const problems = found.flatMap(({ problem }) =>
-    obstacle !== undefined && problem?.severity === 'warning' ? [] : (problem ?? []),
-  );
-  if (obstacle !== undefined) problems.unshift({ severity: 'error', text: obstacle });
+  const problems = found.flatMap(({ problem }) => problem ?? []);
   return {
-    problems: problems.length === 0 ? [{ ...NO_MAP, advice: 'if that lasts, read its log' }] : [...problems, NO_MAP],
-    coveredChecks: ['conversion'],
+    problems: diagnoseWithoutMap(problems, obstacle),
     summary: [['Hosts up', `${found.filter(({ row }) => row.state === 'up').length} of ${members.length}`]],
     members: found.map(({ row }) => row),
   };
@@ -47,22 +41,14 @@ async function surveyMember(
   client: RaftClient,
   { id, address, role }: MemberStatus,
   self: string,
-): Promise<{ row: MemberRow; problem?: ProblemText }> {
+): Promise<{ row: MemberRow; problem?: Problem }> {
   const row: MemberRow = { id, address, role, state: 'up' };
   try {
     await fetchReport(client, address, TIMEOUT);
     return { row };
   } catch (error) {
-    if (error instanceof MethodNotFoundError) {
-      const advice = 'restart it with shards (in kvs: --shards), while all other hosts are up';
-      return { row, problem: { severity: 'warning', text: `${id} still runs without shards`, advice } };
-    }
-    if (!isRemoteFailure(error)) throw error;
-    if (id === self) return { row, problem: ownAddressProblem(id, error.message) };
-    const advice = 'start it, or check the network';
-    return {
-      row: { ...row, state: 'down' },
-      problem: { severity: 'error', text: `${id} is down`, detail: error.message, advice },
-    };
+    if (!(error instanceof MethodNotFoundError) && !isRemoteFailure(error)) throw error;
+    const problem = memberProblem(id, self, error);
+    return { row: problem.kind === 'down' ? { ...row, state: 'down' } : row, problem };
   }
 }

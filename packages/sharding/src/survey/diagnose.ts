@@ -2,9 +2,11 @@ import {
   diskFullProblem,
   divergenceProblem,
   errorOf,
+  noteProblem,
   type Problem,
   warningOf,
   withAdvice,
+  withoutNote,
 } from '@lolraft/raft-client/internal';
 import { UNKNOWN_GROUP } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
@@ -52,7 +54,7 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 }
 
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
-  const { id, problem, isExcluded, isDiskFull, quota, divergence } = host;
+  const { id, problem, isExcluded, isDiskFull, quota, divergence, failedChecks = [] } = host;
   if (problem !== undefined) {
     const detail = withAdvice(problem);
     const [advice, note] = isExcluded ? [undefined, detail] : [downAdvice(health, id)];
@@ -63,6 +65,9 @@ function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
     const replicas = `${id}, in ${namesText(divergence.groups)}`;
     problems.push({ ...divergenceProblem(replicas, divergence.message), kind: 'shardDiverged' });
   }
+  // The conversion and a reported quota have rules of their own.
+  const checks = failedChecks.filter(({ name }) => name !== 'conversion' && (name !== 'quota' || quota === undefined));
+  problems.push(...checks.map(({ text }) => withoutNote(noteProblem(id, withAdvice(text)))));
   if (quota === undefined) return problems;
   const { used, limit, isFull = used >= limit * QUOTA.error } = quota;
   if (isFull || used >= limit * QUOTA.warning)

@@ -11,6 +11,8 @@ export interface HostHealth {
   readonly problem?: string | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
+  /** From the host option `problems`. */
+  readonly failedChecks?: readonly { readonly name: string; readonly text: string }[] | undefined;
   /** How many working voters it has, and how many of them lead. */
   readonly replicas: number;
   readonly leaders: number;
@@ -72,6 +74,7 @@ export function healthOf({ map, reports }: ServiceView): ServiceHealth {
     problem: view.hostProblem(id),
     isDiskFull: view.host(id)?.isDiskFull ?? false,
     quota: view.host(id)?.quota,
+    failedChecks: view.host(id)?.failedChecks,
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),

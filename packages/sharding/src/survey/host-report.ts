@@ -31,5 +31,16 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
-  return { id, store, address, problem, mapId, isExcluded, isDiskFull, quota, replicas };
+  return {
+    id,
+    store,
+    address,
+    problem,
+    mapId,
+    isExcluded,
+    isDiskFull,
+    quota,
+    failedChecks: host.failedChecks(),
+    replicas,
+  };
 }

@@ -25,6 +25,8 @@ export interface HostReport {
   readonly isExcluded?: boolean | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
+  /** From the host option `problems`. Absent if the host has an older build. */
+  readonly failedChecks?: NodeStatus['problems'];
   readonly replicas: readonly ReplicaReport[];
 }
 

@@ -260,7 +260,7 @@ describe('a group of a declared app', () => {
   it('refuses calls without a key, and data that was written without shards', async () => {
     const group = new Group(bank1);
     const request = group.request('promise', { owner: 'fig', delay: 1 });
-    expect(() => group.shard.app.prepareEntry!(request)).to.throw('call it with a ShardedAppClient');
+    expect(() => group.shard.app.prepareEntry!(request)).to.throw('pass the result of shardApp to connect');
 
     const plain = new Replica(bank1, { log: () => undefined, workers: new Workers<DeclaredApp>(bank1) });
     const entry = plain.requests.prepare(request);

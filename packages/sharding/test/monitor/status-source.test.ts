@@ -2,7 +2,7 @@ import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal'
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
-import { StalledTransfers } from '../../src/monitor/stalled-transfers.js';
+import { StalledTransfers } from '../../src/survey/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/status-source.js';
 import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';
 import { healthOf } from '../../src/survey/health.js';
@@ -86,6 +86,13 @@ describe('the status page of a sharded service', () => {
       }, `${id} advises it`);
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
     await hosts.put('a', '1');
+  });
+
+  it('shows the failed checks of other hosts, and a full quota only once', async () => {
+    const failedChecks = ['migration', 'quota'].map((name) => ({ name, text: `bad ${name}` }));
+    const change = (report: HostReport): HostReport =>
+      report.id === 'h2' ? { ...report, failedChecks, quota: { used: 1, limit: 1 } } : report;
+    expect(await problemsOf({ change })).to.deep.equal(['h2: bad migration', 'the quota of h2 is full']);
   });
 
   it('warns of a snapshot that hangs, but not of one that arrives slowly', async () => {

@@ -1,6 +1,7 @@
 import {
   diagnose,
   failsStatus,
+  isRefusal,
   type NodeResponse,
   type Problem,
   problemLine,
@@ -67,9 +68,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
     ];
-    const { code } = response.error;
-    const isRefused = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
-    return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', ''];
+    return [...known, isRefusal(response.error) ? 'refused' : 'unreachable', '', '', '', '', '', ''];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
     response.status;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { ClusterReport, ProblemText, Severity } from '@lolraft/raft-client/internal';
+import type { ClusterReport, Problem, Severity } from '@lolraft/raft-client/internal';
 import { type Chart, POINT_MS, POINTS } from '../activity.js';
 import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
@@ -87,13 +87,13 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 </html>`.markup;
 }
 
-function headlineOf(problems: readonly ProblemText[]): string {
+function headlineOf(problems: readonly Problem[]): string {
   if (problems.length === 0) return 'Healthy';
   if (problems.every(({ severity }) => severity === 'unknown')) return 'Health unknown';
   return problems.length === 1 ? '1 problem' : `${problems.length} problems`;
 }
 
-function problemList(problems: readonly ProblemText[]): Content {
+function problemList(problems: readonly Problem[]): Content {
   const items = problems.slice(0, MAX_PROBLEMS).map(
     ({ severity, text, detail, advice }) => html`<li>
       <span class="badge ${severity}">${severity}</span>

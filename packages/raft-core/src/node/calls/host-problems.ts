@@ -9,11 +9,13 @@ export interface ProblemCheck {
   problem(): string | undefined;
 }
 
+export function failedChecks(checks: readonly ProblemCheck[]): NonNullable<NodeStatus['problems']> {
+  return checks.map((check) => ({ name: check.name, text: check.problem() ?? '' })).filter(({ text }) => text !== '');
+}
+
 /** Adds the failed checks to a status. Released builds read them from the settings `files` and `notes`. */
 export function withProblems(status: NodeStatus, checks: readonly ProblemCheck[]): NodeStatus {
-  const problems = checks
-    .map((check) => ({ name: check.name, text: check.problem() ?? '' }))
-    .filter(({ text }) => text !== '');
+  const problems = failedChecks(checks);
   if (problems.length === 0) return status;
   const settings = ['files', 'notes'].flatMap((name) => {
     const texts = problems.filter((each) => (each.name === 'files') === (name === 'files')).map(({ text }) => text);

@@ -36,6 +36,7 @@ import type { ServiceDescription } from '../../model/service-description.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from '../limits.js';
 import { LogMemory } from '../disk/log-memory.js';
+import { failedChecks } from '../calls/host-problems.js';
 import { Mounts } from '../calls/mounts.js';
 import { neededRole } from '../calls/needed-role.js';
 import { Outbox } from './outbox.js';
@@ -95,6 +96,8 @@ export class RaftHost {
   readonly #fallbackAddresses: Map<NodeId, string>;
   readonly #found: FoundMembers;
   readonly #service: Service;
+  /** @internal Runs the checks of the option `problems`. */
+  readonly failedChecks: () => readonly { readonly name: string; readonly text: string }[];
   #mounts = new Mounts([]);
   readonly #build: VersionRange;
   #limits: HostLimits;
@@ -160,6 +163,7 @@ export class RaftHost {
     });
     if (options.forward !== undefined)
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
+    this.failedChecks = () => failedChecks(options.problems);
     this.#service = new Service(
       (group) => this.group(group),
       (group) => this.#driver(group),

@@ -1,18 +1,23 @@
-import { Progress, type Remaining } from '@lolraft/raft-client/internal';
+import {
+  type ClusterReport,
+  MAX_LOAD_STALL,
+  type Problem,
+  Progress,
+  type Remaining,
+  stallProblems,
+} from '@lolraft/raft-client/internal';
 import type { Clock } from '@lolraft/raft-core';
 import type { Move } from '../directory/shard-map.js';
-import type { ServiceView } from '../survey/service-view.js';
+import type { ServiceView } from './service-view.js';
 
 /** Milliseconds. Longer than an election and the retry of a step. */
 export const MAX_MOVE_STALL = 30_000;
-/** Milliseconds, while a replica loads a snapshot: an app reports no progress of an installation. */
-export const MAX_LOAD_STALL = 60_000;
 
 export interface Stalled {
   /** The names of moves of keys or replicas. */
   readonly moves: readonly string[];
-  /** The groups whose snapshot a host does not finish loading. */
-  readonly loads: readonly { readonly host: string; readonly groups: readonly string[] }[];
+  /** Of the hosts that do not finish loading a snapshot. */
+  readonly loads: readonly Problem[];
 }
 
 /** Compares surveys to find moves and snapshots that make no progress. */
@@ -26,7 +31,8 @@ export class StalledTransfers {
 
   /** Records a survey, and returns what has stalled. */
   observe(view: ServiceView): Stalled {
-    this.#progress.advance(this.#clock.now());
+    // This also begins the round of `#progress`.
+    const loads = stallProblems(this.#progress, { backlogs: loadingReplicas(view) }, this.#clock.now());
     const ofKeys = view.map.moves.flatMap((move) =>
       this.#ifStalled(`move ${move.id}`, remainingOfKeys(view, move), MAX_MOVE_STALL),
     );
@@ -37,21 +43,21 @@ export class StalledTransfers {
       const remaining = { [JSON.stringify([hosts, wanted])]: 0, ...remainingOfReplicas(view, id, added) };
       return this.#ifStalled(`the move of ${id}`, remaining, isLoading ? MAX_LOAD_STALL : MAX_MOVE_STALL);
     });
-    const loads = Object.keys(view.map.hosts).map((host) => ({ host, groups: this.#stalledLoads(view, host) }));
-    return { moves: [...ofKeys, ...ofReplicas], loads: loads.filter(({ groups }) => groups.length > 0) };
-  }
-
-  #stalledLoads(view: ServiceView, host: string): string[] {
-    const loading = view.host(host)?.replicas.filter(({ isLoading }) => isLoading === true) ?? [];
-    return loading.flatMap(({ group, appliedIndex, unfetchedBytes }) => {
-      const idle = this.#progress.record(`snapshot of ${group} on ${host} after ${appliedIndex}`, { unfetchedBytes });
-      return idle >= MAX_LOAD_STALL ? group : [];
-    });
+    return { moves: [...ofKeys, ...ofReplicas], loads };
   }
 
   #ifStalled(name: string, remaining: Remaining, limit: number): string[] {
     return this.#progress.record(name, remaining) >= limit ? [name] : [];
   }
+}
+
+function loadingReplicas(view: ServiceView): NonNullable<ClusterReport['backlogs']> {
+  return Object.keys(view.map.hosts).flatMap((node) =>
+    (view.host(node)?.replicas ?? []).flatMap(
+      ({ group, appliedIndex, isLoading, unfetchedBytes = Number.MAX_VALUE }) =>
+        isLoading === true ? { node, group, applied: appliedIndex, isLoading, received: -unfetchedBytes } : [],
+    ),
+  );
 }
 
 /** The size of the rest of a copy is not known, so each new position counts as progress. */
