@@ -23,7 +23,7 @@ export function checkShardOptions(options: ShardOptions): void {
   const { replicas = 1, zone, splitAt = [], policy = {} } = options;
   if (!Number.isSafeInteger(replicas) || replicas < 1)
     throw new InvalidArgumentError(
-      `shards.replicas must be a positive integer, not ${typeof replicas === 'string' ? `the string "${replicas}"` : replicas}`,
+      `shards.replicas must be a positive integer, not ${typeof replicas === 'string' ? 'a string' : replicas}`,
     );
   if (zone !== undefined && !isText(zone, MAX_ZONE))
     throw new InvalidArgumentError(`shards.zone must be a string of 1 to ${MAX_ZONE} characters`);

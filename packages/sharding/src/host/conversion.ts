@@ -1,3 +1,4 @@
+import { type Problem, warningOf } from '@lolraft/raft-client/internal';
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import {
   type Clock,
@@ -164,12 +165,16 @@ export function groupsBeforeMap(host: RaftHost, first: string): string[] | undef
 }
 
 /** Names the learners of the first group that have never run with shards. The map does not wait for them. */
-export function unconvertedProblem(map: ShardMap, first: MembershipStatus | undefined): string | undefined {
+export function unconvertedProblem(map: ShardMap, first: MembershipStatus | undefined): Problem | undefined {
   if (map.epoch === 0 || map.isInferred === true) return undefined;
   const learners = first?.members.filter(({ role }) => role === 'learner') ?? [];
   const ids = learners.map(({ id }) => hostOfReplica(id)).filter((id) => !Object.hasOwn(map.hosts, id));
   if (ids.length === 0) return undefined;
-  return `the conversion to shards waits for ${ids.join(', ')}: restart each with shards, or remove it`;
+  return warningOf(
+    'conversion',
+    `the conversion to shards waits for ${ids.join(', ')}`,
+    'restart each with shards, or remove it',
+  );
 }
 
 function votersOf({ members }: MembershipStatus): MemberOption[] {

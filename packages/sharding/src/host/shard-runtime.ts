@@ -7,7 +7,7 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
+import { type ClusterReport, problemLine, type StatusSource } from '@lolraft/raft-client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
@@ -152,7 +152,8 @@ export class ShardRuntime implements AsyncDisposable {
     if (this.#running === undefined) return undefined;
     const { host, conversion, directory } = this.#running;
     const first = host.groups.get(groupId(this.#options.first ?? 'main'));
-    return conversion.problem ?? unconvertedProblem(directory.known, first?.status().membership);
+    const unconverted = unconvertedProblem(directory.known, first?.status().membership);
+    return conversion.problem ?? (unconverted && problemLine(unconverted));
   }
 
   /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */

@@ -26,7 +26,7 @@ export function diagnoseOnHost(view: ServiceView, health: ServiceHealth, stalled
     ...drainProblems(view, health),
     ...stallProblems(stalled.moves),
     ...stalled.loads,
-    ...(unconverted === undefined ? [] : [warningOf('conversion', unconverted, undefined)]),
+    ...(unconverted === undefined ? [] : [unconverted]),
     ...(view.map.isInferred === true ? [INFERRED_MAP] : []),
   ];
 }
