@@ -53,11 +53,5 @@ export function clientOptions(addresses: string | readonly string[], options: Co
     throw new InvalidArgumentError('connect needs the address of a node, or a list of them');
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
   for (const endpoint of endpoints) transport.checkAddress?.(endpoint);
-  return {
-    transport,
-    endpoints,
-    ...(timeout === undefined ? undefined : { timeout }),
-    ...(attemptTimeout === undefined ? undefined : { attemptTimeout }),
-    ...(credential === undefined ? undefined : { credential }),
-  };
+  return { transport, endpoints, timeout, attemptTimeout, credential };
 }

@@ -8,3 +8,4 @@ export { formatQuotaNote } from './diagnosis/quota-note.js';
 export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
 export { MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
 export { type NodeResponse, type StatusClient, survey, type Survey } from './diagnosis/survey.js';
+export { GROUP_CLIENT_OPTIONS } from './options.js';

@@ -26,7 +26,7 @@ export interface RaftClientOptions {
   /** Timeout of calls that have none of their own: 10,000. */
   readonly timeout?: number | undefined;
   /** Time for one attempt of a read or of an idempotent write: 3,000. */
-  readonly attemptTimeout?: number;
+  readonly attemptTimeout?: number | undefined;
   /** Time to connect: 2,000. */
   readonly connectTimeout?: number;
   /**
@@ -79,10 +79,9 @@ export interface CheckedOptions {
   readonly clock: Clock;
 }
 
-const NAMES: OptionNames<RaftClientOptions> = {
+/** The options that the clients of several groups can share. */
+export const GROUP_CLIENT_OPTIONS: OptionNames<Omit<RaftClientOptions, 'endpoints' | 'group'>> = {
   transport: REQUIRED,
-  endpoints: REQUIRED,
-  group: true,
   timeout: true,
   attemptTimeout: true,
   connectTimeout: true,
@@ -97,6 +96,7 @@ const NAMES: OptionNames<RaftClientOptions> = {
   credential: true,
   clock: true,
 };
+const NAMES: OptionNames<RaftClientOptions> = { ...GROUP_CLIENT_OPTIONS, endpoints: REQUIRED, group: true };
 
 /** @throws {InvalidArgumentError} that says which option is wrong. */
 export function checkedOptions(options: RaftClientOptions): CheckedOptions {

@@ -1,10 +1,11 @@
+import { complete } from '@lolraft/app/parts';
 import { Fields } from '@lolraft/cli';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { fromJson } from '../../src/api/etcd/gateway/json.js';
+import { fromJsonInSteps } from '../../src/api/etcd/gateway/json.js';
 import { proto } from '../../src/api/etcd/wire.js';
 import { parseJsonValues } from '../../src/api/json/scan.js';
 import { txnOf } from '../../src/api/json/txn.js';
@@ -64,7 +65,7 @@ describe('the parsers of network input', () => {
   it("read etcd's requests as JSON, or throw an InvalidArgumentError", () => {
     const requests = objectsWith('compare success request_put request_range request_txn key lease target limit');
     const property = fc.property(requests, (json) =>
-      allow(InvalidArgumentError, () => encodeMessage(proto.TxnRequest, fromJson('TxnRequest', json))),
+      allow(InvalidArgumentError, () => encodeMessage(proto.TxnRequest, complete(fromJsonInSteps('TxnRequest', json)))),
     );
     fc.assert(property, INPUTS);
   });

@@ -91,6 +91,7 @@ async function info(call: OnlineCall): Promise<number> {
   } = best;
   const { index, committed, joint } = membership;
   const count = (role: MemberStatus['role']): number => membership.members.filter((each) => each.role === role).length;
+  const voters = count('voter') + count('incoming');
   const isStable = committed && !joint;
   const mayLose = isStable ? tolerance(configurationOf(best)) : undefined;
   const rows: [string, string][] = [
@@ -101,7 +102,7 @@ async function info(call: OnlineCall): Promise<number> {
     ['leader', leader === undefined ? 'none' : `${leader} at ${leaderAddress ?? '?'}`],
     ['commit index', String(commitIndex)],
     ['configuration', `index ${index}${isStable ? '' : ', a change is under way'}`],
-    ['voters', `${count('voter') + count('incoming')}${mayLose === undefined ? '' : `, of which ${mayLose} may fail`}`],
+    ['voters', `${voters}${mayLose === undefined ? '' : `, of which ${mayLose} may fail`}`],
     ['learners', String(count('learner'))],
     ['settings', settings.map(({ name, value }) => `${name}=${String(value)}`).join(' ') || 'all defaults'],
   ];
@@ -116,7 +117,7 @@ async function info(call: OnlineCall): Promise<number> {
       leaderAddress,
       commitIndex,
       configuration: { index, committed, joint },
-      voters: count('voter') + count('incoming'),
+      voters,
       learners: count('learner'),
       build: best.build,
       settings,

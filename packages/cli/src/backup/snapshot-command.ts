@@ -27,17 +27,6 @@ function nodeCommand({ variables }: Program, name: string, description: string):
     .option('--node <address>', 'the node (default: the leader)');
 }
 
-async function withNode(
-  program: Program,
-  options: NodeOptions,
-  run: (client: RaftClient, node: string) => Promise<number>,
-): Promise<void> {
-  await runCommand(program.name, options.json === true, async () => {
-    await using client = new RaftClient({ ...connectionOf(options), session: false });
-    return await run(client, await nodeOf(client, options));
-  });
-}
-
 const POLL_MS = 20;
 
 function timeoutOf(command: Command, options: NodeOptions): { readonly timeout: number } {
@@ -71,7 +60,9 @@ function now(program: Program): Command {
   return nodeCommand(program, 'now', 'make a node take a snapshot')
     .option('--wait', 'wait until it is stored, and print its index and size (default of --timeout is then 600000)')
     .action(async (options: NodeOptions & { readonly wait?: true }, command: Command) => {
-      await withNode(program, options, async (client, node) => {
+      await runCommand(program.name, options.json === true, async () => {
+        await using client = new RaftClient({ ...connectionOf(options), session: false });
+        const node = await nodeOf(client, options);
         if (options.wait === true) {
           const { index, size } = await client.takeSnapshot(node, timeoutOf(command, options));
           print(

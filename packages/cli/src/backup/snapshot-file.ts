@@ -48,7 +48,8 @@ export async function saveFile(
   const handle = await withFileError(context, open(temporary, 'wx', 0o600));
   try {
     const last = await writeParts(handle, parts, context, onProgress);
-    await verifyFile(temporary, readState, last);
+    // Reads the written file back, as a new cluster would.
+    checkIndex(await inspectFile(temporary, readState), last.index);
     await commitFile(temporary, target, replace);
     return { file, index: last.index, size: last.size };
   } finally {
@@ -79,8 +80,7 @@ async function sendParts(
     await readState(state);
     // Assigned by the generator, which the compiler cannot see.
     const { index, size } = checkComplete(last, received);
-    if (header.index !== index)
-      throw new CorruptionError(`the received snapshot has index ${header.index}, not the announced ${index}`);
+    checkIndex(header, index);
     return { index, size };
   } finally {
     await target.close();
@@ -116,11 +116,9 @@ async function writeParts(
   return checkComplete(last, received);
 }
 
-/** Reads the written file back, as a new cluster would. */
-async function verifyFile(file: string, readState: StateReader, { index }: SnapshotPart): Promise<void> {
-  const found = await inspectFile(file, readState);
-  if (found.index !== index)
-    throw new CorruptionError(`the received snapshot has index ${found.index}, not the announced ${index}`);
+function checkIndex({ index }: ResourceHeader, announced: number): void {
+  if (index !== announced)
+    throw new CorruptionError(`the received snapshot has index ${index}, not the announced ${announced}`);
 }
 
 function fileExistsError(file: string): InvalidArgumentError {

@@ -43,8 +43,8 @@ export function networkOf(options: NodeOptions): Network {
     new WsTransport({
       listen: options.listen ?? listenOf(address),
       ...(!hasPortZero(address) && { advertise: address }),
-      ...(tls !== undefined && { tls }),
-      ...(access !== undefined && { access }),
+      tls,
+      access,
     });
   return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport };
 }

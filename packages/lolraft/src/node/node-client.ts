@@ -64,8 +64,8 @@ export function ownClientOptions(
   return {
     transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
     endpoints: [address, ...others.filter((each) => !hasPortZero(each))],
-    ...(timeout !== undefined && { timeout }),
-    ...(attemptTimeout !== undefined && { attemptTimeout }),
-    ...(credential !== undefined && { credential }),
+    timeout,
+    attemptTimeout,
+    credential,
   };
 }

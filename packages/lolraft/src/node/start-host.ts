@@ -46,7 +46,7 @@ export interface AppKind {
     network: Network,
   ): AppParts & Pick<Composition, 'attach'>;
   /** Closes the files of the app, after the node has stopped or has failed to start. */
-  close(): Promise<void>;
+  close?(): Promise<void>;
 }
 
 /** A running node of any kind of app. */
@@ -136,7 +136,7 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
   };
   const release = async (hasStarted: boolean): Promise<void> => {
     if (!hasStarted) await Promise.all([transport.close(), storage.close(), snapshots.close()]);
-    await kind.close();
+    await kind.close?.();
     await stores.removeTemporary();
   };
   const shutdown = new Shutdown({ run, release, health: monitoring.health, log: print }, options.endOnSignals ?? true);

@@ -159,6 +159,5 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
         },
       };
     },
-    close: async () => undefined,
   };
 }

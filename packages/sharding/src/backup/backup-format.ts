@@ -1,6 +1,7 @@
 import { CorruptionError, type StoredSnapshot } from '@lolraft/raft-core';
 import { ChunkReader } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
+import { asGenerator } from '../group/shard-snapshot.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
 import type { ShardSnapshot } from './read-shards.js';
 
@@ -13,7 +14,7 @@ import type { ShardSnapshot } from './read-shards.js';
 /** The snapshot of one shard has version 1, so no build mistakes a backup for one. */
 export const BACKUP_HEAD = encodeFrame({ version: 2 });
 
-type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
+export type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 type BackupFrame =
   | ({ readonly type: 'begin'; readonly range: KeyRange } & Position)
@@ -71,7 +72,7 @@ export class BackupReader {
       else if (frame.type === 'end' && open !== undefined) {
         const { range, index, term, time, pieces } = open;
         [next, open] = [range.to, undefined];
-        yield { range, snapshot: { index, term, time, read: () => inOrder(pieces) } };
+        yield { range, snapshot: { index, term, time, read: () => asGenerator(pieces) } };
       } else throw damaged('its shards are out of order');
     }
     if (next !== undefined) throw damaged(`it lacks the keys from ${JSON.stringify(next)} on`);
@@ -91,8 +92,4 @@ export class BackupReader {
 
 function damaged(problem: string): CorruptionError {
   return new CorruptionError(`the backup is damaged: ${problem}. Restore another one`);
-}
-
-export async function* inOrder(pieces: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void> {
-  yield* pieces;
 }

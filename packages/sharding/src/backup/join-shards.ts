@@ -11,10 +11,10 @@ import {
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
-import { openShardState } from '../group/shard-snapshot.js';
+import { asGenerator, openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { BackupReader, inOrder, type SavedShard } from './backup-format.js';
+import { BackupReader, type Position, type SavedShard } from './backup-format.js';
 
 /** The group name that the factory gets for temporary apps that belong to no group. */
 const NO_GROUP = 'restore';
@@ -25,8 +25,6 @@ interface NewApp {
   /** Checks and converts a state that may have been written without shards. */
   readonly fromUnsharded?: (snapshot: StoredSnapshot) => Promise<SnapshotSource>;
 }
-
-type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 /**
  * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
@@ -75,7 +73,7 @@ async function converted(
   // An app may read its snapshot several times.
   const pieces: Uint8Array[] = [];
   for await (const piece of state) pieces.push(copyBytes(piece));
-  return (await fromUnsharded({ index, term, time, read: () => inOrder(pieces) })).read();
+  return (await fromUnsharded({ index, term, time, read: () => asGenerator(pieces) })).read();
 }
 
 async function join(

@@ -38,7 +38,7 @@ export interface ShardSnapshot {
 type Visit = (shard: ShardSnapshot) => Promise<void>;
 type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'>;
 
-const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
+export const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
 
 /**
  * Reads a new snapshot of each shard, in the order of keys. The group that serves the next key takes a snapshot, and

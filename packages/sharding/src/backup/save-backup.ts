@@ -2,7 +2,7 @@ import { encodeResource, groupId, type ResourceHeader, type SnapshotPart } from 
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
-import { readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
+import { READ_SHARDS_OPTIONS, readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
 
 /** The group id that `raftctl snapshot info` shows. */
 const ALL_SHARDS = groupId('all-shards');
@@ -12,8 +12,6 @@ interface Piece {
   readonly header: ResourceHeader;
   readonly bytes: Uint8Array;
 }
-
-const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
 
 /**
  * A backup of all shards of any app, in parts. It reads from the hosts only as fast as the parts are taken. `size` is

@@ -1,4 +1,5 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
+import { GROUP_CLIENT_OPTIONS } from '@lolraft/raft-client/internal';
 import {
   ClosedError,
   type ErrorCode,
@@ -29,23 +30,6 @@ interface Entry {
 
 /** Errors which mean that no known address runs the group. */
 const GONE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
-
-export const GROUP_CLIENT_OPTIONS = {
-  session: true,
-  timeout: true,
-  transport: true,
-  attemptTimeout: true,
-  connectTimeout: true,
-  silence: true,
-  backoff: true,
-  maxDials: true,
-  maxInFlight: true,
-  maxWaiting: true,
-  maxPending: true,
-  maxPendingBytes: true,
-  credential: true,
-  clock: true,
-};
 
 /** Creates one client per group on demand. Each client has its own session. */
 export class GroupClients {

@@ -1,4 +1,5 @@
 import type { Answer, RaftClient, ReadOptions } from '@lolraft/raft-client';
+import { GROUP_CLIENT_OPTIONS } from '@lolraft/raft-client/internal';
 import {
   AbortedError,
   AppError,
@@ -19,7 +20,7 @@ import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.
 import { withRelay } from '../relay/relay-transport.js';
 import { DirectoryClient, type DirectoryClientOptions } from './directory-client.js';
 import { CrossShardError } from './errors.js';
-import { GroupClients, type GroupClientOptions, GROUP_CLIENT_OPTIONS } from './group-clients.js';
+import { GroupClients, type GroupClientOptions } from './group-clients.js';
 import { MovedHosts } from './moved-hosts.js';
 
 export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryClientOptions, 'directory'> {

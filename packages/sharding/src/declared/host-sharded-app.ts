@@ -36,7 +36,7 @@ export function hostShardedApp<A extends DeclaredApp>(
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
   const appOf = (group: string): ShardableApp => {
-    const { shard, parted: shardable } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
+    const { shard, shardable } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
     return {
       ...shardable,
       attachToHost: (host) => {
@@ -66,7 +66,7 @@ function createGroup(
   app: DeclaredApp,
   workers: Workers,
   log: (line: string) => void,
-): { readonly shard: ShardReplica; readonly parted: ShardableApp } {
+): { readonly shard: ShardReplica; readonly shardable: ShardableApp } {
   let held = new KeySet();
   /** The keys whose tasks are in the queues of the scheduler. */
   let queued: readonly KeyRange[] = [];
@@ -98,7 +98,7 @@ function createGroup(
     importKeys: (range, bytes) => shard.importKeys(range, bytes),
     checkImport: (bytes) => shard.checkImport(bytes),
   };
-  return { shard, parted: shardable };
+  return { shard, shardable };
 }
 
 function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): readonly KeyRange[] {

@@ -56,7 +56,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     this.shards = new ShardClient(options);
     const { transport, endpoints, directory, timeout, credential, clock } = options;
     this.admin = new ShardAdmin({ transport, endpoints, directory, timeout, credential, clock });
-    this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout: options.timeout });
+    this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout });
     this.commands = this.#caller.commands as this['commands'];
     this.queries = this.#caller.queries as this['queries'];
     this.watch = this.#caller.watch as this['watch'];
@@ -133,7 +133,7 @@ function routeOver(shards: ShardClient, keys: KeyFunctions): Route<string> {
       shards.callAt(
         key,
         async (client, _, timeLeft) => {
-          const { value, index } = await client.write(request, { timeout: timeLeft, ...(signal && { signal }) });
+          const { value, index } = await client.write(request, { timeout: timeLeft, signal });
           // This throws `NOT_HERE`, so that the command follows its key.
           unwrapResponse(value);
           return { value, index, group: client };

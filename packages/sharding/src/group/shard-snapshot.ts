@@ -75,7 +75,7 @@ async function readHead(pieces: AsyncIterator<Uint8Array, void>): Promise<Uint8A
   return reader.buffered;
 }
 
-async function* asGenerator(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* asGenerator<T>(pieces: Iterable<T> | AsyncIterable<T>): AsyncGenerator<T, void, undefined> {
   yield* pieces;
 }
 

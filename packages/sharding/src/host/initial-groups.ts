@@ -125,7 +125,7 @@ export class InitialGroups {
   async #create(id: string, members: readonly MemberOption[] | undefined, restore?: RestoreSource): Promise<void> {
     const { host, groupOptions } = this.#options;
     if (host.listGroups().some((group) => group.id === id)) return;
-    await createReplica(host, id, { ...groupOptions(id), ...(restore !== undefined && { restore }) }, members);
+    await createReplica(host, id, { ...groupOptions(id), restore }, members);
   }
 }
 

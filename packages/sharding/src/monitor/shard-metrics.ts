@@ -1,3 +1,4 @@
+import { downHosts, isDirectoryDown } from '../survey/diagnose.js';
 import type { ServiceHealth } from '../survey/health.js';
 
 interface Gauge {
@@ -31,12 +32,12 @@ const FIGURES: readonly (readonly [Gauge, (health: ServiceHealth) => number | bo
   ],
   [
     gauge('lol_shards_directory_available', '1 if the directory has a leader and a majority, else 0.'),
-    ({ map, groups }) => !groups.some(({ id, state }) => id === map.directory && state === 'unavailable'),
+    (health) => !isDirectoryDown(health),
   ],
   [gauge('lol_shards_hosts', 'Hosts in the map.'), ({ hosts }) => hosts.length],
   [
     gauge('lol_shards_hosts_down', 'Hosts that do not respond, or do not follow the map.'),
-    ({ hosts }) => hosts.filter(({ problem }) => problem !== undefined).length,
+    (health) => downHosts(health).length,
   ],
   [gauge('lol_shards_moves', 'Ranges that are moving to another group.'), ({ moves }) => moves.length],
   [

@@ -124,11 +124,11 @@ function needsNewHost({ map, hosts }: ServiceHealth, id: string): boolean {
 
 /** For replicas that do not work, though their hosts are up. */
 function missingProblems(health: ServiceHealth): Problem[] {
-  const down = health.hosts.filter(({ problem }) => problem !== undefined);
+  const down = downHosts(health);
   const missing = new Map<string, string[]>();
   for (const { id, missing: replicas } of usedGroups(health))
     for (const { host, problem } of replicas) {
-      if (down.some((each) => each.id === host)) continue;
+      if (down.includes(host)) continue;
       const line = `on ${host}: ${problem}`;
       missing.set(line, [...(missing.get(line) ?? []), id]);
     }

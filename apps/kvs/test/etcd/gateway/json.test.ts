@@ -1,13 +1,15 @@
+import { complete } from '@lolraft/app/parts';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { fromJson, toJson } from '../../../src/api/etcd/gateway/json.js';
+import { fromJsonInSteps, toJson } from '../../../src/api/etcd/gateway/json.js';
 import { proto } from '../../../src/api/etcd/wire.js';
 import { quoteLargeNumbers } from '../../../src/api/json/large-numbers.js';
 import { parseJsonValues } from '../../../src/api/json/scan.js';
 
 const { RangeRequest, TxnRequest, RangeResponse } = proto;
+const fromJson = (name: string, json: unknown): object => complete(fromJsonInSteps(name, json));
 
 describe("messages of etcd's API as JSON", () => {
   it('have the names of the .proto file, numbers as strings, bytes in base64, and no defaults', () => {

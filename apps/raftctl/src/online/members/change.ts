@@ -139,7 +139,7 @@ async function progress(
   signal?: AbortSignal,
 ): Promise<string | undefined> {
   try {
-    return progressLine(await client.status(undefined, { ...(signal && { signal }), timeout: 2_000 }), changes);
+    return progressLine(await client.status(undefined, { signal, timeout: 2_000 }), changes);
   } catch (error) {
     if (error instanceof RaftError) return undefined;
     throw error;

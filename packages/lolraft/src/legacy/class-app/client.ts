@@ -1,13 +1,11 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import { openClient, type ConnectOptions } from '../../open-client.js';
 import { decodeQueryResult, decodeResponse, encodeRequest } from './client-codec.js';
 import type { AnswerOf, App, CommandOf, QueryOf, ReadingOf } from './types.js';
 import { rateLimited, type Warn } from './warnings.js';
 
 type ReadArguments<Q> = undefined extends Q ? [query?: Q, options?: ReadOptions] : [query: Q, options?: ReadOptions];
-
-const CALLER_OPTIONS = { signal: true, timeout: true, traceparent: true, tracestate: true };
 
 /** A typed client of an app. It finds and follows the leader, and retries calls if that is safe. */
 export class AppClient<A extends App> implements AsyncDisposable {

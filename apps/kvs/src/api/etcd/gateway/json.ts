@@ -1,4 +1,4 @@
-import { complete, type Stepwise } from '@lolraft/app/parts';
+import type { Stepwise } from '@lolraft/app/parts';
 import { plainBytes } from '@lolraft/proto-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Int64, shapes } from '../wire.js';
@@ -55,14 +55,10 @@ function valueToJson({ type }: Field, value: unknown, scope: Shape): unknown {
 }
 
 /**
- * Converts JSON to a message. Like etcd, it also accepts names in camel case, and skips unknown fields.
+ * Converts JSON to a message, in steps because a request may have long values. Like etcd, it also accepts names in
+ * camel case, and skips unknown fields.
  * @throws {InvalidArgumentError} that names the field.
  */
-export function fromJson(name: string, json: unknown): object {
-  return complete(fromJsonInSteps(name, json));
-}
-
-/** The same in steps, for a request with long values. */
 export function fromJsonInSteps(name: string, json: unknown): Stepwise<object> {
   return messageFromJson(shapeOf(name) ?? {}, json, name);
 }
