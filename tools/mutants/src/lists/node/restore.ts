@@ -122,7 +122,7 @@ export const RESTORE: readonly Mutant[] = [
     'a-backup-is-not-read-before-it-gets-its-name',
     'a backup is complete or absent',
     'backup/snapshot-file',
-    '    await verifyFile(temporary, readState, last);\n',
+    '    checkIndex(await inspectFile(temporary, readState), last.index);\n',
     '',
   ),
   kit(
