@@ -13,7 +13,6 @@ import {
   type Watches,
   WatchStreams,
 } from '@lolraft/app/internal';
-import type { CallerOptions } from '@lolraft/raft-client';
 import { AppError, unwrapResponse } from '@lolraft/raft-core';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { ShardAdmin } from '../admin/shard-admin.js';
@@ -109,7 +108,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   async #changeFailure(type: 'retry' | 'dismiss', failure: string, options: ShardCallOptions = {}): Promise<void> {
     for await (const shardKey of this.#queryEachShard<string | undefined>('locate', failure, options)) {
       if (shardKey === undefined) continue;
-      await this.#caller.write(type, failure, undefined, shardKey, options as CallerOptions);
+      await this.#caller.write(type, failure, undefined, shardKey, options);
       return;
     }
     throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(failure)}`);
