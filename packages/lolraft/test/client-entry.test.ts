@@ -27,7 +27,8 @@ session.post('Debugger.enable');
 `;
 
 const PACKAGES = 'app lolraft node proto-kit raft-client raft-core raft-wire transport-kit transport-ws'.split(' ');
-const NODE_CODE = /\/(consensus|group|host|snapshots|shards|server|peer|listener)[/.]|^lolraft\/node\/|^node\/(?!cluster\/probe)/;
+const NODE_CODE =
+  /\/(consensus|group|host|snapshots|shards|server|peer|listener)[/.]|^lolraft\/node\/|^node\/(?!cluster\/probe)/;
 
 describe('lolraft/client', () => {
   it("calls a cluster without loading a node's code", async () => {
