@@ -1,6 +1,6 @@
-import { checkedTransport, fetchClusterName, fetchIdentity } from '@lolraft/node/client/internal';
+import { checkedTransport, fetchClusterName } from '@lolraft/raft-client/client/internal';
 import type { ClientTransport } from '@lolraft/raft-core';
-import { DEFAULT_GROUP, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** @throws {InvalidArgumentError} */
 export function checkClusterName(name: string): void {
@@ -17,13 +17,4 @@ export function onlyClusterNamed(name: string, transport: ClientTransport, crede
       ? `does not name its cluster, so it may not be "${name}": it is another service, or runs an older lolraft`
       : `belongs to cluster ${JSON.stringify(found)}, not to "${name}": check the address`;
   });
-}
-
-/** A transport that connects only to nodes of the cluster with this id. Nodes of every build give their id. */
-export function onlyClusterWithId(id: string, transport: ClientTransport, credential?: string): ClientTransport {
-  return checkedTransport(transport, credential, async (connection, options) =>
-    (await fetchIdentity(connection, DEFAULT_GROUP, options)).clusterId === id
-      ? undefined
-      : 'belongs to another cluster than this node',
-  );
 }

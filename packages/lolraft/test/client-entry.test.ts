@@ -26,9 +26,8 @@ session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
 session.post('Debugger.enable');
 `;
 
-const PACKAGES = 'app lolraft node proto-kit raft-client raft-core raft-wire transport-kit transport-ws'.split(' ');
-const NODE_CODE =
-  /\/(consensus|group|host|snapshots|shards|server|peer|listener)[/.]|^lolraft\/node\/|^node\/(?!cluster\/probe)/;
+const PACKAGES = 'app lolraft proto-kit raft-client raft-core raft-wire transport-kit transport-ws'.split(' ');
+const NODE_CODE = /\/(consensus|group|host|snapshots|shards|server|peer|listener)[/.]|^lolraft\/node\//;
 
 describe('lolraft/client', () => {
   it("calls a cluster without loading a node's code", async () => {

@@ -1,6 +1,6 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export type { ClusterRule, Membership } from './cluster/membership.js';
-export { clusterNameService, type Peer } from './cluster/probe.js';
+export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
 export { certificateOf } from './http/responder.js';
 export { textLog } from './log/text-log.js';

@@ -9,7 +9,7 @@ export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
 export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/bootstrap/init-service.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
-export { restoreDigest, wasRestored } from './node/bootstrap/restore.js';
+export { wasRestored } from './node/bootstrap/restore.js';
 export {
   hostOfReplica,
   memberId,

@@ -72,6 +72,7 @@ const GRPC: readonly Stage[] = [
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [{ project: 'apps/raftctl', only: /^init\b/, sources: /\/restore-conflict/ }, ...CORE],
   'packages/raft-client': [
+    { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/identity/ },
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },
     { project: 'packages/raft-client' },
     { project: 'packages/sharding', only: /^client\b/, sources: /\/calls\.ts$/ },
@@ -114,7 +115,6 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
-    { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/run-node/ },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
     { project: 'packages/node', only: /^(http|health)\b/ },
   ],

@@ -40,7 +40,6 @@ export function clusterRule(
     members,
     join,
     clusterId,
-    hasOwnToken: true,
     async resolve(stored) {
       refuseStartWithoutBackup(settings, stored);
       const cluster = await clusterOf(stored);

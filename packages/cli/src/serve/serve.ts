@@ -9,6 +9,7 @@ import {
   type SnapshotStore,
 } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { parseListen } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
 import { ignoredRestore, restoreSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
@@ -45,6 +46,7 @@ export async function serve<Own extends object>(
   const secrets = readSecrets(initialSettings);
   // The search for a cluster may take long, so wrong addresses are refused first.
   usesGrpc(initialSettings);
+  parseListen(initialSettings.listen);
   const { id, groups, restore: file, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const clients = new AnyClientTransport(secrets.tls);

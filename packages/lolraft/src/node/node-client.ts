@@ -8,7 +8,7 @@ import {
   type WriteOptions,
 } from '@lolraft/raft-client';
 import type { RaftHost } from '@lolraft/raft-core';
-import { onlyClusterWithId } from '../cluster-check.js';
+import { onlyClusterWithId } from '@lolraft/raft-client/client/internal';
 import { hasPortZero, type Network, ownClientTransport } from './network.js';
 import type { NodeOptions } from './options.js';
 
@@ -62,7 +62,7 @@ export function ownClientOptions(
 ): RaftClientOptions {
   const { timeout, attemptTimeout, credential } = options;
   return {
-    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), credential),
+    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), { credential }),
     endpoints: [address, ...others.filter((each) => !hasPortZero(each))],
     timeout,
     attemptTimeout,

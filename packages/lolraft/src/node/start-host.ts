@@ -18,6 +18,7 @@ import { type Network, networkOf } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 import { Shutdown } from './shutdown.js';
 import { hasJoinedShards } from './stored-shards.js';
+import { DIRECTORY } from './stored-shards.js';
 import { openStores } from './stores.js';
 
 /** Milliseconds for which a shutdown lets pending calls finish. */
@@ -82,7 +83,10 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     settings,
   } = options;
   const print = logOf(options);
-  const log = textLog((line) => print(line.replace('with --join', 'with join: true')));
+  const log = textLog(
+    (line) => print(line.replace('with --join', 'with join: true')),
+    kind.group === DIRECTORY ? undefined : kind.group,
+  );
   const network = networkOf(options);
   const { id, transport, clientTransport: clients } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);

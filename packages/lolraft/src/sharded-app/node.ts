@@ -89,7 +89,10 @@ export async function startShardedApp({
     const client = app.createClient({
       ...ownClientOptions(host, network, options, parts.endpoints()),
       cluster: options.cluster,
-      isStarting: () => options.timeout === undefined && !parts.knowsMap(),
+      isStarting: () =>
+        options.timeout === undefined &&
+        !parts.knowsMap() &&
+        host.status().every(({ failure }) => failure === undefined),
     });
     started.onClose(client.close.bind(client));
     const { handle, cron } = parts as Pick<ShardedNode<StartableApp>, 'handle' | 'cron'>;
@@ -115,10 +118,11 @@ function checkForShards({ members, sqlite, access, credential }: NodeOptions): v
   if (sqlite !== undefined) throw noSqlite();
   if (Object.values(members).some(hasPortZero))
     throw new InvalidArgumentError('the map of shards records the addresses of members, so they need a fixed port');
-  if (access === undefined || credential !== undefined || access.anonymous === 'admin') return;
-  if (!access.certificates.some(({ role }) => role === 'admin'))
+  if (access === undefined || access.anonymous === 'admin') return;
+  const own = access.tokens.filter(({ id }) => credential?.startsWith(`lol_${id}_`));
+  if (![...own, ...access.certificates].some(({ role }) => role === 'admin'))
     throw new InvalidArgumentError(
-      'nodes move keys, so with shards and access they need the role admin: set credential, or list their certificates',
+      'nodes move keys, so with shards and access they need the role admin: give it to their credential or certificates',
     );
 }
 
@@ -133,6 +137,11 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
       const converted = parts.convertBackup(restore);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
       for await (const _ of converted());
+      // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
+      if (options.bootstrap !== 'manual' && Object.keys(options.members).length === 1)
+        throw new InvalidArgumentError(
+          `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
+        );
       return converted;
     },
     compose(membership, _, { clientTransport: clients }) {

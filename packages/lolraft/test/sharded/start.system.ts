@@ -32,6 +32,14 @@ describe('start of a sharded app', function () {
   const run = async (id: string, options: Partial<ShardedStartOptions<typeof sharded>> = {}): Promise<Node> =>
     nodes.adopt(await start({ ...nodes.options(id), app: sharded, ...options }));
   const runPlain = async () => nodes.adopt(await start({ ...nodes.options('n1'), app: bank }));
+  async function restoreAlone(options: { restore: string; folder: string }): Promise<Node> {
+    const from = nodes.lines.length;
+    const starting = run('n1', { ...options, bootstrap: 'manual' });
+    await until(() => nodes.lines.slice(from).join().includes('raftctl init'), 'n1 waits');
+    const connection = await new WsClientTransport().connect(nodes.members['n1']!, {});
+    await requestInit(connection, {}).finally(() => connection.close());
+    return starting;
+  }
   const ready = (node: Node) =>
     until(
       () => node.health().ready,
@@ -61,11 +69,28 @@ describe('start of a sharded app', function () {
     const node = await run('n1', { folder: nodes.path('shards') });
     await node.commands.deposit('ann');
     const { restore, folder } = await saveAndClose(node);
-    const restored = await run('n1', { restore, folder });
+    await rejects(run('n1', { restore, folder }), /set bootstrap: 'manual'/);
+    const restored = await restoreAlone({ restore, folder });
     await ready(restored);
     await restored.close();
     expect(new Set([plain.raft, node.host, restored.host].map(({ clusterId }) => clusterId)).size).to.equal(3);
     expect((await run('n1', { folder })).host.clusterId).to.equal(restored.host.clusterId);
+  });
+
+  it('keeps its replicas if another service starts at the address of a host', async () => {
+    nodes.members = await freeMembers(['n1', 'n2', 'n3']);
+    const all = await Promise.all([run('n1'), run('n2', { http: 0, statusPage: true }), run('n3')]);
+    const [first, second, third] = all;
+    await first.commands.deposit('ann');
+    await Promise.all(all.map(ready));
+    await first.close();
+    const other = await run('n1', { members: { n1: first.host.address }, folder: nodes.path('other') });
+    await other.commands.deposit('zoe');
+    const page = async () => (await fetch(`${second.httpUrl}/status`)).text();
+    await until(async () => (await page()).includes(`${other.host.address} runs another cluster`), 'n2 refuses it');
+    for (const { host } of [second, third]) expect([...host.groups.keys()]).to.have.members(['main', 'directory']);
+    await second.commands.deposit('ann');
+    expect(await third.queries.balance('ann')).to.equal(2);
   });
 
   it('waits for the host through which it joins', async () => {
@@ -165,6 +190,8 @@ describe('start of a sharded app', function () {
       access: { tokens: [record], certificates: [], anonymous: 'read' as const },
     };
     await rejects(run('n1', options), /need the role admin/);
+    const access = { ...options.access, tokens: [{ ...record, role: 'write' as const }] };
+    await rejects(run('n1', { ...options, access, credential: token }), /need the role admin/);
     const node = await run('n1', { ...options, credential: token });
     await node.commands.deposit('zoe');
     await node.admin.split('m');
@@ -179,11 +206,11 @@ describe('start of a sharded app', function () {
     const timer = await plain.commands.depositLater('zoe');
     const unsharded = await saveAndClose(plain);
     await rejects(run('n1'), /has the data of an app without shards/);
-    const grown = await run('n1', unsharded);
+    const grown = await restoreAlone(unsharded);
     await grown.commands.deposit('zoe');
     await grown.admin.split('m');
     const options = { ...(await saveAndClose(grown)), folder: nodes.path('again') };
-    expect(await (await run('n1', options)).commands.cancel({ owner: 'zoe', timer })).to.equal(true);
+    expect(await (await restoreAlone(options)).commands.cancel({ owner: 'zoe', timer })).to.equal(true);
     await nodes.stop('n1');
     expect(await (await run('n1', options)).queries.balance('zoe')).to.equal(2);
     expect(nodes.output).to.include('is not read');

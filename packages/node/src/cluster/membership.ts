@@ -12,7 +12,7 @@ import {
   waitForInit,
 } from '@lolraft/raft-core';
 import { type Log, notice } from '../log/log.js';
-import { checkedTransport, fetchPeer, type Peer } from './probe.js';
+import { checkedTransport, fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
 
 /** The cluster that a node starts in. */
 export interface Membership {
@@ -30,8 +30,6 @@ export interface ClusterRule {
   readonly join?: readonly string[] | undefined;
   /** The id that a manual bootstrap must give the cluster. */
   readonly clusterId?: string | undefined;
-  /** Whether the user chooses the token, and so can give a restored cluster another id. */
-  readonly hasOwnToken?: boolean;
   /** @returns Undefined if the manual bootstrap decides. @throws {RaftError} that says which option to change. */
   resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined>;
   /** Why a waiting node must not join the cluster of this peer. */

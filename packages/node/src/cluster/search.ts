@@ -11,7 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import { errorMessage, onAbort } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
-import { fetchPeer, type Peer } from './probe.js';
+import { fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
 
 /** Milliseconds that a peer has to respond to a single probe, and to one that is retried. */
 const PROBE_TIMEOUT = 1_000;

@@ -14,11 +14,12 @@ const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
   diskFull: true,
   repaired: true,
   stopped: true,
+  groupChanged: 'stopped',
 };
 
 /** A peer shuts down or is starting, or a client has cancelled its dial. */
 const ROUTINE_REASON =
-  /^closing$|ECONNREFUSED|has no cluster yet|^closed before its handshake was complete: the connection broke$/;
+  /^closing$|^the address has changed$|ECONNREFUSED|has no cluster yet|^closed before its handshake was complete: the connection broke$/;
 /** Milliseconds after which a peer that cannot be dialled is no longer routine. */
 const ROUTINE_OUTAGE = 10_000;
 
@@ -38,10 +39,11 @@ export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
       }
       const subject = String(fields['peer'] ?? fields['group']);
       const follows = level === 'info' && NOTICES[line.event];
-      if (level === 'warn' && warned.size < MAX_REMEMBERED) warned.add(`${line.event} ${subject}`);
-      if (follows === true || warned.delete(`${follows} ${subject}`)) notice(log, fields, message);
+      if (['warn', 'fatal'].includes(level) && warned.size < MAX_REMEMBERED) warned.add(`${line.event} ${subject}`);
+      const isEnd = line.event !== 'groupChanged' || fields['change'] === 'started';
+      if (follows === true || (isEnd && warned.delete(`${follows} ${subject}`))) notice(log, fields, message);
       // A peer may repeat its fault with every message.
-      else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields), '') ? 'debug' : level](fields, message);
+      else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields)) ? 'debug' : level](fields, message);
     });
   logRefusals(host, log);
 }
@@ -83,20 +85,23 @@ function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
     if (reason.startsWith('dialling')) failingSince.set(remote, since);
     const isRoutine = ROUTINE_REASON.test(reason) && performance.now() - since < ROUTINE_OUTAGE;
     if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
-    else log[isRepeated(remote, reason) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
+    // A peer dials from a new port each time, and one machine may have several peers.
+    else
+      log[isRepeated(`${remote.replace(/:\d+$/, '')} ${reason}`) ? 'debug' : 'warn'](
+        { reason, remote },
+        REFUSAL_MESSAGE,
+      );
   });
 }
 
-/** Returns a function that says whether `text` was also the last one for `key`, since a peer has last connected. */
-function repetitions(events: RaftHost['events']): (key: string, text: string) => boolean {
-  const last = new Map<string, string>();
-  events.on('peerUp', () => {
-    last.clear();
-  });
-  return (key, text) => {
-    const isKnown = last.get(key) === text;
-    if (last.size >= MAX_REMEMBERED) last.clear();
-    last.set(key, text);
-    return isKnown;
+/** Returns a function that says whether it has got a text before, since a peer has last connected. */
+function repetitions(events: RaftHost['events']): (text: string) => boolean {
+  const seen = new Set<string>();
+  events.on('peerUp', () => seen.clear());
+  return (text) => {
+    if (seen.has(text)) return true;
+    if (seen.size >= MAX_REMEMBERED) seen.clear();
+    seen.add(text);
+    return false;
   };
 }

@@ -1,13 +1,15 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
-import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Log, WriteLine } from './log.js';
 import { withoutCredentials } from './secrets.js';
 
-/** A log that prints warnings, errors and notices, each as one line: `message (field: value): cause`. */
-export function textLog(print: (line: string) => void): Log {
+/**
+ * A log that prints warnings, errors and notices, each as one line: `message (field: value): cause`.
+ * @param soleGroup The only group of the node, which no line needs to name.
+ */
+export function textLog(print: (line: string) => void, soleGroup?: string): Log {
   const write: WriteLine = ({ err, why, reason, group, ...others }, message) => {
-    const fields = Object.entries({ group: group === DEFAULT_GROUP ? undefined : group, ...others })
+    const fields = Object.entries({ group: group === soleGroup ? undefined : group, ...others })
       .flatMap(([name, value]) => (value === undefined ? [] : `${name}: ${errorMessage(value)}`))
       .join(', ');
     const cause = err ?? why ?? reason;

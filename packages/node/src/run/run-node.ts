@@ -4,7 +4,6 @@ import {
   DEFAULT_GROUP,
   groupId,
   type HostOptions,
-  systemClock,
   type MaybePromise,
   RaftHost,
   type RaftStorage,
@@ -13,7 +12,6 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { restoreDigest } from '@lolraft/raft-core/internal';
 import {
   type ClusterRule,
   isBootstrapRecord,
@@ -21,7 +19,7 @@ import {
   type Membership,
   waitForCluster,
 } from '../cluster/membership.js';
-import { identityService } from '../cluster/probe.js';
+import { identityService } from '@lolraft/raft-client/client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
@@ -124,10 +122,10 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
 
 /**
  * An app that places its groups creates them after its host has started. The cluster id must still depend on the
- * backup, so that nodes of the old cluster, or with another backup, never take part.
+ * backup, so that members with different backups never form one cluster.
  */
 async function placedRestore(
-  { backup, cluster: rule }: RunOptions,
+  { backup }: RunOptions,
   optionsOf: NonNullable<AppParts['placedGroup']>,
   { cluster, initial, members }: Membership,
   { identity, groups, removed = [] }: StoredState,
@@ -142,8 +140,8 @@ async function placedRestore(
   if (restore === undefined || initial !== 'new') return {};
   if (members.length > 1) return { groups: { [DEFAULT_GROUP]: { ...optionsOf(DEFAULT_GROUP), restore } } };
   // A sole member first listens for a service that exists. It reads the backup now, while its storage is not bound.
-  const digest = await restoreDigest(systemClock(), new Map([[DEFAULT_GROUP, restore]]));
-  return rule.hasOwnToken === true ? {} : { cluster: { ...cluster, token: cluster.token + digest } };
+  for await (const _ of restore());
+  return {};
 }
 
 function running(host: RaftHost, group: string, detach: () => MaybePromise<void>, options: RunOptions): RunningNode {

@@ -11,7 +11,7 @@ function logged() {
   const lines: string[] = [];
   logHost(
     { events },
-    textLog((line) => lines.push(line)),
+    textLog((line) => lines.push(line), group),
   );
   return { events, lines };
 }
@@ -47,7 +47,8 @@ describe('the text log of a node', () => {
 
   it('prints a repeated refusal once, as one line without a password', () => {
     const { events, lines } = logged();
-    for (let i = 0; i < 3; i++) events.emit('connectionRefused', { remote: 'ws://me:secret@a', reason: 'one\ntwo' });
+    for (let i = 0; i < 3; i++)
+      events.emit('connectionRefused', { remote: `ws://me:secret@a:${i}`, reason: 'one\ntwo' });
     expect(lines).to.have.length(1);
     expect(lines[0])
       .to.match(/^connection refused .*: one two$/)

@@ -34,8 +34,6 @@ export interface HostAgentOptions {
   readonly onMap: (map: ShardMap) => void;
   /** Fetches the report of the process at the address that the map has for this host. */
   readonly fetchRegistered: (map: ShardMap) => Promise<Reports[string]>;
-  /** Asks the directory for its cluster id. */
-  readonly fetchClusterId: (map: ShardMap) => Promise<string>;
   readonly warn: Warn;
   /** The initial contents of the map. */
   readonly bootstrap: {
@@ -117,7 +115,7 @@ export class HostAgent {
     this.#confirmedAt = this.#options.clock.now();
     await this.stopIfExcluded(map.generation);
     if (this.#exclusion !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#exclusion);
-    if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
+    this.#otherCluster = undefined;
     this.#removal =
       map.forgotten?.includes(host.storeId) === true
         ? `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`
@@ -165,22 +163,15 @@ export class HostAgent {
     );
   }
 
-  /**
-   * Any client can read the map, but only hosts with the same cluster id can replicate its groups.
-   * @throws {RaftError} if the service has another cluster id than this host.
-   */
-  async #refuseOtherCluster(map: ShardMap): Promise<void> {
-    const { host, fetchClusterId, warn } = this.#options;
-    const cluster = await fetchClusterId(map);
+  /** An endpoint has another cluster id. For a host that has never read a map, that is the service that it seeks. */
+  foundOtherCluster(cluster: string): void {
+    const { host, note, warn } = this.#options;
+    if (note.hasSeenMap) return;
     this.#otherCluster =
-      cluster === host.clusterId
-        ? undefined
-        : `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
-          'The id depends on the name, the token, the initial members and a restored backup. To join, start it with ' +
-          `an empty data directory and --join, or with initial: 'existing' and cluster: { id: '${cluster}' }`;
-    if (this.#otherCluster === undefined) return;
+      `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
+      'The id depends on the name, the token, the initial members and a restored backup. To join, start it with ' +
+      `an empty data directory and --join (join: true), or with initial: 'existing' and cluster: { id: '${cluster}' }`;
     warn('otherCluster', this.#otherCluster);
-    throw new RaftError('IDENTITY_MISMATCH', this.#otherCluster);
   }
 
   /** @throws {RaftError} if another process runs with this host's id, and with the store that the map has for it. */

@@ -106,7 +106,7 @@ export class InitialGroups {
     const advice =
       members.length > 1
         ? 'If most initial members have lost their directories, read docs/runbooks/losing-a-majority.md.'
-        : "Start it with an empty directory to join (--join, or initial: 'existing' with endpoints).";
+        : "Start it with an empty directory to join (--join, join: true, or initial: 'existing' with endpoints).";
     warn(
       'olderService',
       `${host.id} has an empty data directory, but ${peer} knows it from a service that exists, so it bootstraps ` +

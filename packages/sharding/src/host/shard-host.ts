@@ -1,3 +1,4 @@
+import { identityService } from '@lolraft/raft-client/client/internal';
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import { type StatusSource, withAdvice } from '@lolraft/raft-client/internal';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
@@ -66,7 +67,11 @@ export class ShardHost implements AsyncDisposable {
       services: (owner) => {
         // A group may stop before `start` resolves.
         logGroupFailures(owner, log);
-        return [...(typeof services === 'function' ? services(owner) : services), ...runtime.services];
+        return [
+          ...(typeof services === 'function' ? services(owner) : services),
+          ...runtime.services,
+          identityService(owner),
+        ];
       },
     });
     try {

@@ -1,3 +1,4 @@
+import { onlyClusterWithId } from '@lolraft/raft-client/client/internal';
 import {
   type Clock,
   groupId,
@@ -232,7 +233,7 @@ export class ShardRuntime implements AsyncDisposable {
   /** Resolves when the host has started. New groups are created later. @throws {RaftError} Close the host then. */
   async begin(host: RaftHost, allOptions: HostCallOptions): Promise<DirectoryClient> {
     warnOfUnknownOptions('ShardRuntime.begin', allOptions, { clients: true, credential: true });
-    const { clients: transport, credential } = allOptions;
+    const { clients, credential } = allOptions;
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
     const restore = this.#options.restore && joinShards(this.#options.restore, app);
     const {
@@ -272,6 +273,16 @@ export class ShardRuntime implements AsyncDisposable {
     };
     const note = new HostNote(host);
     const endpoints = [...new Set([...configuredEndpoints, ...note.addresses, host.address])];
+    // Another service may run at a host's address. Its groups have the same names, and their members would pass for
+    // those of this service: this host would then delete its replicas.
+    const transport = onlyClusterWithId(host.clusterId, clients, {
+      credential,
+      groups: [first, DIRECTORY],
+      onOther: (address, cluster) => {
+        this.#running?.agent.foundOtherCluster(cluster);
+        throw new UnavailableError(`${address} runs another cluster`, 'not_applied');
+      },
+    });
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
     directory.isReplaced = (map) => map.id === note.mapId && (map.generation ?? 0) < note.generation;
@@ -311,7 +322,6 @@ export class ShardRuntime implements AsyncDisposable {
       replicas: localReplicas,
       onMap: (map) => groups.retain(map),
       fetchRegistered: (map) => surveyHost(host.id, map, groups),
-      fetchClusterId: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
       warn,
       bootstrap: {
         group: first,

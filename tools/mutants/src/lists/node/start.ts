@@ -18,12 +18,12 @@ export const START: readonly Mutant[] = [
     'if (clusterName === this.name ||',
     'if (clusterName !== undefined ||',
   ),
-  mutantsOf('packages/node/src/run')(
-    'a-sole-restored-host-keeps-the-old-cluster-id',
+  mutantsOf('packages/raft-client/src')(
+    'a-host-of-shards-calls-another-cluster',
     'rule 19: a node takes part only in its own cluster',
-    'run-node',
-    'cluster.token + digest',
-    'cluster.token',
+    'identity',
+    'if (found.clusterId === id)',
+    "if (found.clusterId !== '')",
   ),
   node(
     'a-folder-opens-under-any-cluster-name',

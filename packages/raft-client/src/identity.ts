@@ -1,6 +1,12 @@
 // How a node reports its identity and its cluster's name, and how clients and other nodes request them.
 import type { CallOptions, ClientConnection, ClientTransport, MountedService, RaftHost } from '@lolraft/raft-core';
-import { groupId, IdentityMismatchError, ProtocolError, RaftError } from '@lolraft/raft-core/client/internal';
+import {
+  DEFAULT_GROUP,
+  groupId,
+  IdentityMismatchError,
+  ProtocolError,
+  RaftError,
+} from '@lolraft/raft-core/client/internal';
 
 interface TextMethod {
   readonly service: string;
@@ -64,7 +70,7 @@ export async function fetchIdentity(node: ClientConnection, group: string, call:
     const { id, clusterId, leader, lastIndex, snapshotIndex } = response.status;
     return { id, clusterId, runsGroup: true, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
   } catch (error) {
-    if (!(error instanceof RaftError) || !['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code)) throw error;
+    if (!lacksGroup(error)) throw error;
     const [id, clusterId, state] = (await fetchText(node, IDENTITY, call))?.split(' ') ?? [];
     if (id === undefined || clusterId === undefined) throw error;
     return { id, clusterId, runsGroup: false, hasBootstrapped: state === 'joined' };
@@ -110,4 +116,33 @@ export function checkedTransport(
       }
     },
   };
+}
+
+interface PinOptions {
+  readonly credential: string | undefined;
+  /** Groups whose status gives the id of a node without `identityService`. Default: `main`. */
+  readonly groups?: readonly string[];
+  /** Called before a node is refused. It may throw another error instead. */
+  readonly onOther?: (address: string, clusterId: string) => void;
+}
+
+/** A transport that refuses the nodes of other clusters. An older host that runs none of the groups gives no id. */
+export function onlyClusterWithId(id: string, transport: ClientTransport, options: PinOptions): ClientTransport {
+  const { credential, groups = [DEFAULT_GROUP], onOther } = options;
+  return checkedTransport(transport, credential, async (connection, call, address) => {
+    for (const group of groups) {
+      const found = await fetchIdentity(connection, group, call).catch((error: unknown) => {
+        if (!lacksGroup(error)) throw error;
+      });
+      if (found === undefined) continue;
+      if (found.clusterId === id) break;
+      onOther?.(address, found.clusterId);
+      return 'belongs to another cluster than this node';
+    }
+    return undefined;
+  });
+}
+
+function lacksGroup(error: unknown): boolean {
+  return error instanceof RaftError && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code);
 }
