@@ -111,8 +111,16 @@ describe('a host that has lost its data directory', function () {
       const shard = await grow(hosts, THREE, ['h1']);
       await hosts.wipe('h1');
       await hosts.start(['h1'], { initial: 'existing' });
-      for (const group of ['main', 'directory', shard])
-        expect(isBlank(await hosts.until(() => hosts.replica('h1', group), group)), group).to.equal(true);
+      // Each replica is checked when it appears, because its leader soon repairs it.
+      const blank = new Map<string, boolean>();
+      await hosts.until(() => {
+        for (const group of ['main', 'directory', shard]) {
+          const replica = hosts.replica('h1', group);
+          if (replica !== undefined && !blank.has(group)) blank.set(group, isBlank(replica));
+        }
+        return blank.size === 3;
+      }, 'h1 has its replicas');
+      for (const [group, wasBlank] of blank) expect(wasBlank, group).to.equal(true);
     });
 
   it('bootstraps nothing by its first command, even if only a shard has members that know it', async () => {
