@@ -126,20 +126,29 @@ interface PinOptions {
   readonly onOther?: (address: string, clusterId: string) => void;
 }
 
-/** A transport that refuses the nodes of other clusters. An older host that runs none of the groups gives no id. */
+/** Undefined for an older host that runs none of the groups. @throws {RaftError} */
+export async function fetchClusterId(
+  node: ClientConnection,
+  groups: readonly string[],
+  call: CallOptions,
+): Promise<string | undefined> {
+  for (const group of groups)
+    try {
+      return (await fetchIdentity(node, group, call)).clusterId;
+    } catch (error) {
+      if (!lacksGroup(error)) throw error;
+    }
+  return undefined;
+}
+
+/** A transport that refuses the nodes of other clusters. */
 export function onlyClusterWithId(id: string, transport: ClientTransport, options: PinOptions): ClientTransport {
   const { credential, groups = [DEFAULT_GROUP], onOther } = options;
   return checkedTransport(transport, credential, async (connection, call, address) => {
-    for (const group of groups) {
-      const found = await fetchIdentity(connection, group, call).catch((error: unknown) => {
-        if (!lacksGroup(error)) throw error;
-      });
-      if (found === undefined) continue;
-      if (found.clusterId === id) break;
-      onOther?.(address, found.clusterId);
-      return 'belongs to another cluster than this node';
-    }
-    return undefined;
+    const found = (await fetchClusterId(connection, groups, call)) ?? id;
+    if (found === id) return undefined;
+    onOther?.(address, found);
+    return 'belongs to another cluster than this node';
   });
 }
 

@@ -110,7 +110,9 @@ export class ClusterIdentity implements ClusterRule {
       throw new InvalidArgumentError(`${name} has shards, so app must be the result of shardApp`);
     if (this.#group === DIRECTORY && !hasShards(stored) && !isEmpty(stored))
       throw new InvalidArgumentError(
-        `${name} has the data of an app without shards. Save a backup of that cluster, and restore it into new folders`,
+        this.#options.restore === undefined
+          ? `${name} has the data of an app without shards. Save a backup of it, and restore that into new folders`
+          : `restore needs a new folder, but ${name} has an interrupted restore, or the app without shards`,
       );
   }
 

@@ -89,7 +89,8 @@ describe('start of a sharded app', function () {
     const page = async () => (await fetch(`${second.httpUrl}/status`)).text();
     await until(async () => (await page()).includes(`${other.host.address} runs another cluster`), 'n2 refuses it');
     for (const { host } of [second, third]) expect([...host.groups.keys()]).to.have.members(['main', 'directory']);
-    await second.commands.deposit('ann');
+    await using client = connect(sharded, [second.host.address, third.host.address]);
+    await client.commands.deposit('ann');
     expect(await third.queries.balance('ann')).to.equal(2);
   });
 

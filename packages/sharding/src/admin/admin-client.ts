@@ -11,6 +11,7 @@ import {
 } from '@lolraft/raft-core';
 import { DirectoryClient, type DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
+import { oneCluster } from '../client/one-cluster.js';
 import { BUSY, STALE } from '../directory/change-map.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
@@ -43,8 +44,9 @@ export class AdminClient {
 
   /** @throws {InvalidArgumentError} */
   constructor(options: DirectoryClientOptions) {
-    const { transport, clock = systemClock(), credential } = options;
-    this.directory = new DirectoryClient(options);
+    const { clock = systemClock(), credential } = options;
+    const transport = oneCluster(options);
+    this.directory = new DirectoryClient({ ...options, transport });
     const caller = { transport, clock, credential };
     this.groups = new GroupClients(caller, options.endpoints);
     this.#anyHost = new AnyHost({ ...caller, endpoints: options.endpoints }, options.timeout ?? CALL_TIMEOUT);

@@ -22,6 +22,7 @@ import { DirectoryClient, type DirectoryClientOptions } from './directory-client
 import { CrossShardError } from './errors.js';
 import { GroupClients, type GroupClientOptions } from './group-clients.js';
 import { MovedHosts } from './moved-hosts.js';
+import { oneCluster } from './one-cluster.js';
 
 export interface ShardClientOptions extends GroupClientOptions, Pick<DirectoryClientOptions, 'directory'> {
   /** Addresses of hosts of the service. Those of the groups come with the map. */
@@ -100,7 +101,7 @@ export class ShardClient implements AsyncDisposable {
     });
     const { endpoints, directory, isStarting, ...options } = forwarded(input);
     const { timeout = 10_000, credential, clock = systemClock() } = options;
-    const { transport } = withRelay(options);
+    const transport = oneCluster({ ...withRelay(options), endpoints });
     this.#directory = new DirectoryClient({ transport, endpoints, directory, timeout, credential, clock });
     this.#hosts = new MovedHosts(transport, () => this.#refreshInBackground());
     this.#groups = new GroupClients({ ...options, transport: this.#hosts, clock }, endpoints, () =>

@@ -22,8 +22,8 @@ export const START: readonly Mutant[] = [
     'a-host-of-shards-calls-another-cluster',
     'rule 19: a node takes part only in its own cluster',
     'identity',
-    'if (found.clusterId === id)',
-    "if (found.clusterId !== '')",
+    'if (found === id)',
+    "if (found !== '')",
   ),
   node(
     'a-folder-opens-under-any-cluster-name',
