@@ -120,7 +120,7 @@ describe('the manual bootstrap', function () {
     writeFileSync(restore, Buffer.concat(pieces));
     const members = await freeMembers(['m1', 'm2']);
     expect((await failure(manual('m1', members, { restore: `${restore}.missing` }))).message).to.include(
-      'not a complete',
+      'cannot be read: ENOENT',
     );
     const [m1, m2] = (await create(members, { restore })) as [AppNode<Counter>, AppNode<Counter>];
     expect(await m2.write(1)).to.equal(6);
