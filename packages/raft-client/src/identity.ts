@@ -63,7 +63,7 @@ export function fetchClusterName(node: ClientConnection, call: CallOptions): Pro
 }
 
 /** The node must run `group`, or `identityService`. @throws {RaftError} */
-export async function fetchIdentity(node: ClientConnection, group: string, call: CallOptions): Promise<Identity> {
+async function fetchIdentity(node: ClientConnection, group: string, call: CallOptions): Promise<Identity> {
   try {
     const response = await node.call({ type: 'status', group: groupId(group) }, call);
     if (response.type !== 'status') throw new ProtocolError('a node did not return its status');
@@ -152,6 +152,7 @@ export function onlyClusterWithId(id: string, transport: ClientTransport, option
   });
 }
 
-function lacksGroup(error: unknown): boolean {
+/** Whether the error says that the node does not run the group, or no longer does. */
+export function lacksGroup(error: unknown): error is RaftError {
   return error instanceof RaftError && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code);
 }

@@ -4,7 +4,7 @@ export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
 export { classifyBatch } from './node/group/classify-batch.js';
-export { initialMembersOf } from './node/bootstrap/bootstrap.js';
+export { initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
 export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/bootstrap/init-service.js';

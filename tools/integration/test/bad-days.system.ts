@@ -99,6 +99,7 @@ for (const [kind, [script, ...own]] of Object.entries(SERVERS))
     });
 
     it('exits with 0 at SIGTERM as process 1', async function () {
+      // Not every system has these programs, or allows user namespaces.
       if (spawnSync('unshare', [...AS_PROCESS_1, 'pgrep', '--version']).status !== 0) this.skip();
       // An open handle, such as a program's own server, must not keep the process alive.
       const handle = script === APP ? ['--require', cluster.file('handle.cjs', 'setInterval(() => {}, 1000)')] : [];

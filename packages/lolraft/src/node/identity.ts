@@ -145,7 +145,7 @@ export class ClusterIdentity implements ClusterRule {
     const { cluster, join = false } = this.#options;
     const peers = await probePeers(this.#search);
     if (!peers.some((peer) => peer.clusterId === this.#ownId)) {
-      const smaller = peers.find((peer) => this.#initialMembersOf(peer.clusterId) !== undefined);
+      const smaller = peers.find((peer) => this.beganWithFewer(peer.clusterId));
       if (smaller !== undefined) return this.#inSmallerCluster(smaller.clusterId);
       const sameName = peers.find((peer) => peer.clusterName === cluster);
       if (join && sameName !== undefined) return this.#existing(sameName.clusterId);
@@ -161,7 +161,7 @@ export class ClusterIdentity implements ClusterRule {
       return this.#asConfigured();
     }
     if (wasRestored(stored) || hasJoinedShards(stored)) return this.#existing(id);
-    if (this.#initialMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
+    if (this.beganWithFewer(id)) return this.#inSmallerCluster(id);
     if (join && (await probePeers(this.#search)).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
     throw new IdentityMismatchError(
@@ -196,7 +196,7 @@ export class ClusterIdentity implements ClusterRule {
         'bootstrap without that member. Stop it, and start it with a new folder, and with the same cluster, members ' +
         'and restore as this node'
       );
-    const older = others.find((peer) => this.#initialMembersOf(peer.clusterId) !== undefined);
+    const older = others.find((peer) => this.beganWithFewer(peer.clusterId));
     if (older !== undefined)
       return (
         `${older.address} runs this cluster with fewer members, so this node stops and starts no second one. ` +

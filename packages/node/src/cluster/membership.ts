@@ -11,6 +11,7 @@ import {
   UnavailableError,
   waitForInit,
 } from '@lolraft/raft-core';
+import { isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { type Log, notice } from '../log/log.js';
 import { checkedTransport, fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
 
@@ -34,11 +35,6 @@ export interface ClusterRule {
   resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined>;
   /** Why a waiting node must not join the cluster of this peer. */
   refusalOf?(peer: Peer): string | undefined;
-}
-
-/** Members have an `initialStore` only if they come from the record of a manual bootstrap. */
-export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
-  return members.some(({ initialStore }) => initialStore !== undefined);
 }
 
 /**

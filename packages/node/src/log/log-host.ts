@@ -1,6 +1,6 @@
 import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { type Log, notice } from './log.js';
+import { type Log, type LogFields, notice } from './log.js';
 import { HOST_LINES, type HostLine } from './host-lines.js';
 
 const MAX_REMEMBERED = 1024;
@@ -17,35 +17,50 @@ const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
   groupChanged: 'stopped',
 };
 
-/** A peer shuts down or is starting, or a client has cancelled its dial. */
-const ROUTINE_REASON =
-  /^closing$|^the address has changed$|ECONNREFUSED|has no cluster yet|^closed before its handshake was complete: the connection broke$/;
+/** Why connections end or fail in a healthy cluster: a peer stops, moves or starts, or a client cancels its dial. */
+const ROUTINE_REASONS = [
+  /^closing$/,
+  /^the address has changed$/,
+  /ECONNREFUSED/,
+  /has no cluster yet/,
+  /^closed before its handshake was complete: the connection broke$/,
+];
+const isRoutineReason = (reason: string): boolean => ROUTINE_REASONS.some((pattern) => pattern.test(reason));
 /** Milliseconds after which a peer that cannot be dialled is no longer routine. */
 const ROUTINE_OUTAGE = 10_000;
 
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
-  const warned = new Set<string>();
+  const isNotice = notices();
   const isRepeated = repetitions(host.events);
   for (const line of HOST_LINES as readonly HostLine[])
     host.events.on(line.event, (event) => {
       const { level, message } = line;
       const fields = line.read(event);
       if (fields === undefined) return;
-      const isRoutine = line.event === 'groupMissing' || ROUTINE_REASON.test(String(fields['reason']));
+      const isRoutine = line.event === 'groupMissing' || isRoutineReason(String(fields['reason']));
       if (isRoutine && log.routine !== undefined) {
         log.routine(fields, message);
         return;
       }
-      const subject = String(fields['peer'] ?? fields['group']);
-      const follows = level === 'info' && NOTICES[line.event];
-      if (['warn', 'fatal'].includes(level) && warned.size < MAX_REMEMBERED) warned.add(`${line.event} ${subject}`);
-      const isEnd = line.event !== 'groupChanged' || fields['change'] === 'started';
-      if (follows === true || (isEnd && warned.delete(`${follows} ${subject}`))) notice(log, fields, message);
+      if (isNotice(line, fields)) notice(log, fields, message);
       // A peer may repeat its fault with every message.
       else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields)) ? 'debug' : level](fields, message);
     });
   logRefusals(host, log);
+}
+
+/** Returns a function that says whether a line is one of `NOTICES`. It must see the warnings too. */
+function notices(): (line: HostLine, fields: LogFields) => boolean {
+  const warned = new Set<string>();
+  return ({ event, level }, fields) => {
+    const subject = String(fields['peer'] ?? fields['group']);
+    if (['warn', 'fatal'].includes(level) && warned.size < MAX_REMEMBERED) warned.add(`${event} ${subject}`);
+    const follows = NOTICES[event];
+    if (level !== 'info' || follows === undefined) return false;
+    if (event === 'groupChanged' && fields['change'] !== 'started') return false;
+    return follows === true || warned.delete(`${follows} ${subject}`);
+  };
 }
 
 /** Warns if this node is a member of `group`, and knows no leader of it for some seconds. */
@@ -83,14 +98,11 @@ function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
   events.on('connectionRefused', ({ reason, remote }) => {
     const since = failingSince.get(remote) ?? performance.now();
     if (reason.startsWith('dialling')) failingSince.set(remote, since);
-    const isRoutine = ROUTINE_REASON.test(reason) && performance.now() - since < ROUTINE_OUTAGE;
-    if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
+    const isRoutine = isRoutineReason(reason) && performance.now() - since < ROUTINE_OUTAGE;
     // A peer dials from a new port each time, and one machine may have several peers.
-    else
-      log[isRepeated(`${remote.replace(/:\d+$/, '')} ${reason}`) ? 'debug' : 'warn'](
-        { reason, remote },
-        REFUSAL_MESSAGE,
-      );
+    const key = `${remote.replace(/:\d+$/, '')} ${reason}`;
+    if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
+    else log[isRepeated(key) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
   });
 }
 

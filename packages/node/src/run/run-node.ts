@@ -12,13 +12,8 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import {
-  type ClusterRule,
-  isBootstrapRecord,
-  logWaiting,
-  type Membership,
-  waitForCluster,
-} from '../cluster/membership.js';
+import { isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader } from '../log/log-host.js';
@@ -51,7 +46,7 @@ export interface RunOptions {
   readonly drainDelay: number;
   readonly drainTimeout: number;
   readonly log: Log;
-  /** Ends the wait of the manual bootstrap. */
+  /** Ends the wait for a cluster. */
   readonly signal: AbortSignal;
 }
 

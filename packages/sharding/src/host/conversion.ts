@@ -1,3 +1,4 @@
+import { lacksGroup } from '@lolraft/raft-client/client/internal';
 import { type Problem, warningOf } from '@lolraft/raft-client/internal';
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import {
@@ -219,7 +220,7 @@ async function hasDirectory({ first, directory }: Clients, address: string): Pro
     const { term, membership } = await directory.status(address);
     return term > 0 || membership.members.some(({ store }) => store !== undefined);
   } catch (error) {
-    if (!(error instanceof RaftError) || !['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(error.code)) throw error;
+    if (!lacksGroup(error)) throw error;
     return error.code === 'GROUP_REMOVED';
   }
 }
