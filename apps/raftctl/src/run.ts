@@ -1,5 +1,6 @@
 import { completionCommand, EXIT } from '@lolraft/cli';
 import type { Context } from './context.js';
+import { certCommand } from './offline/certificates/cert-command.js';
 import { convertCommand } from './offline/convert-command.js';
 import { logCommand } from './offline/log-command.js';
 import { recoverCommand } from './offline/recovery/recover-command.js';
@@ -19,6 +20,7 @@ export async function run(args: readonly string[], context: Context): Promise<nu
       recoverCommand(calls),
       convertCommand(calls),
       trustCommand(calls),
+      certCommand(calls),
       tokenCommand(calls),
       completionCommand((script) => context.terminal.print(script)),
     ],

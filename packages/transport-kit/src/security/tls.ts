@@ -68,6 +68,13 @@ const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value 
 const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined =>
   ca === undefined ? undefined : (Array.isArray(ca) ? (ca as readonly Pem[]) : [ca as Pem]).map(pem);
 
+/** Every certificate in PEM texts. @throws {Error} if one is malformed. */
+export function certificatesIn(texts: Pem | readonly Pem[] = []): X509Certificate[] {
+  const text = [texts].flat().map(pem).join('\n');
+  const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+  return blocks.map((block) => new X509Certificate(block));
+}
+
 function credentials(
   tls: ClientTlsOptions,
 ): Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase' | 'minVersion' | 'secureOptions'> {
