@@ -71,7 +71,7 @@ export class Calls {
 
   /**
    * Wraps the action of a command that talks to a cluster. Long waits are reported, unless `showsNodes` is set.
-   * `anyGroup` is for a command that only shows the cluster: it also works after the default group was merged away.
+   * `anyGroup` is for a command about the entire cluster: it also works after the default group was merged away.
    */
   online<Options, Args extends readonly unknown[]>(
     run: (call: OnlineCall<Options>, ...args: Args) => Promise<number>,

@@ -1,10 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { BUILD_VERSIONS, RaftHost } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { keyedApp, ShardApp } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
+import { nodeIds } from '@lolraft/tool-cluster-kit';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -85,6 +86,59 @@ describe('raftctl with the hosts of a sharded service', function () {
     const { hosts, policy } = JSON.parse(await service.succeeds('shards', 'ls', '--json')) as Record<string, object>;
     expect(hosts).to.have.all.keys('n1', 'n4');
     expect(policy).to.deep.equal({ automatic: false, replaceAfter: 600_000 });
+  });
+
+  it('lets a removed name return only by add, and only with an empty directory', async () => {
+    await using service = await started();
+    await service.succeeds('cluster-version', 'raise', '--yes');
+    const restartUntil = async (line: RegExp): Promise<void> => {
+      const log: string[] = [];
+      await service.startNode('n3', { initial: 'existing', log: (each) => void log.push(each) });
+      await until(() => log.some((each) => line.test(each)), `n3 logs ${String(line)}`);
+    };
+    await service.stop('n3');
+    await service.succeeds('remove', 'n3');
+    expect(JSON.parse(await service.succeeds('remove', 'n3', '--json'))).to.deep.equal({ host: 'n3', changed: false });
+    await restartUntil(/n3 was removed from the service: stop it/);
+    const old = await service.raftctl(['add', 'n3', 'mem:n3', '--timeout', '500ms'], undefined, 500);
+    expect(old.err).to.include('it needs an empty data directory');
+    await service.succeeds('remove', 'n3');
+    await service.stop('n3');
+    await service.wipe('n3');
+    await restartUntil(/this one joins after "raftctl add n3 mem:n3"/);
+    expect(await service.succeeds('shards', 'ls')).not.to.include('mem:n3');
+    expect(await service.succeeds('add', 'n3', 'mem:n3')).to.include('n3 is a host, with 2 replicas');
+    expect(JSON.parse(await service.succeeds('add', 'n3', 'mem:n3', '--json'))).to.include({ changed: false });
+  });
+
+  it('shrinks and grows to the hosts of a file', async () => {
+    await using service = await started();
+    await service.succeeds('cluster-version', 'raise', '--yes');
+    const folder = mkdtempSync(path.join(tmpdir(), 'lol-hosts-'));
+    const file = path.join(folder, 'hosts.json');
+    const declare = (count: number): void =>
+      writeFileSync(file, JSON.stringify({ members: nodeIds(count).map((id) => ({ id, address: `mem:${id}` })) }));
+    try {
+      for (const flag of ['--as-file', '--json']) {
+        writeFileSync(file, await service.succeeds('members', flag));
+        await service.succeeds('plan', file, '--exit-code');
+      }
+      declare(2);
+      expect((await service.raftctl(['apply', file, '--yes'])).err).to.include('3 replicas need more hosts than 2');
+      declare(3);
+      await service.succeeds('plan', file, '--exit-code', '--group', 'main');
+      for (const count of [3, 5, 3, 5]) {
+        declare(count);
+        for (const id of nodeIds(count).slice(3)) await service.startHost(id, 'existing');
+        await service.succeeds('apply', file, '--yes');
+        expect(await service.succeeds('apply', file)).to.equal('the membership is as declared');
+        const { hosts } = JSON.parse(await service.succeeds('shards', 'ls', '--json')) as Record<string, object>;
+        expect(hosts).to.have.all.keys(nodeIds(count));
+        for (const id of nodeIds(5).slice(count)) await service.stop(id);
+      }
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it('saves all shards through a host that has no replica, and one group if that is named', async () => {

@@ -40,6 +40,7 @@ export { directoryApp, DIRECTORY, type MapQuery } from './directory/directory-ap
 export type {
   Move,
   MovePhase,
+  HostRemoval,
   Shard,
   ShardGroup,
   ShardHostRecord,

@@ -2,6 +2,19 @@ import type { Configuration, Member, MemberChange } from '@lolraft/raft-core';
 import { resolveMember } from '@lolraft/raft-core/internal';
 import type { DeclaredMember } from './declared.js';
 
+/** How the membership becomes the declared one. */
+export interface Plan {
+  readonly cluster: string;
+  /** The index of the configuration that the plan is based on. */
+  readonly index: number;
+  readonly changes: readonly MemberChange[];
+  readonly steps: readonly string[];
+  /** How many voters may fail. */
+  readonly mayFail: { readonly before: number; readonly after: number };
+  /** Makes the changes. @returns The exit code. */
+  readonly apply: () => Promise<number>;
+}
+
 /**
  * The changes that turn a non-joint configuration into the declared one. They are submitted together, so their order
  * does not say when each takes effect.

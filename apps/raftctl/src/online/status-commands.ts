@@ -1,5 +1,5 @@
 import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, statusWarnings, table } from '@lolraft/cli';
-import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
+import { type MemberStatus, nodeId, type NodeStatus } from '@lolraft/raft-core';
 import { replicationOf } from '@lolraft/raft-client/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -7,7 +7,7 @@ import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
-import { hasShards } from './shards/has-shards.js';
+import { hasShards, healthIfSharded } from './shards/has-shards.js';
 import { surveyNodes, requireResponse } from './nodes.js';
 import { type Status, statusOf } from './service-nodes.js';
 
@@ -33,7 +33,13 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
   const { membership, leader, id } = best;
   if (best.role !== 'leader') call.terminal.note(`raftctl: no leader responds; this is what ${id} knows`);
   if (call.options.asFile === true) {
-    call.terminal.print(declarationOf(best.clusterId, configurationOf(best)));
+    // With shards, `apply` would remove the hosts that this group lacks.
+    const health = call.namedGroup === undefined ? await healthIfSharded(call.connection) : undefined;
+    const voters = Object.entries(health?.map.hosts ?? {}).map(([host, { address }]) => ({
+      id: nodeId(host),
+      address,
+    }));
+    call.terminal.print(declarationOf(best.clusterId, health ? { voters, learners: [] } : configurationOf(best)));
     return EXIT.ok;
   }
   call.show(

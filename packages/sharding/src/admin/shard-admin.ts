@@ -1,7 +1,8 @@
+import { RaftError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { DIRECTORY_CLIENT_OPTIONS, type DirectoryClientOptions } from '../client/directory-client.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
-import type { ShardMap } from '../directory/shard-map.js';
+import { isRemovedHost, type ShardMap } from '../directory/shard-map.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
 import type { GroupWeights } from '../planner/placement.js';
 import type { PlannedChange, PlannedLeader } from '../planner/plan.js';
@@ -151,9 +152,36 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** Forgets a host that has no groups any more, not even as a learner. */
   async forget(host: string): Promise<void> {
+    await this.#checkNoLearner(host);
+    await this.#client.directory.change({ type: 'forget', id: host });
+  }
+
+  /**
+   * @internal As `forget`, but also revokes the host's certificates, and refuses its name until `admit`.
+   * @returns False if the host was only forgotten, because the directory does not have cluster version 7.
+   */
+  async remove(host: string): Promise<boolean> {
+    await this.#checkNoLearner(host);
+    try {
+      await this.#client.directory.change({ type: 'removeHost', id: host, time: Date.now() });
+      return true;
+    } catch (error) {
+      // A leader with an older build does not know the change.
+      const isUnknown = error instanceof RaftError && error.message.includes('there is no change of the map like');
+      if (!isUnknown && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
+    }
+    await this.#client.directory.change({ type: 'forget', id: host });
+    return false;
+  }
+
+  /** @internal Lets a host with a removed name join, if it has another data directory. */
+  async admit(host: string): Promise<void> {
+    if (isRemovedHost(await this.map(), host)) await this.#client.directory.change({ type: 'admitHost', id: host });
+  }
+
+  async #checkNoLearner(host: string): Promise<void> {
     const view = await this.#client.viewIfSharded();
     if (view !== undefined) await checkNoLearner(view, host, this.#client.groups);
-    await this.#client.directory.change({ type: 'forget', id: host });
   }
 
   /** Plans the changes that put the replicas on the right hosts. See `plan`. It uses no host that is down or full. */

@@ -11,6 +11,7 @@ import {
   hostsOf,
   hostWithStore,
   isLaterGroup,
+  isRemovedHost,
   type Move,
   type ShardGroup,
   type ShardHostRecord,
@@ -65,6 +66,7 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
     case 'found':
       return bootstrap(map, change);
     case 'host':
+      if (isRemovedHost(map, change.id)) refuse(`host ${change.id} was removed: an administrator has to add it again`);
       return withHost(map, change);
     case 'withStores':
       return Object.entries(change.stores).reduce(withStore, applyChange(map, change.change));
@@ -72,6 +74,10 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
       return drain(map, change);
     case 'forget':
       return forget(map, change.id);
+    case 'removeHost':
+      return removeHost(map, change);
+    case 'admitHost':
+      return admitHost(map, change.id);
     case 'move':
       return beginMove(map, change.range, change.to);
     case 'place':
@@ -168,6 +174,20 @@ function forget(map: ShardMap, host: string): ShardMap {
   const next = { ...map, hosts: without(map.hosts, host) };
   const store = map.id === undefined ? undefined : map.hosts[host]?.store;
   return store === undefined ? next : { ...next, forgotten: [...(map.forgotten ?? []), store].slice(-MAX_FORGOTTEN) };
+}
+
+function removeHost(map: ShardMap, { id, time }: Extract<MapChange, { type: 'removeHost' }>): ShardMap {
+  checked(() => nodeId(id));
+  if (isRemovedHost(map, id)) return map;
+  const { removals = [] } = map;
+  const last = removals.find((each) => each.id === id);
+  const removal = { id, time: Math.max(time, last?.time ?? 0), store: map.hosts[id]?.store ?? last?.store };
+  return { ...forget(map, id), removals: [...removals.filter((each) => each !== last), removal].slice(-MAX_HOSTS) };
+}
+
+function admitHost(map: ShardMap, id: string): ShardMap {
+  if (!isRemovedHost(map, id)) return map;
+  return { ...map, removals: map.removals?.map((each) => (each.id === id ? { ...each, isAdmitted: true } : each)) };
 }
 
 function drain(map: ShardMap, { id, isLeaving }: Extract<MapChange, { type: 'drain' }>): ShardMap {

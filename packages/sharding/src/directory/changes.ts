@@ -14,6 +14,9 @@ export type MapChange =
   | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
   /** The host is permanently gone. No group is on it. */
   | { readonly type: 'forget'; readonly id: string }
+  /** As `forget`, but the name returns only by `admitHost`. See `HostRemoval`. Both need cluster version 7. */
+  | { readonly type: 'removeHost'; readonly id: string; readonly time: number }
+  | { readonly type: 'admitHost'; readonly id: string }
   /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
   | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & ExpectedEpoch)
   /** A group is to have these members. If the map has an id, this replaces a placement that is under way. */

@@ -6,6 +6,10 @@ import { checkPolicy } from './policy.js';
 export const STORES_SINCE = 4;
 /** The cluster version since which the map has an id, a policy, and replica numbers. */
 export const MAP_ID_SINCE = 5;
+/** The cluster version since which the map has the removals of hosts. */
+const REMOVALS_SINCE = 7;
+/** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
+const MAX_CLOCK_SKEW = 300_000;
 
 type Check = (value: unknown) => boolean;
 type Fields = Readonly<Record<string, Check>>;
@@ -56,6 +60,7 @@ const isMap = objectOf({
   shards: listOf(objectOf({ from: isString, group: isString })),
   moves: isMoves,
   generation: optional(isInteger),
+  removals: optional(listOf(objectOf({ id: isString, time: isInteger }))),
 });
 const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isStrings, shards: isString };
 const isEdit: Check = (edit) =>
@@ -75,6 +80,8 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   },
   drain: { id: isString, isLeaving: isBoolean },
   forget: { id: isString },
+  removeHost: { id: isString, time: isInteger },
+  admitHost: { id: isString },
   move: { range: isRange, to: (value) => isString(value) || isStrings(value), expected },
   place: { group: isString, hosts: isStrings, expected },
   step: { move: isInteger, phase: (value) => ['switch', 'clean', 'cancel', 'done'].includes(value as string) },
@@ -111,6 +118,8 @@ const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: numbe
   recover: [MAP_ID_SINCE, 'a recovery'],
   amend: [MAP_ID_SINCE, 'a recovery'],
   split: [MAP_ID_SINCE, 'an automatic split'],
+  removeHost: [REMOVALS_SINCE, 'revoking the name of a host'],
+  admitHost: [REMOVALS_SINCE, 'the return of a removed host'],
 };
 
 /**
@@ -129,4 +138,6 @@ export function checkChange(change: unknown, clusterVersion: number): void {
   if (type === 'configure') checkPolicy(change['policy'] as object);
   const since = SINCE[type];
   if (since !== undefined) requireClusterVersion(since[0], clusterVersion, since[1]);
+  if (type === 'removeHost' && Math.abs((change['time'] as number) - Date.now()) > MAX_CLOCK_SKEW)
+    throw new InvalidArgumentError('the clocks of the caller and the service differ by minutes: correct that first');
 }

@@ -17,6 +17,17 @@ export interface ShardHostRecord {
   readonly store?: string | undefined;
 }
 
+/** The last removal of a host. It stays after the name has returned, because it revokes older certificates. */
+export interface HostRemoval {
+  readonly id: string;
+  /** In milliseconds since 1970. */
+  readonly time: number;
+  /** The data directory that the host had. */
+  readonly store?: string | undefined;
+  /** An administrator has added the name again. */
+  readonly isAdmitted?: true | undefined;
+}
+
 /** A group, and the hosts that it lives on. */
 export interface ShardGroup {
   /**
@@ -73,6 +84,8 @@ export interface ShardMap {
   readonly policy?: Partial<ShardPolicy> | undefined;
   /** The stores of the last hosts that were forgotten. A host with one of them does not join again. */
   readonly forgotten?: readonly string[] | undefined;
+  /** Oldest first. Absent until the directory has cluster version 7. */
+  readonly removals?: readonly HostRemoval[] | undefined;
   /** Keys at which the service has split shards automatically. It merges shards only at these keys. */
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
@@ -196,6 +209,16 @@ export function epochOfGroup(group: string): number {
 export function hostWithStore(host: ShardHostRecord, store: string): ShardHostRecord {
   const { isLost, ...record } = host;
   return isLost === true && host.store !== store ? { ...record, isLeaving: false, store } : { ...host, store };
+}
+
+/** Whether the host was removed, and no administrator has added its name again. */
+export function isRemovedHost({ hosts, removals = [] }: ShardMap, host: string): boolean {
+  return !Object.hasOwn(hosts, host) && removals.some(({ id, isAdmitted }) => id === host && isAdmitted !== true);
+}
+
+/** Whether this is the data directory of a host that was forgotten or removed. */
+export function isForgottenStore({ forgotten = [], removals = [] }: ShardMap, store: string): boolean {
+  return forgotten.includes(store) || removals.some((removal) => removal.store === store);
 }
 
 /** The group's current hosts and the target hosts of its placement. */

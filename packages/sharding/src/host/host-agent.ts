@@ -16,7 +16,7 @@ import type { HostsChange } from '../directory/changes.js';
 import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardPolicy } from '../directory/policy.js';
-import type { ShardMap } from '../directory/shard-map.js';
+import { isForgottenStore, isRemovedHost, type ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { COORDINATOR_TIMES, type CoordinatorTimes } from '../moves/move-coordinator.js';
@@ -116,11 +116,9 @@ export class HostAgent {
     await this.stopIfExcluded(map.generation);
     if (this.#exclusion !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#exclusion);
     this.#otherCluster = undefined;
-    this.#removal =
-      map.forgotten?.includes(host.storeId) === true
-        ? `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`
-        : undefined;
+    this.#removal = removalOf(map, host);
     if (this.#removal === undefined) await this.#refuseDuplicate(map);
+    else this.#options.warn('removed', this.#removal);
     await note.record(map);
     if (map.epoch === 0) {
       await this.#raiseVersion();
@@ -282,6 +280,14 @@ export class HostAgent {
     this.#end.abort();
     await Promise.all([this.#running, this.#options.replicas.close()]);
   }
+}
+
+/** What the operator of a removed host should do. Undefined if the host may take part. */
+function removalOf(map: ShardMap, { id, address, storeId }: HostAgentOptions['host']): string | undefined {
+  const add = isRemovedHost(map, id) ? ` after "raftctl add ${id} ${address}"` : '';
+  if (isForgottenStore(map, storeId))
+    return `${id} was removed from the service: stop it. With an empty data directory, it joins again${add}`;
+  return add === '' ? undefined : `a host with the name ${id} was removed from the service: this one joins${add}`;
 }
 
 /** The host has to see another map, to report the conflict with its own. */

@@ -1,6 +1,6 @@
 import { wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { CHANGE_FORMS, parseChange } from '../../membership/change-text.js';
@@ -25,11 +25,20 @@ interface ReplaceFlags extends RenewFlags {
 async function forHost(call: ChangeCall, change: HostChange, inGroup: () => Promise<number>): Promise<number> {
   memberId(change.id);
   if (call.namedGroup !== undefined) return inGroup();
-  return (await (await import('../shards/hosts.js')).changeHost(call, change)) ?? inGroup();
+  return (await import('../shards/hosts.js')).changeHost(call, change, inGroup);
 }
 
 function renewHost(call: ChangeCall<RenewFlags>, id: string): Promise<number> {
   return forHost(call, { type: 'renew', id }, () => renew(call, memberId(id)));
+}
+
+function add(call: ChangeCall<{ readonly learner?: true }>, id: string, address: string): Promise<number> {
+  const { learner, expected, force } = call.options;
+  const inGroup = (): Promise<number> =>
+    confirmAndChange(call, [{ type: 'add', id: memberId(id), address, role: learner === true ? 'learner' : 'voter' }]);
+  // These have a meaning only in a group.
+  if ((learner ?? expected ?? force) !== undefined || hostOfReplica(id) !== id) return inGroup();
+  return forHost(call, { type: 'add', id, address }, inGroup);
 }
 
 function remove(call: ChangeCall, id: string): Promise<number> {
@@ -54,19 +63,12 @@ export function changeCommands(calls: Calls): Command[] {
       confirmAndChange(call, [change(call.options, ...args)]),
     );
   return [
-    changeCommand('add', 'add a member; as a voter once it has caught up')
-      .argument('<id>', 'an id that was never used before')
+    changeCommand('add', 'add a node; it votes once it has caught up')
+      .argument('<id>', 'a new id, or that of a removed node which now has an empty data directory')
       .argument('<address>', 'address at which others reach it')
       .option('--learner', 'add it as a learner: it gets the log, but does not vote')
-      .action(
-        singleChange<{ readonly learner?: true }>(({ learner }, id = '', address = '') => ({
-          type: 'add',
-          id: memberId(id),
-          address,
-          role: learner === true ? 'learner' : 'voter',
-        })),
-      ),
-    changeCommand('remove', 'remove a member, for ever: its id is never used again')
+      .action(calls.online(add)),
+    changeCommand('remove', 'remove a node, and revoke its data directory and certificates')
       .argument('<id>')
       .action(calls.online(remove)),
     changeCommand('promote', 'make a learner a voter, once it has caught up')

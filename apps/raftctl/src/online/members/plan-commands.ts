@@ -1,14 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText, EXIT, LocalFileError, runToExit } from '@lolraft/cli';
-import { type Configuration, goalOf, InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
+import { type Configuration, goalOf, InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
-import { type DeclaredMembership, parseDeclared } from '../../membership/declared.js';
-import { changesTo } from '../../membership/plan.js';
+import { type DeclaredMembership, isOfGroup, parseDeclared } from '../../membership/declared.js';
+import { changesTo, type Plan } from '../../membership/plan.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
-import { makeChange } from './change.js';
+import { noteOneGroup } from '../shards/has-shards.js';
+import { type ChangeFlags, makeChange } from './change.js';
 
 const HELP = `
 FILE lists all members. The default role is voter, and the default priority 0:
@@ -23,21 +24,13 @@ FILE lists all members. The default role is voter, and the default priority 0:
   }
 
 "cluster" is optional. If it is there, the file is refused for any other cluster.
+
+With shards, FILE lists all hosts. It is about one group only with --group or --force, or if it has a learner or a
+priority.
 `;
 
 /** Exit code of `plan --exit-code` if there is a difference. */
 const DIFFERS = 2;
-
-/** How the membership becomes the declared one. */
-interface Plan {
-  readonly cluster: string;
-  /** The index of the configuration that the plan is based on. */
-  readonly index: number;
-  readonly changes: readonly MemberChange[];
-  readonly steps: readonly string[];
-  /** How many voters may fail. */
-  readonly mayFail: { readonly before: number; readonly after: number };
-}
 
 async function readDeclared(file: string): Promise<DeclaredMembership> {
   const bytes = await readFile(file).catch((error: unknown) => {
@@ -51,20 +44,27 @@ async function readDeclared(file: string): Promise<DeclaredMembership> {
   }
 }
 
-async function makePlan({ client }: OnlineCall, file: string): Promise<Plan> {
+async function makePlan(call: OnlineCall<ChangeFlags>, file: string): Promise<Plan> {
   const declared = await readDeclared(file);
-  const status = await client.status();
+  const status = await call.client.status();
   if (declared.cluster !== undefined && declared.cluster !== status.clusterId)
     throw new InvalidArgumentError(`${file} is about cluster ${declared.cluster}, and this is ${status.clusterId}`);
+  const base = { cluster: status.clusterId, index: status.membership.index };
+  if (call.namedGroup === undefined && call.options.force !== true && !isOfGroup(declared)) {
+    const ofHosts = await (await import('../shards/declared-hosts.js')).planHosts(call, base, declared.members);
+    if (ofHosts !== undefined) return ofHosts;
+  } else if (call.connection.group !== call.options.group)
+    throw new InvalidArgumentError(`the service has no group ${call.options.group}: name one with --group`);
+  else await noteOneGroup(call);
   const current = configurationOf(status);
   const changes = changesTo(current, declared.members);
   const after: Configuration = changes.length === 0 ? current : goalOf(current, changes).configuration;
   return {
-    cluster: status.clusterId,
-    index: status.membership.index,
+    ...base,
     changes,
     steps: changes.length === 0 ? [] : stepsOf(current, changes),
     mayFail: { before: tolerance(current), after: tolerance(after) },
+    apply: () => makeChange(call, changes, base.index),
   };
 }
 
@@ -126,7 +126,7 @@ async function apply(call: OnlineCall<ApplyFlags>, file: string): Promise<number
     call.terminal.note('raftctl: nothing was changed');
     return EXIT.failed;
   }
-  return makeChange(call, changes, index);
+  return made.apply();
 }
 
 export function planCommands(calls: Calls): Command[] {
@@ -136,13 +136,13 @@ export function planCommands(calls: Calls): Command[] {
       .argument('<file>')
       .option('--exit-code', 'exit with 2 if there is a difference, 0 if there is none, 1 on a failure')
       .addHelpText('after', HELP)
-      .action(calls.online(plan)),
+      .action(calls.online(plan, { anyGroup: true })),
     new Command('apply')
       .description('change the members to those that a file declares')
       .argument('<file>')
       .option('--yes', 'do not ask for confirmation')
       .option('--force', 'accept slow learners, and ignore voters that do not respond')
       .addHelpText('after', HELP)
-      .action(calls.online(apply)),
+      .action(calls.online(apply, { anyGroup: true })),
   ];
 }

@@ -1,48 +1,99 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { EXIT } from '@lolraft/cli';
-import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core';
+import { DeadlineExceededError, InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
-import { forwarded } from '@lolraft/raft-core/internal';
+import { forwarded, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import type { ChangeFlags } from '../members/change.js';
 import { applyPlans, confirmPlan, timeoutOf } from './shard-plans.js';
 
-/** Milliseconds for which `replace` waits for the new host, unless `--timeout` is given. */
+/** Milliseconds for which a command waits for a new host, unless `--timeout` is given. */
 const NEW_HOST_TIMEOUT = 60_000;
 const INTERVAL = 250;
 
 /** A change of all replicas of a host. */
 export type HostChange =
   | { readonly type: 'renew' | 'remove'; readonly id: string }
+  | { readonly type: 'add'; readonly id: string; readonly address: string }
   | { readonly type: 'replace'; readonly id: string; readonly by: string; readonly address: string };
 
 type HostCall = OnlineCall<ChangeFlags>;
 
-/** Makes the change in all groups of the host. Undefined if the service has no shards, or the map lacks the host. */
-export async function changeHost(call: HostCall, change: HostChange): Promise<number | undefined> {
+interface NewHost {
+  readonly id: string;
+  readonly address: string;
+}
+
+/** The hosts that join and leave in one command. */
+export interface HostPlan {
+  readonly added: readonly NewHost[];
+  readonly removed: readonly string[];
+}
+
+/** Makes the change in all groups of the host. `inGroup` makes it without shards, or if the map lacks the host. */
+export async function changeHost(call: HostCall, change: HostChange, inGroup: () => Promise<number>): Promise<number> {
   await using admin = new ShardAdmin(forwarded(call.connection));
   const health = await admin.healthIfSharded();
-  const { id } = change;
-  // A learner of the first group may be no host of the map.
-  if (health === undefined || !Object.hasOwn(health.map.hosts, id)) return undefined;
+  if (health === undefined) return await inGroup();
+  const { id, type } = change;
+  const { map } = health;
+  if (type === 'add') return await changeHosts(admin, call, health, { added: [change], removed: [] });
+  if (!Object.hasOwn(map.hosts, id) && !(type === 'remove' && wasHost(map, id))) {
+    // A learner of the first group may be no host of the map, but only the map revokes its certificates.
+    const code = await inGroup();
+    if (code === EXIT.ok && type !== 'renew' && hostOfReplica(id) === id) await admin.remove(id);
+    return code;
+  }
   if (call.options.expected !== undefined || call.options.force === true)
     throw new InvalidArgumentError('with shards, --expected and --force are for one group: name it with --group');
-  const count = groupsOn(health.map, id).length;
-  if (change.type === 'replace') checkAddress(health.map, change);
-  if (change.type === 'renew') {
+  if (type === 'renew') {
+    const count = groupsOn(map, id).length;
     const line = `${id} loses its votes in ${count} groups, and gets them back with an empty data directory`;
     return (await confirmPlan(call, [line]))
       ? await withRecoveryAdvice(call, health, renew(admin, call, id))
       : EXIT.failed;
   }
-  const learnerOf = health.hosts.find((host) => host.id === id)?.learnerOf ?? [];
-  const lines = [
+  const plan = { added: type === 'replace' ? [{ id: change.by, address: change.address }] : [], removed: [id] };
+  for (const host of plan.added) checkAddress(map, host);
+  if (!(await confirmPlan(call, removalLines(health, id)))) return EXIT.failed;
+  return await changeHosts(admin, call, health, plan);
+}
+
+function wasHost({ removals = [], groups }: ShardMap, host: string): boolean {
+  return removals.some(({ id }) => id === host) || Object.values(groups).some(({ left }) => left.includes(host));
+}
+
+export function removalLines({ map, hosts }: ServiceHealth, id: string): string[] {
+  const learnerOf = hosts.find((host) => host.id === id)?.learnerOf ?? [];
+  return [
     ...learnerOf.map((group) => `${id} stops being a learner of ${group}`),
-    `the ${count} replicas of ${id} go to other hosts, and ${id} is forgotten`,
+    `the ${groupsOn(map, id).length} replicas of ${id} go to other hosts, and ${id} is forgotten`,
   ];
-  if (!(await confirmPlan(call, lines))) return EXIT.failed;
-  if (change.type === 'replace') checkAddress(await untilUp(admin, call, change.by), change);
-  return await withRecoveryAdvice(call, health, remove(admin, call, id, health));
+}
+
+/** Adds hosts before it removes any, so that each replica moves once. It can be repeated after any failure. */
+export function changeHosts(admin: ShardAdmin, call: HostCall, health: ServiceHealth, plan: HostPlan): Promise<number> {
+  const { added, removed } = plan;
+  const change = async (): Promise<number> => {
+    await join(admin, call, health.map, added);
+    const moved = { hasAny: false };
+    const mayApply = (): Promise<boolean> => Promise.resolve((moved.hasAny = true));
+    if (removed.length === 0) await applyPlans(admin, call, { mayApply, isDone: () => Promise.resolve(true) });
+    else if (!(await drain(admin, call, health, removed))) return EXIT.failed;
+    const lines: string[] = [];
+    for (const id of removed) lines.push(await remove(admin, call, health, id));
+    const map = await admin.map();
+    lines.push(...added.map(({ id }) => `done: ${id} is a host, with ${groupsOn(map, id).length} replicas`));
+    const ids = [...removed, ...added.map(({ id }) => id)];
+    const recordsIn = ({ hosts, removals }: ShardMap): unknown => [removals, ids.map((id) => hosts[id])];
+    call.show(
+      () => lines,
+      () => ({ host: ids[0], changed: moved.hasAny || !isDeepStrictEqual(recordsIn(map), recordsIn(health.map)) }),
+    );
+    return EXIT.ok;
+  };
+  return withRecoveryAdvice(call, health, change());
 }
 
 /** If the change fails while groups have no majority, that is the likely cause. */
@@ -58,10 +109,10 @@ async function withRecoveryAdvice(call: HostCall, health: ServiceHealth, change:
 }
 
 /** Hosts register their own addresses. @throws {InvalidArgumentError} if the map contradicts the given one. */
-function checkAddress({ hosts }: ShardMap, { by, address }: Extract<HostChange, { type: 'replace' }>): void {
-  const own = Object.hasOwn(hosts, by) ? hosts[by]?.address : undefined;
+export function checkAddress({ hosts }: ShardMap, { id, address }: NewHost): void {
+  const own = Object.hasOwn(hosts, id) ? hosts[id]?.address : undefined;
   if (own !== undefined && own !== address)
-    throw new InvalidArgumentError(`${by} is at ${own}, not at ${address}: correct --with or --address`);
+    throw new InvalidArgumentError(`${id} is at ${own}, not at ${address}: correct the id or the address`);
 }
 
 function groupsOn({ groups }: ShardMap, host: string): string[] {
@@ -89,40 +140,67 @@ async function untilUp(
     if (performance.now() >= deadline)
       throw new DeadlineExceededError(
         'not_applied',
-        `${id} has not joined the service: start it with --join and --shards, then run this again`,
+        `${id} has not joined the service: start it with --join and --shards, then run this again. ` +
+          'After a removal, it needs an empty data directory and, with TLS, a new certificate',
       );
     if (isFirst && !json) terminal.note(`raftctl: waits for ${id}: start it with --join and --shards`);
     await sleep(INTERVAL);
   }
 }
 
-async function remove(admin: ShardAdmin, call: HostCall, id: string, { map, hosts }: ServiceHealth): Promise<number> {
-  await admin.drain(id);
-  const isEmpty = async (): Promise<boolean> => groupsOn(await admin.map(), id).length === 0;
+async function join(admin: ShardAdmin, call: HostCall, before: ShardMap, added: readonly NewHost[]): Promise<void> {
+  for (const host of added) {
+    nodeId(host.id);
+    call.connection.transport.checkAddress?.(host.address);
+    checkAddress(before, host);
+  }
+  for (const { id } of added) await admin.admit(id);
+  for (const host of added) {
+    const map = await untilUp(admin, call, host.id);
+    checkAddress(map, host);
+    if (map.hosts[host.id]?.isLeaving === true) await admin.drain(host.id, false);
+  }
+}
+
+/** @returns Whether the hosts can be forgotten now. If not, it has said why. */
+async function drain(
+  admin: ShardAdmin,
+  call: HostCall,
+  health: ServiceHealth,
+  ids: readonly string[],
+): Promise<boolean> {
+  const { map, hosts } = health;
+  for (const id of ids) if (Object.hasOwn(map.hosts, id)) await admin.drain(id);
+  const withReplicas = async (): Promise<string[]> => {
+    const current = await admin.map();
+    return ids.filter((id) => groupsOn(current, id).length > 0);
+  };
   const obstacles = await applyPlans(admin, call, {
     isWanted: ({ reason }) => reason === 'host leaves',
-    isDone: isEmpty,
+    isDone: async () => (await withReplicas()).length === 0,
   });
-  if (!(await isEmpty())) {
-    for (const line of obstacles) call.terminal.note(`raftctl: ${line}`);
-    call.terminal.note(`raftctl: ${id} is drained, but still has replicas. "raftctl shards undrain ${id}" keeps it`);
-    return EXIT.failed;
-  }
+  const problems = (await withReplicas()).map(
+    (id) => `${id} is drained, but still has replicas. "raftctl shards undrain ${id}" keeps it`,
+  );
+  if (problems.length > 0) problems.unshift(...obstacles);
   // Only a map with an id records forgotten hosts.
-  if (map.id === undefined && hosts.some((host) => host.id === id && host.problem === undefined)) {
+  else if (map.id === undefined)
+    for (const { id, problem } of hosts)
+      if (ids.includes(id) && problem === undefined)
+        problems.push(`${id} has no replicas, but would join again while it runs: stop it, and run this again`);
+  for (const line of problems) call.terminal.note(`raftctl: ${line}`);
+  return problems.length === 0;
+}
+
+/** @returns The line that reports it. */
+async function remove(admin: ShardAdmin, call: HostCall, { hosts }: ServiceHealth, id: string): Promise<string> {
+  if (!(await admin.remove(id)))
     call.terminal.note(
-      `raftctl: ${id} has no replicas, but would join again while it runs: stop it, and run this again`,
+      `raftctl: the name and the certificates of ${id} stay valid. ` +
+        `To revoke them, run "raftctl cluster-version raise", and then "raftctl remove ${id}"`,
     );
-    return EXIT.failed;
-  }
-  await admin.forget(id);
   const warnings = hosts.filter((host) => host.id === id && host.isExcluded).flatMap(({ problem = [] }) => problem);
   for (const line of warnings) call.terminal.note(`raftctl: ${line}`);
-  call.show(
-    () =>
-      `done: ${id} has no replicas, and is forgotten. Stop it, ` +
-      `and ${warnings.length > 0 ? 'keep' : 'delete'} its data directory`,
-    () => ({ host: id, changed: true }),
-  );
-  return EXIT.ok;
+  const verb = warnings.length > 0 ? 'keep' : 'delete';
+  return `done: ${id} has no replicas, and is forgotten. Stop it, and ${verb} its data directory`;
 }
