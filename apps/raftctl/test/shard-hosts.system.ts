@@ -30,7 +30,10 @@ describe('raftctl with the hosts of a sharded service', function () {
     expect(await service.succeeds('members')).to.match(/\nn1 +voter/);
     expect(await service.succeeds('status', '--group', 'main')).to.match(/\nn1 +mem:n1 +voter/);
     await service.succeeds('prioritize', 'n1', '1');
+    await service.succeeds('can-stop', 'n3', '--wait');
     await service.stop('n3');
+    expect((await service.raftctl(['can-stop', 'n2'])).code).to.equal(1);
+    for (const id of ['n3', 'n4']) await service.succeeds('can-stop', id, '--wait');
     const degraded = await service.raftctl(['status']);
     expect(degraded.code).to.equal(1);
     expect(degraded.out).to.match(/2\/3 .* under-replicated[^]*\nn3 is down/);

@@ -35,7 +35,7 @@ export { table } from './client/table.js';
 /** @internal */
 export { exitOnOutputError, print, processTerminal } from './client/terminal.js';
 /** @internal */
-export { isHealthy, responseToJson, statusTable, statusWarnings } from './client/status/status-table.js';
+export { isHealthy, responseToJson, statusTable } from './client/status/status-table.js';
 /** @internal */
 export { survey, type NodeResponse, type StatusClient, type Survey } from '@lolraft/raft-client/internal';
 /** @internal */
@@ -45,4 +45,5 @@ export { appendLine, decodeText, fileNamed } from './client/input/text-file.js';
 /** @internal */
 export { withWaitReports, waitingFor, type WaitingClient } from './client/waits.js';
 /** @internal */
-export { serviceStatus } from './client/status/service-status.js';
+export { healthReport, STATUS_HELP, statusWarnings } from './client/status/health-report.js';
+export { groupStatus, serviceStatus } from './client/status/service-status.js';

@@ -6,6 +6,14 @@ export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
 export { formatQuotaNote } from './diagnosis/quota-note.js';
 export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
-export { MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
+export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
 export { type NodeResponse, type StatusClient, survey, type Survey } from './diagnosis/survey.js';
 export { GROUP_CLIENT_OPTIONS } from './options.js';
+export {
+  type Backlog,
+  type Findings,
+  mayFail,
+  type Quorum,
+  type StopObstacle,
+  stopObstacle,
+} from './diagnosis/quorum.js';

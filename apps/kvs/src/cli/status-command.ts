@@ -3,6 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   connectionOf,
   EXIT,
+  groupStatus,
+  healthReport,
+  STATUS_HELP,
   responseToJson,
   print,
   processTerminal,
@@ -18,10 +21,14 @@ import { shardsStatus, withRelay } from '@lolraft/sharding';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
 
-function show(found: Survey, json: boolean): void {
+/** Programs read one node from each line of JSON, so each line has the fields of the `cluster` too. */
+function show(found: Survey, json: boolean, cluster?: object): void {
   if (!json) print(statusTable(found));
-  else for (const response of found.answers) print(JSON.stringify(responseToJson(response)));
-  if (!json) for (const line of statusWarnings(found)) processTerminal.note(`kvs: ${line}`);
+  else for (const response of found.answers) print(JSON.stringify({ ...responseToJson(response), ...cluster }));
+}
+
+function warn(lines: readonly string[]): void {
+  for (const line of lines) processTerminal.note(`kvs: ${line}`);
 }
 
 const INTERVAL_MS = 500;
@@ -54,6 +61,7 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
     if (now !== before) {
       if (!json) print(new Date().toISOString());
       show(found, json);
+      if (!json) warn(statusWarnings(groupStatus(found)));
       if (!json) print('');
     }
     before = now;
@@ -65,24 +73,23 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
 export function statusCommand(): Command {
   return addClientOptions(new Command('status').description('show every node of the cluster'))
     .option('--watch', 'show it again after each change of a role, term, leader or member, until Ctrl-C')
-    .addHelpText(
-      'after',
-      '\nExit codes: 0 if there is a leader and every node responds and is healthy, else 1.\n' +
-        'With shards, that must hold for all of them.\n',
-    )
+    .addHelpText('after', STATUS_HELP)
     .action(async (options: ClientOptions & { readonly watch?: true }) => {
       await reportFailure(options.json === true, async () => {
         const connection = withRelay(connectionOf(options));
         const { endpoints } = connection;
         await using client = new KvsClient(connection);
         if (options.watch === true) return await watch(client, endpoints, options.json === true);
-        const { nodes, shards, isHealthy } = await serviceStatus(client, endpoints, (responding) =>
-          shardsStatus({ ...connection, endpoints: responding }, table),
+        const found = await healthReport(() =>
+          serviceStatus(client, endpoints, (responding) =>
+            shardsStatus({ ...connection, endpoints: responding }, table),
+          ),
         );
-        show(nodes, options.json === true);
-        // Programs read one node from each line of JSON.
-        if (options.json === true) for (const line of shards?.problems ?? []) processTerminal.note(`kvs: ${line}`);
-        else if (shards !== undefined) print(['', ...shards.lines].join('\n'));
+        const { nodes, shards, isHealthy, mayFail, summary } = found;
+        show(nodes, options.json === true, { healthy: isHealthy, mayFail });
+        if (options.json === true) warn(shards?.problems ?? []);
+        else print([...(shards === undefined ? [] : ['', ...shards.lines]), summary].join('\n'));
+        warn(statusWarnings(found));
         return isHealthy ? EXIT.ok : EXIT.failed;
       });
     });

@@ -8,7 +8,7 @@ import { describe, it } from 'mocha';
 import { Fleet } from './support/fleet.js';
 import { SingleNode } from './support/serve.js';
 import { ShardedStore } from './support/sharded-store.js';
-import { output } from '../support/call.js';
+import { kvs as run, output } from '../support/call.js';
 
 const QUOTA = 2_000_000;
 const VALUE = new Uint8Array(16_000);
@@ -48,7 +48,9 @@ describe('a full store', function () {
       };
       expect(await fill().catch((error: unknown) => error)).to.be.instanceOf(QuotaExceededError);
 
-      expect(await kvs('status')).to.include('the store is full');
+      const status = await run(['status', '--endpoints', node.address]);
+      expect(status.code).to.equal(1);
+      expect(status.out.toString()).to.include(hasShards ? 'the quota of n1 is full' : 'the store is full');
       expect(await page(http, '/readyz?verbose')).to.include('[!]quota: the store is full');
       const metrics = await page(http, '/metrics');
       expect(metrics).to.include(`lol_kvs_quota_bytes ${QUOTA}\n`).and.include('lol_kvs_quota_full 1\n');

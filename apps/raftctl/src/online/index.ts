@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './members/change-commands.js';
 import { initCommand } from './members/init-command.js';
+import { canStopCommand } from './can-stop-command.js';
 import { compactCommand } from './compact-command.js';
 import { keepCommand } from './keep-command.js';
 import { statusCommands } from './status-commands.js';
@@ -17,6 +18,7 @@ import { versionCommand } from './version-commands.js';
 export function onlineCommands(calls: Calls): Command[] {
   return [
     ...statusCommands(calls),
+    canStopCommand(calls),
     metricsCommand(calls),
     initCommand(calls),
     ...changeCommands(calls),

@@ -1,4 +1,4 @@
-import { serviceStatus, type Survey, table } from '@lolraft/cli';
+import { serviceStatus, table } from '@lolraft/cli';
 import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { hostsOf, type ServiceHealth, type ShardMap, shardsStatus } from '@lolraft/sharding';
@@ -19,12 +19,9 @@ export interface ServiceNodes {
   readonly map: ShardMap | undefined;
 }
 
-export interface Status {
-  readonly nodes: Survey;
-  /** Undefined if the command is about one group. */
-  readonly shards: { readonly lines: readonly string[]; readonly health: ServiceHealth } | undefined;
-  readonly isHealthy: boolean;
-}
+type Shards = NonNullable<Awaited<ReturnType<typeof shardsStatus>>>;
+/** It has no `shards` if the command is about one group. */
+export type Status = Awaited<ReturnType<typeof serviceStatus<Shards>>>;
 
 /** The state of the call's group and, if the service has shards and no group is named, of all hosts. */
 export function statusOf({ client, endpoints, connection, namedGroup }: OnlineCall): Promise<Status> {

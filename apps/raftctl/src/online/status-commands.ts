@@ -1,6 +1,15 @@
-import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, statusWarnings, table } from '@lolraft/cli';
+import {
+  EXIT,
+  groupStatus,
+  healthReport,
+  responseToJson,
+  STATUS_HELP,
+  statusTable,
+  statusWarnings,
+  table,
+} from '@lolraft/cli';
 import { type MemberStatus, nodeId, type NodeStatus } from '@lolraft/raft-core';
-import { replicationOf } from '@lolraft/raft-client/internal';
+import { failsStatus, type Problem, replicationOf } from '@lolraft/raft-client/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
@@ -65,20 +74,33 @@ async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Statu
   const { answers, best } = found.nodes;
   const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
   if (best === undefined || own.length === answers.length || !(await hasShards(call.connection))) return found;
-  return { ...found, nodes: { answers: own, best }, isHealthy: isGroupHealthy(own) };
+  return groupStatus({ answers: own, best });
+}
+
+function problemToJson(problem: Problem): object {
+  const { kind, text, detail, advice } = problem;
+  return { kind, failing: failsStatus(problem), text, detail, advice };
 }
 
 async function status(call: OnlineCall): Promise<number> {
-  const { nodes, shards, isHealthy } = await withoutOtherHosts(call, await statusOf(call));
+  const found = await healthReport(async () => withoutOtherHosts(call, await statusOf(call)));
+  const { nodes, shards, isHealthy, mayFail, summary } = found;
   if (shards === undefined) requireResponse(nodes);
   call.show(
     () => [
       ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
       ...(shards === undefined ? [] : ['', ...shards.lines]),
+      summary,
     ],
-    () => ({ nodes: nodes.answers.map(responseToJson), shards: shards?.health }),
+    () => ({
+      healthy: isHealthy,
+      mayFail,
+      problems: found.problems.map(problemToJson),
+      nodes: nodes.answers.map(responseToJson),
+      shards: shards?.health,
+    }),
   );
-  if (call.options.json !== true) for (const line of statusWarnings(nodes)) call.terminal.note(`raftctl: ${line}`);
+  if (call.options.json !== true) for (const line of statusWarnings(found)) call.terminal.note(`raftctl: ${line}`);
   return isHealthy ? EXIT.ok : EXIT.failed;
 }
 
@@ -140,12 +162,8 @@ export function statusCommands(calls: Calls): Command[] {
       .option('--as-file', 'print it as a file for plan and apply')
       .action(calls.online(members, { showsNodes: true })),
     new Command('status')
-      .description('show the status of each node')
-      .addHelpText(
-        'after',
-        '\nExit codes: 0 if there is a leader and every node responds and is healthy, else 1.\n' +
-          'With shards, that must hold for all groups, unless --group names one.\n',
-      )
+      .description('show whether the cluster is healthy, how many more nodes may fail, and what to do')
+      .addHelpText('after', STATUS_HELP)
       .action(calls.online(status, { showsNodes: true })),
     new Command('info')
       .description('show the data of the whole cluster, such as its id')

@@ -10,6 +10,7 @@ import {
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
+  groupStatus,
   isHealthy,
   responseToJson,
   statusTable,
@@ -230,14 +231,16 @@ describe('a status survey', () => {
     const oldCopy = { id: nodeId('n9'), address: '', role: 'voter', connected: false, oldCopy: true } as const;
     const harmless: Partial<NodeStatus>[] = [
       {},
-      { role: 'leader' },
-      { id: nodeId('n8'), role: 'leader' },
-      { leader: undefined, commitIndex: 99_999 },
-      { snapshot: { ...snapshot, failure: 'why' }, disk: { state: 'full', pendingWrites: 0, oldest: 0 } },
+      { snapshot: { ...snapshot, failure: 'why' }, disk: { state: 'slow', pendingWrites: 1, oldest: 600 } },
     ];
     const faults: (Partial<NodeStatus> | undefined)[] = [
       undefined,
       { failure: 'why' },
+      { commitIndex: 99_999 },
+      { disk: { state: 'full', pendingWrites: 0, oldest: 0 } },
+      { disk: { state: 'slow', pendingWrites: 1, oldest: 2_000 } },
+      { snapshot: { ...snapshot, activity: 'fetching' } },
+      { problems: [{ name: 'quota', text: 'the store is full, and refuses puts (9 of 9 MiB): delete keys' }] },
       { clusterId: 'other' },
       { id: nodeId('n7'), divergence: { index: 1, repairing: false, message: 'why' } },
       { snapshot: { ...snapshot, activity: 'unreadable' } },
@@ -247,19 +250,21 @@ describe('a status survey', () => {
     const all = [...harmless, ...faults];
     for (const changes of all.flatMap((n1) => all.flatMap((n2) => all.map((n4) => [n1, n2, {}, n4])))) {
       const nodes = changes.flatMap((change, i) =>
-        change ? [[`ws://n${i + 1}:1`, status(`n${i + 1}`, change)] as const] : [],
+        change
+          ? [[`ws://n${i + 1}:1`, status(`n${i + 1}`, { role: i === 0 ? 'leader' : 'follower', ...change })] as const]
+          : [],
       );
       const { answers } = await survey(client(Object.fromEntries(nodes)), ['ws://n3:1', 'ws://n4:1']);
-      const expected =
-        changes.some((each) => each?.role === 'leader') && !changes.some((each) => faults.includes(each));
+      const expected = !changes.some((each) => faults.includes(each));
       expect(isHealthy(answers), JSON.stringify(changes)).to.equal(expected);
     }
   });
 
   it('warns of what the status page shows, outside the table', async () => {
     const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { leader: undefined }) }), ['ws://n1:1']);
-    expect(statusWarnings(found)[0]).to.match(/^n2 does not follow the leader: /);
+    expect(statusWarnings(groupStatus(found))[0]).to.match(/^n2 does not follow the leader: /);
     expect(statusTable(found)).not.to.match(/^n2 .*leader/m);
+    expect(isHealthy(found.answers)).to.equal(false);
   });
 
   it('shows a problem once if a node also sends it as a setting', async () => {

@@ -21,7 +21,7 @@ import { mergeDetails, nodeList } from './merge.js';
  */
 export function groupReport(own: NodeStatus, { answers }: Survey, group?: string): ClusterReport {
   const suffix = group === undefined ? '' : ` in group ${group}`;
-  const { best = own, members, leader, problems } = diagnose(answers, own, suffix);
+  const { best = own, members, leader, problems, quorums, backlogs } = diagnose(answers, own, suffix);
   const learners = members.filter(({ role }) => role === 'learner').length;
   const ofLearners = learners === 0 ? '' : ` (${learners} ${learners === 1 ? 'learner' : 'learners'})`;
   const responding = members.filter(
@@ -29,7 +29,8 @@ export function groupReport(own: NodeStatus, { answers }: Survey, group?: string
   );
   return {
     problems: mergeDivergence(problems.map(withoutNote), suffix),
-    backlogs: members.flatMap((member) => backlogOf(member, best)),
+    quorums,
+    backlogs,
     summary: [
       ['Leader', leader ?? 'none known'],
       ['Members responding', `${responding.length} of ${members.length}${ofLearners}`],
@@ -50,15 +51,6 @@ function mergeDivergence(problems: readonly Problem[], suffix: string): readonly
   if (diverged.length === 0) return problems;
   const others = problems.filter(({ kind }) => kind !== 'diverged');
   return [...others, divergenceProblem(nodeList(diverged) + suffix, mergeDetails(diverged))];
-}
-
-function backlogOf(member: Member, best: NodeStatus): NonNullable<ClusterReport['backlogs']> {
-  const { id, status } = member;
-  if (status === undefined || stateOf(member) !== 'up') return [];
-  const isLoading = status.snapshot.activity === 'fetching' || status.snapshot.activity === 'installing';
-  const backlog = { node: id, group: status.group, applied: status.appliedIndex };
-  if (isLoading) return [{ ...backlog, isLoading, received: status.snapshot.received }];
-  return status.appliedIndex < best.commitIndex ? [backlog] : [];
 }
 
 function rowOf(member: Member, best: NodeStatus): MemberRow {

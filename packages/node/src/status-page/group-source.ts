@@ -44,6 +44,7 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
     if (reports.length === 1 && reports[0] !== undefined) return reports[0];
     return {
       problems: [...reports.flatMap(({ problems }) => problems), ...(groups.length > MAX_GROUPS ? [TOO_MANY] : [])],
+      quorums: reports.flatMap(({ quorums = [] }) => quorums),
       backlogs: reports.flatMap(({ backlogs = [] }) => backlogs),
       summary: [['Groups', String(groups.length)]],
       notes: reports.flatMap(({ notes = [] }) => notes),

@@ -1,17 +1,27 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { DAMAGED } from './advice.js';
-import { findOriginal, hasMajority, leaderOf, type Member, membersOf, stateOf, type SurveyedNode } from './members.js';
+import {
+  findOriginal,
+  follows,
+  hasMajority,
+  isLoading,
+  leaderOf,
+  type Member,
+  membersOf,
+  stateOf,
+  type SurveyedNode,
+} from './members.js';
 import { CONNECTION_ADVICE, groupFlag, hostProblems, oldCopyProblem, replicaProblems } from './node-problems.js';
 import { errorOf, type Problem, problemLine } from './problem.js';
+import type { Backlog, Findings } from './quorum.js';
 import { bestOf, type NodeResponse, statusesOf } from './survey.js';
 
-interface Diagnosis {
+interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
   readonly best: NodeStatus | undefined;
   readonly members: readonly Member[];
   /** Only a leader that runs, and has a majority. */
   readonly leader: string | undefined;
-  readonly problems: readonly Problem[];
 }
 
 const NO_LEADER = errorOf('noLeader', 'no leader is known', `an election takes seconds; ${CONNECTION_ADVICE}`);
@@ -35,7 +45,8 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     nodes.flatMap((node) => find(node).map((problem) => ({ ...problem, endpoint: node.endpoint })));
   const inGroup = (problem: Problem): Problem => ({ ...problem, text: problem.text + suffix });
   const ofHosts = ofNodes(hostProblems).map((problem) => (problem.kind === 'noReplica' ? inGroup(problem) : problem));
-  if (best === undefined) return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts] };
+  if (best === undefined)
+    return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts], quorums: [], backlogs: [] };
 
   // A leader notices the loss of its majority only after an election timeout. A node may lack the right to read the
   // leader's status, so it relies on the followers.
@@ -44,14 +55,29 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const ofGroup = [
     ...(own === undefined ? clusterProblems(statuses) : []),
     ...(best === original ? [secondHistoryProblem(best)] : []),
-    ...availabilityProblems(own, members, leader, isClaimed),
+    ...availabilityProblems(own, members, leader),
     ...ofNodes((node) =>
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
     // Only a leader can promote a learner, and knows whether that is under way.
     ...(leader === best.id ? learnerProblems(best) : []),
   ];
-  return { best, members, leader, problems: [...ofGroup.map(inGroup), ...ofHosts] };
+  const working = members.filter((member) => leader !== undefined && stateOf(member) === 'up' && follows(member, best));
+  const quorum = {
+    group: best.group,
+    members: members.map((member) => ({ id: member.id, role: member.role, follows: working.includes(member) })),
+    isConfirmed: best.membership.committed,
+  };
+  const backlogs = members.flatMap((member) => backlogOf(member, best));
+  return { best, members, leader, problems: [...ofGroup.map(inGroup), ...ofHosts], quorums: [quorum], backlogs };
+}
+
+function backlogOf(member: Member, { commitIndex: target }: NodeStatus): Backlog[] {
+  const { id, status } = member;
+  if (status === undefined || stateOf(member) !== 'up') return [];
+  const backlog = { node: id, group: status.group, applied: status.appliedIndex, target };
+  if (isLoading(status)) return [{ ...backlog, isLoading: true, received: status.snapshot.received }];
+  return status.appliedIndex < target ? [backlog] : [];
 }
 
 function withOtherNodes(members: Member[], answers: readonly NodeResponse[], named: Set<string>): SurveyedNode[] {
@@ -84,7 +110,6 @@ function availabilityProblems(
   own: NodeStatus | undefined,
   members: readonly Member[],
   leader: string | undefined,
-  isClaimed: boolean,
 ): Problem[] {
   if (own !== undefined && !members.some(({ id }) => id === own.id)) {
     const advice =
@@ -93,8 +118,7 @@ function availabilityProblems(
     return [{ kind: 'notMember', severity: 'unknown', text: `${own.id} is not a member`, advice }];
   }
   if (leader !== undefined) return [];
-  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members);
-  return [isClaimed ? { ...problem, kind: 'staleLeader' } : problem];
+  return [hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members)];
 }
 
 function majorityProblem(self: string | undefined, members: readonly Member[]): Problem {

@@ -1,6 +1,7 @@
 // Matches the responses of a survey to the members of a group.
 import type { ErrorCode, MemberStatus, NodeStatus, RaftError } from '@lolraft/raft-core';
 import { ProtocolError } from '@lolraft/raft-core/client/internal';
+import { spareVoters } from './quorum.js';
 import { type NodeResponse, statusesOf } from './survey.js';
 
 export type MemberState = 'up' | 'down' | 'stopped' | 'refused' | 'disconnected' | 'differs' | 'disk full' | 'unknown';
@@ -94,16 +95,12 @@ export function stateOf({ status, error, obstacle, isConnected }: SurveyedNode):
   return status.disk?.state === 'full' ? 'disk full' : 'up';
 }
 
-function mayRun(member: Member): boolean {
+export function mayRun(member: Member): boolean {
   return !['down', 'stopped', 'refused', 'disconnected'].includes(stateOf(member));
 }
 
-/** A joint configuration needs a majority of its old voters, and one of its new voters. */
 export function hasMajority(members: readonly Member[]): boolean {
-  return ['outgoing', 'incoming'].every((half) => {
-    const voters = members.filter(({ role }) => role === 'voter' || role === half);
-    return 2 * voters.filter(mayRun).length > voters.length;
-  });
+  return spareVoters(members, mayRun) >= 0;
 }
 
 /** Followers name their leader for a while after it has died or stepped down. */
@@ -153,4 +150,12 @@ export function replicationOf({ id: self, role, lastIndex, peers }: NodeStatus, 
 export function lagOf({ id, status }: SurveyedNode, best: NodeStatus): number | undefined {
   const { lag, match } = replicationOf(best, id);
   return match === 0 ? status && Math.max(0, best.lastIndex - status.lastIndex) : lag;
+}
+
+export function follows({ id, status }: SurveyedNode, best: NodeStatus): boolean {
+  return status?.leader === best.leader && status?.term === best.term && replicationOf(best, id).connected !== false;
+}
+
+export function isLoading({ snapshot }: NodeStatus): boolean {
+  return snapshot.activity === 'fetching' || snapshot.activity === 'installing';
 }

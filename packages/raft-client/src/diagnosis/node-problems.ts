@@ -1,12 +1,16 @@
 import type { NodeStatus, RaftError } from '@lolraft/raft-core';
 import { DEFAULT_GROUP } from '@lolraft/raft-core/client/internal';
 import { DAMAGED, withAdvice } from './advice.js';
-import { failsHandshake, isRefusal, lacksGroup, lagOf, replicationOf, type SurveyedNode } from './members.js';
+import { failsHandshake, follows, isLoading, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
 import {
   diskFullProblem,
   divergenceProblem,
   errorOf,
-  lagProblems,
+  diskHangs,
+  diskHangsProblem,
+  lagProblem,
+  loadingProblem,
+  MAX_LAG,
   noteProblem,
   type Problem,
   warningOf,
@@ -36,7 +40,7 @@ export function oldCopyProblem({ id, endpoint, status }: SurveyedNode, best: Nod
 export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader: boolean): Problem[] {
   const { id, status } = node;
   if (status === undefined) return [];
-  const { failure, divergence, leader, commitIndex, appliedIndex } = status;
+  const { failure, divergence, commitIndex, appliedIndex } = status;
   if (failure !== undefined) return [errorOf('stopped', `${id} has stopped`, READ_WHY, { note: withAdvice(failure) })];
   const problems = [obstacleProblem(node, best, hasLeader) ?? [], snapshotProblem(id, status) ?? []].flat();
   if (divergence !== undefined) {
@@ -45,9 +49,11 @@ export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader:
   }
   // An error explains why the node is behind.
   if (problems.some(({ severity }) => severity === 'error')) return problems;
-  if (best.role === 'leader' && (leader !== best.id || replicationOf(best, id).connected === false))
+  if (best.role === 'leader' && !follows(node, best))
     return [warningOf('notFollowing', `${id} does not follow the leader`, CONNECTION_ADVICE), ...problems];
-  return [...problems, ...lagProblems(id, Math.max(lagOf(node, best) ?? 0, commitIndex - appliedIndex))];
+  if (isLoading(status)) return [...problems, loadingProblem(id)];
+  const lag = Math.max(lagOf(node, best) ?? 0, commitIndex - appliedIndex);
+  return lag > MAX_LAG ? [...problems, lagProblem(id)] : problems;
 }
 
 function snapshotProblem(id: string, { role, snapshot }: NodeStatus): Problem | undefined {
@@ -56,9 +62,14 @@ function snapshotProblem(id: string, { role, snapshot }: NodeStatus): Problem | 
   const more = { note: snapshot.blocksReplica === true ? waiting : failure };
   const text = `${id} has a failed snapshot`;
   if (snapshot.activity === 'unreadable')
-    return errorOf('snapshotUnreadable', `${id} cannot read its snapshot`, `read ${DAMAGED}`, more);
+    return errorOf('snapshotUnreadable', `${id} cannot read its snapshot`, `read ${DAMAGED}`, { ...more, impairs: id });
   if (snapshot.blocksReplica === true)
-    return errorOf('snapshotBlocks', `${text}, so a replica cannot catch up`, READ_WHY, more);
+    return errorOf(
+      'snapshotBlocks',
+      `${text}, so a replica cannot catch up`,
+      READ_WHY,
+      role === 'leader' ? more : { ...more, impairs: id },
+    );
   return failure === undefined ? undefined : warningOf('snapshotFailed', text, 'read why in its log', more);
 }
 
@@ -95,7 +106,9 @@ export function hostProblems({ id, status, error }: SurveyedNode): Problem[] {
     settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
   const problems = notes.map((note) => noteProblem(id, withAdvice(note)));
   if (disk === undefined || disk.state === 'ok') return problems;
-  const slow = warningOf('diskSlow', `the disk of ${id} is slow`, 'check what else uses its volume');
+  const slow = diskHangs(status)
+    ? diskHangsProblem(id)
+    : warningOf('diskSlow', `the disk of ${id} is slow`, 'check what else uses its volume');
   return [{ ...(disk.state === 'full' ? diskFullProblem(id) : slow), note: `the disk is ${disk.state}` }, ...problems];
 }
 

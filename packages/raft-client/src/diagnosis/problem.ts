@@ -1,20 +1,21 @@
+import type { NodeStatus } from '@lolraft/raft-core';
 import { withAdvice } from './advice.js';
 import { parseQuotaNote, quotaState } from './quota-note.js';
 
-/** Every kind of problem, by whether `status` exits with 1 for it. Scripts depend on that. */
+/** Every kind of problem, by whether a cluster that has it is unhealthy. One with the severity `error` always is. */
 const KINDS = {
   failing: [
     ...(['noLeader', 'noMajority', 'severalClusters', 'down', 'handshake', 'statusRefused', 'noReplica'] as const),
-    ...(['stopped', 'oldCopy', 'diverged', 'snapshotUnreadable', 'snapshotBlocks'] as const),
+    ...(['stopped', 'oldCopy', 'diverged', 'snapshotUnreadable', 'snapshotBlocks', 'secondHistory'] as const),
+    ...(['otherNode', 'otherCluster', 'otherDirectory', 'disconnected', 'notFollowing', 'lag', 'loading'] as const),
+    ...(['diskFull', 'diskHangs', 'applyStalled', 'loadStalled', 'notMember', 'notSurveyed'] as const),
     // Found by sharding.
     ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
   ],
   passing: [
-    ...(['staleLeader', 'secondHistory', 'notMember', 'notSurveyed', 'learner', 'notFollowing', 'lag'] as const),
-    ...(['otherNode', 'otherCluster', 'otherDirectory', 'disconnected'] as const),
-    ...(['snapshotFailed', 'diskFull', 'diskSlow', 'quota', 'check', 'applyStalled', 'loadStalled'] as const),
-    // Found by sharding. A diverged replica that has stopped serving is also `replicaMissing`.
-    ...(['underReplicated', 'shardDiverged', 'moveStalled', 'drainBlocked', 'conversion', 'noMap'] as const),
+    ...(['learner', 'snapshotFailed', 'diskSlow', 'quota', 'check'] as const),
+    // Found by sharding. A group is also under-replicated while its members change.
+    ...(['underReplicated', 'moveStalled', 'drainBlocked', 'conversion', 'noMap'] as const),
   ],
 };
 
@@ -29,6 +30,8 @@ export interface Problem {
   readonly text: string;
   /** The id with which `text` begins. If it is set, the page merges the same problem of several nodes. */
   readonly node?: string;
+  /** The node that does not count towards a majority because of it. */
+  readonly impairs?: string;
   /** Such as the error of a connection. */
   readonly detail?: string | undefined;
   /** What to do. Absent if `text` says it. */
@@ -40,10 +43,12 @@ export interface Problem {
 }
 
 /** Entries. A healthy follower of a busy leader is a few batches behind. */
-const MAX_LAG = 10_000;
+export const MAX_LAG = 10_000;
+/** Milliseconds that a write is pending before a slow disk counts as hanging. */
+const MAX_DISK_WAIT = 2_000;
 
-export function failsStatus({ kind }: Problem): boolean {
-  return KINDS.failing.some((failing) => failing === kind);
+export function failsStatus({ kind, severity }: Problem): boolean {
+  return severity === 'error' || KINDS.failing.some((failing) => failing === kind);
 }
 
 /** For a command line. */
@@ -70,7 +75,20 @@ export function unknownOf(...[kind, text, advice, more]: Parameters<typeof error
 
 export function diskFullProblem(node: string): Problem {
   const advice = 'free space on its volume, or enlarge the volume. The node then continues by itself';
-  return errorOf('diskFull', `the disk of ${node} is full`, advice);
+  return errorOf('diskFull', `the disk of ${node} is full`, advice, { impairs: node });
+}
+
+export function diskHangs({ disk }: NodeStatus): boolean {
+  return disk?.state === 'slow' && disk.oldest >= MAX_DISK_WAIT;
+}
+
+export function diskHangsProblem(node: string): Problem {
+  const advice = 'check its volume, and what else uses it';
+  return errorOf('diskHangs', `the disk of ${node} hangs`, advice, { impairs: node });
+}
+
+export function loadingProblem(node: string): Problem {
+  return warningOf('loading', `${node} is loading a snapshot`, 'wait until it has caught up', { impairs: node });
 }
 
 export function divergenceProblem(node: string, detail: string): Problem {
@@ -78,10 +96,9 @@ export function divergenceProblem(node: string, detail: string): Problem {
   return errorOf('diverged', `replicas differ on ${node}`, advice, { detail: withAdvice(detail) });
 }
 
-/** Empty if the lag, in entries, is normal. */
-export function lagProblems(node: string, lag = 0): Problem[] {
+export function lagProblem(node: string): Problem {
   const advice = 'if its lag does not shrink, check its disk, processor and network';
-  return lag > MAX_LAG ? [warningOf('lag', `${node} is far behind the leader`, advice)] : [];
+  return warningOf('lag', `${node} is far behind the leader`, advice, { impairs: node });
 }
 
 /** A failed check of a node. */

@@ -2,6 +2,7 @@
 // All strings are plain text. None may contain values, secrets, or the error messages of an app.
 import type { MemberState } from './members.js';
 import type { Problem } from './problem.js';
+import type { Findings } from './quorum.js';
 
 /** A member of a group, or a host of a sharded service. Fields are undefined if they are unknown or do not apply. */
 export interface MemberRow {
@@ -38,21 +39,9 @@ export interface MoveRow {
   readonly progress: string;
 }
 
-interface Backlog {
-  readonly node: string;
-  readonly group: string;
-  readonly applied: number;
-  /** Whether the replica fetches or installs a snapshot, which may take longer than an entry. */
-  readonly isLoading?: boolean | undefined;
-  /** Grows with the bytes of that snapshot that have arrived, if those are known. */
-  readonly received?: number | undefined;
-}
-
-export interface ClusterReport {
+export interface ClusterReport extends Partial<Findings> {
   /** Empty only if the cluster is known to be healthy. */
   readonly problems: readonly Problem[];
-  /** The working replicas that have entries left to apply. That is a problem only if `applied` stays the same. */
-  readonly backlogs?: readonly Backlog[];
   readonly summary: readonly (readonly [label: string, value: string])[];
   /** Facts that need no action. */
   readonly notes?: readonly string[];

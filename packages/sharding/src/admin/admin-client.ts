@@ -14,6 +14,7 @@ import { GroupClients } from '../client/group-clients.js';
 import { oneCluster } from '../client/one-cluster.js';
 import { BUSY, STALE } from '../directory/change-map.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
+import type { Survey } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
@@ -25,6 +26,8 @@ export interface AdminCallOptions {
   /** Aborts the wait, but not the change. */
   readonly signal?: AbortSignal | undefined;
 }
+
+type SurveyView = ServiceView & Pick<Survey, 'stalled'>;
 
 /** The outcome of a change whose wait has timed out. */
 const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as const;
@@ -57,7 +60,7 @@ export class AdminClient {
     return this.directory.read();
   }
 
-  async viewIfSharded(): Promise<ServiceView | undefined> {
+  async viewIfSharded(): Promise<SurveyView | undefined> {
     try {
       const view = await this.view();
       return view.map.epoch === 0 ? undefined : view;
@@ -68,9 +71,9 @@ export class AdminClient {
   }
 
   /** @throws {MethodNotFoundError} if the hosts run without shards. */
-  async view(): Promise<ServiceView> {
-    const { map, reports = await survey(map, this.groups) } = await this.#anyHost.survey();
-    return new ServiceView(map, reports);
+  async view(): Promise<SurveyView> {
+    const { map, reports = await survey(map, this.groups), stalled } = await this.#anyHost.survey();
+    return Object.assign(new ServiceView(map, reports), { stalled });
   }
 
   async conversionProblem(): Promise<string | undefined> {

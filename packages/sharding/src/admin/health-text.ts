@@ -9,7 +9,12 @@ import { diagnoseShards, namesText, quotaText, sizeText } from '../survey/diagno
 type Table = (rows: string[][]) => string;
 
 /** @internal Formats the shards, hosts and moves of a service. Without `health`, it shows only the map. */
-export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, table: Table): string[] {
+export function serviceLines(
+  map: ShardMap,
+  health: ServiceHealth | undefined,
+  table: Table,
+  problems?: readonly Problem[],
+): string[] {
   const groups = new Map(health?.groups.map((group) => [group.id, group]));
   const hosts = new Map(health?.hosts.map((host) => [host.id, host]));
   const unserved = new Set(shardsWith(map, health?.unserved ?? []).map(({ from }) => from));
@@ -41,7 +46,9 @@ export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, t
         `move ${id}: keys from ${describeRange(range)} go from ${source} to ${target} (${phase})` +
         progressText(moves[i]),
     ),
-    ...(health === undefined ? [] : [...noteLines(health), ...policyLines(map), ...linesOf(diagnoseShards(health))]),
+    ...(health === undefined
+      ? []
+      : [...noteLines(health), ...policyLines(map), ...linesOf(problems ?? diagnoseShards(health))]),
   ];
 }
 
@@ -83,18 +90,13 @@ export function policyLines(map: ShardMap): string[] {
   return [`the service does not repair or balance itself: ${how}`];
 }
 
-/** The problems for which `status` fails. */
-export function problemsOf(health: ServiceHealth): string[] {
-  return linesOf(diagnoseShards(health).filter(failsStatus));
-}
-
 /** @internal What to do about groups whose majority is down, or has lost its data. Empty if there are none. */
 export function recoveryAdvice(health: ServiceHealth): string[] {
   return linesOf(diagnoseShards(health).filter(({ kind }) => kind === 'noMajority'));
 }
 
 /** A warning must not begin with the id of a host: scripts find its row by that. */
-function linesOf(problems: readonly Problem[]): string[] {
+export function linesOf(problems: readonly Problem[]): string[] {
   return problems.flatMap((problem) =>
     failsStatus(problem) ? problemLine(problem).split('\n') : `warning: ${problemLine(problem)}`,
   );

@@ -1,15 +1,18 @@
+import { failsStatus, type Findings } from '@lolraft/raft-client/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { addressesOf } from '../client/host-maps.js';
-import type { ServiceHealth } from '../survey/health.js';
-import { problemsOf, serviceLines } from './health-text.js';
-import { ShardAdmin } from './shard-admin.js';
+import { findingsOf } from '../survey/findings.js';
+import { healthOf, type ServiceHealth } from '../survey/health.js';
+import { AdminClient } from './admin-client.js';
+import { linesOf, serviceLines } from './health-text.js';
 
 interface ShardsStatus {
   readonly addresses: readonly string[];
   readonly lines: readonly string[];
   readonly problems: readonly string[];
   readonly health: ServiceHealth;
+  readonly findings: Findings;
 }
 
 /** @internal What the `status` of a command line shows of all shards. Undefined if the service has none. */
@@ -17,14 +20,17 @@ export async function shardsStatus(
   options: DirectoryClientOptions & { readonly group: string },
   table: (rows: string[][]) => string,
 ): Promise<ShardsStatus | undefined> {
-  await using admin = new ShardAdmin(forwarded(options));
-  const health = await admin.healthIfSharded();
-  if (health === undefined) return undefined;
+  const client = new AdminClient(forwarded(options));
+  const view = await client.viewIfSharded().finally(() => client.close());
+  if (view === undefined) return undefined;
+  const health = healthOf(view);
+  const findings = findingsOf(view, health, view.stalled);
   const { map } = health;
   return {
     addresses: addressesOf(map, options.group),
-    lines: serviceLines(map, health, table),
-    problems: problemsOf(health),
+    lines: serviceLines(map, health, table, findings.problems),
+    problems: linesOf(findings.problems.filter(failsStatus)),
+    findings,
     health,
   };
 }

@@ -3,6 +3,7 @@ import { type MountedService, ProtocolError, type UnaryMethod } from '@lolraft/r
 import type { Key } from '../keys/key-range.js';
 import type { HostReport, Reports } from '../survey/reports.js';
 import type { SplitBy } from '../survey/split-key.js';
+import type { Stalled } from '../survey/stalled-transfers.js';
 import type { ShardMap } from './shard-map.js';
 
 /** The service through which every host serves its cached map, even without a replica of the directory. */
@@ -26,6 +27,8 @@ const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.str
 export interface Survey {
   readonly map: ShardMap;
   readonly reports: Reports;
+  /** By the host's earlier surveys. Absent if it has an older build. */
+  readonly stalled?: Stalled | undefined;
   /** Why there is no map yet, if a conversion to shards waits. */
   readonly conversionProblem?: string | undefined;
 }

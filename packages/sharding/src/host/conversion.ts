@@ -1,5 +1,4 @@
 import { lacksGroup } from '@lolraft/raft-client/client/internal';
-import { type Problem, warningOf } from '@lolraft/raft-client/internal';
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import {
   type Clock,
@@ -13,10 +12,9 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import { fetchMap } from '../directory/map-service.js';
-import { isLaterGroup, type ShardMap } from '../directory/shard-map.js';
+import { isLaterGroup } from '../directory/shard-map.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
@@ -163,19 +161,6 @@ export function groupsBeforeMap(host: RaftHost, first: string): string[] | undef
   const role = status?.membership.members.find(({ id }) => id === status.id)?.role;
   if (role === undefined) return undefined;
   return role === 'learner' ? [] : [first];
-}
-
-/** Names the learners of the first group that have never run with shards. The map does not wait for them. */
-export function unconvertedProblem(map: ShardMap, first: MembershipStatus | undefined): Problem | undefined {
-  if (map.epoch === 0 || map.isInferred === true) return undefined;
-  const learners = first?.members.filter(({ role }) => role === 'learner') ?? [];
-  const ids = learners.map(({ id }) => hostOfReplica(id)).filter((id) => !Object.hasOwn(map.hosts, id));
-  if (ids.length === 0) return undefined;
-  return warningOf(
-    'conversion',
-    `the conversion to shards waits for ${ids.join(', ')}`,
-    'restart each with shards, or remove it',
-  );
 }
 
 function votersOf({ members }: MembershipStatus): MemberOption[] {

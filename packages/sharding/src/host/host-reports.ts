@@ -12,6 +12,7 @@ import type { HostQuota, HostReport } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
 import type { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
+import { type Stalled, StalledTransfers } from '../survey/stalled-transfers.js';
 import { survey } from '../survey/survey.js';
 import type { Conversion } from './conversion.js';
 import type { HostNote } from './host-note.js';
@@ -46,6 +47,7 @@ export class HostReports implements MapServiceDeps {
   readonly #options: HostReportsOptions;
   /** Concurrent callers share one survey. */
   #survey: Promise<Survey> | undefined;
+  #transfers: StalledTransfers | undefined;
 
   constructor(options: HostReportsOptions) {
     this.#options = options;
@@ -67,8 +69,15 @@ export class HostReports implements MapServiceDeps {
   }
 
   survey(): Promise<Survey> {
-    this.#survey ??= this.#surveyHosts().finally(() => (this.#survey = undefined));
+    this.#survey ??= this.#surveyHosts()
+      .then((found) => ({ ...found, stalled: this.#stalled(found) }))
+      .finally(() => (this.#survey = undefined));
     return this.#survey;
+  }
+
+  #stalled({ map, reports }: Survey): Stalled {
+    this.#transfers ??= new StalledTransfers(this.#options.begun().clock);
+    return this.#transfers.observe(new ServiceView(map, reports));
   }
 
   /** Also works while the directory is unavailable, when it is needed most. */

@@ -23,7 +23,6 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
-import { StalledTransfers } from '../survey/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
 import { NO_HOSTS_KNOWN, statusWithoutMap } from '../monitor/status-without-map.js';
 import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';
@@ -38,7 +37,8 @@ import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
 import { surveyHost } from '../survey/survey.js';
-import { Conversion, groupsBeforeMap, unconvertedProblem } from './conversion.js';
+import { Conversion, groupsBeforeMap } from './conversion.js';
+import { unconvertedProblem } from '../survey/findings.js';
 import { HostNote } from './host-note.js';
 import { HostReports } from './host-reports.js';
 import { InitialGroups } from './initial-groups.js';
@@ -97,7 +97,6 @@ export class ShardRuntime implements AsyncDisposable {
   readonly services: readonly MountedService[];
   readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
-  readonly #stalledTransfers: StalledTransfers;
   readonly #apps = new Map<string, ShardApp>();
   #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
@@ -107,7 +106,6 @@ export class ShardRuntime implements AsyncDisposable {
   constructor(options: ShardRuntimeOptions) {
     warnOfUnknownOptions('ShardRuntime', options, SHARD_RUNTIME_OPTIONS);
     this.#options = options;
-    this.#stalledTransfers = new StalledTransfers(options.clock ?? systemClock());
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
       if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
@@ -170,10 +168,7 @@ export class ShardRuntime implements AsyncDisposable {
   /** @internal As `ShardAdmin.health`. */
   async health(): Promise<ServiceHealth> {
     const { map, reports } = await this.#reports.survey();
-    const view = new ServiceView(map, reports);
-    // With the surveys of the monitor, the first view of the status page already shows a stalled move.
-    this.#stalledTransfers.observe(view);
-    return healthOf(view);
+    return healthOf(new ServiceView(map, reports));
   }
 
   /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
@@ -197,7 +192,6 @@ export class ShardRuntime implements AsyncDisposable {
         survey: () => this.#reports.survey(),
         self: () => ({ id: this.#started.host.id, report: () => this.#reports.report() }),
         withoutMap: () => this.#statusWithoutMap(),
-        stalledTransfers: this.#stalledTransfers,
       },
       options,
     );

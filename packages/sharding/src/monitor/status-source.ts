@@ -1,7 +1,6 @@
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   type ClusterReport,
-  lagProblems,
   type MemberRow,
   type MoveRow,
   type ShardRow,
@@ -13,10 +12,11 @@ import { groupOf, lastFrom, type ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
 import { quotaText, sizeText } from '../survey/diagnose.js';
 import { diagnoseOnHost, ownAddressProblem } from '../survey/diagnose-on-host.js';
+import { findingsOf } from '../survey/findings.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
 import type { HostReport, ReplicaReport, Reports } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
-import type { Stalled, StalledTransfers } from '../survey/stalled-transfers.js';
+import type { Stalled } from '../survey/stalled-transfers.js';
 
 export interface ShardStatusOptions {
   /**
@@ -31,7 +31,6 @@ interface StatusDeps {
   /** The host that serves the page. */
   readonly self: () => { readonly id: string; readonly report: () => Promise<HostReport> };
   readonly withoutMap: () => Promise<ClusterReport>;
-  readonly stalledTransfers: StalledTransfers;
 }
 
 type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
@@ -46,26 +45,27 @@ export function shardStatusSource(deps: StatusDeps, options: ShardStatusOptions)
   if (!['hidden', 'text', 'bytes'].includes(keys))
     throw new InvalidArgumentError(`keys must be 'hidden', 'text' or 'bytes', not ${JSON.stringify(keys)}`);
   return async () => {
-    const { map, reports } = await deps.survey();
+    const { map, reports, stalled } = await deps.survey();
     if (map.epoch === 0) return deps.withoutMap();
     const self = deps.self();
     const own = reports[self.id];
     const problems = own !== undefined && 'failure' in own ? [ownAddressProblem(self.id, own.failure)] : [];
     const view = viewForPage(map, problems.length === 0 ? reports : { ...reports, [self.id]: await self.report() });
-    const report = reportOf(view, deps.stalledTransfers.observe(view), keys);
+    const report = reportOf(view, stalled, keys);
     return { ...report, problems: [...problems, ...report.problems] };
   };
 }
 
-function reportOf(view: ServiceView, stalled: Stalled, keys: KeyFormat): ClusterReport {
+function reportOf(view: ServiceView, stalled: Stalled | undefined, keys: KeyFormat): ClusterReport {
   const { map } = view;
   const health = healthOf(view);
   const members = health.hosts.map((host) => hostRow(view, health, host));
   const shards = shardRows(health, keys);
   const moves = moveRows(health);
+  const findings = findingsOf(view, health, stalled);
   return {
-    problems: [...diagnoseOnHost(view, health, stalled), ...members.flatMap(({ id, lag }) => lagProblems(id, lag))],
-    backlogs: backlogsOf(view, health),
+    ...findings,
+    problems: diagnoseOnHost(findings.problems, health),
     summary: [
       ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
       ['Shards available', `${shards.filter(({ state }) => state !== 'unavailable').length} of ${shards.length}`],
@@ -89,22 +89,6 @@ function viewForPage(map: ShardMap, reports: Reports): ServiceView {
     'failure' in report ? report : { ...report, replicas: report.replicas.map(ofReplica) };
   const entries = Object.entries(reports).map(([id, report]) => [id, ofHost(report)] as const);
   return new ServiceView(map, Object.fromEntries(entries));
-}
-
-/**
- * Reports have no commit index. But an available group soon commits all entries of its leader. A replica that loads a
- * snapshot has a longer limit, in `StalledTransfers`.
- */
-function backlogsOf(view: ServiceView, { groups }: ServiceHealth): NonNullable<ClusterReport['backlogs']> {
-  return groups.flatMap(({ id: group, state, live }) => {
-    const leader = view.leader(group);
-    if (leader === undefined || state === 'unavailable') return [];
-    return live.flatMap((node) => {
-      const replica = view.replica(group, node);
-      if (replica === undefined || replica.isLoading === true || replica.appliedIndex >= leader.lastIndex) return [];
-      return { node, group, applied: replica.appliedIndex };
-    });
-  });
 }
 
 function hostRow(view: ServiceView, { groups }: ServiceHealth, { id, quota, isDiskFull }: HostHealth): MemberRow {

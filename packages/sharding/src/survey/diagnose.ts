@@ -63,7 +63,7 @@ function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
   const problems = isDiskFull ? [diskFullProblem(id)] : [];
   if (divergence !== undefined) {
     const replicas = `${id}, in ${namesText(divergence.groups)}`;
-    problems.push({ ...divergenceProblem(replicas, divergence.message), kind: 'shardDiverged' });
+    problems.push({ ...divergenceProblem(replicas, divergence.message), impairs: id });
   }
   // The conversion and a reported quota have rules of their own.
   const checks = failedChecks.filter(({ name }) => name !== 'conversion' && (name !== 'quota' || quota === undefined));
@@ -157,7 +157,7 @@ function haltedProblems({ groups }: ServiceHealth): Problem[] {
 }
 
 /** A group without keys is new, or about to be removed. */
-function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
+export function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
   const used = new Set([map.directory, ...map.shards.map(({ group }) => group)]);
   return groups.filter(({ id }) => used.has(id));
 }

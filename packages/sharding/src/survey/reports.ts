@@ -1,3 +1,4 @@
+import { diskHangs } from '@lolraft/raft-client/internal';
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
 import type { MoveStatus } from '../group/orders.js';
 
@@ -46,6 +47,8 @@ export interface ReplicaReport {
   readonly unfetchedBytes?: number | undefined;
   /** Whether it knows no leader, or has no connection to it. Absent on a host with an older build. */
   readonly lacksLeader?: boolean | undefined;
+  /** Whether a write has been pending for seconds. Absent on a host with an older build. */
+  readonly diskHangs?: boolean | undefined;
   readonly term: number;
   /** 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
@@ -83,6 +86,7 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
     unfetchedBytes:
       snapshot.activity === 'fetching' && snapshot.total > 0 ? snapshot.total - snapshot.received : undefined,
     lacksLeader,
+    diskHangs: diskHangs(status) || undefined,
     divergence: status.divergence?.message,
   };
   return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };

@@ -1,4 +1,4 @@
-import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
+import { type ClusterReport, failsStatus, mayFail, type StatusSource } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
@@ -12,16 +12,27 @@ import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports
 import { MapService } from '../support/service.js';
 
 const { signal } = new AbortController();
-const sourceOf = (map: ShardMap, facts: Facts, options: ShardStatusOptions = {}, now = (): number => 0): StatusSource =>
-  shardStatusSource(
+const sourceOf = (
+  map: ShardMap,
+  facts: Facts,
+  options: ShardStatusOptions = {},
+  now = (): number => 0,
+): StatusSource => {
+  const transfers = new StalledTransfers({ now });
+  return shardStatusSource(
     {
-      survey: () => Promise.resolve(viewOf(map, facts)),
+      survey: () =>
+        Promise.resolve(viewOf(map, facts)).then((view) => ({
+          map,
+          reports: view.reports,
+          stalled: transfers.observe(view),
+        })),
       self: () => ({ id: 'h1', report: () => Promise.resolve(viewOf(map).host('h1') ?? expect.fail('no h1')) }),
       withoutMap: () => Promise.resolve(NO_HOSTS_KNOWN),
-      stalledTransfers: new StalledTransfers({ now }),
     },
     options,
   );
+};
 const reportOf = (map: ShardMap, facts: Facts = {}): Promise<ClusterReport> => sourceOf(map, facts)(signal);
 const problemsOf = async (facts: Facts): Promise<string[]> =>
   (await reportOf(mapOf(3), facts)).problems.map(({ text }) => text);
@@ -59,6 +70,18 @@ describe('the status page of a sharded service', () => {
     expect(JSON.stringify(await reportOf(mapOf(3), facts)))
       .to.contain('1 shard is unavailable')
       .and.not.contain('recover');
+  });
+
+  it('counts only voters that can acknowledge a write', async () => {
+    const resultOf = async (facts: Facts): Promise<[number, boolean]> => {
+      const { quorums = [], problems } = await reportOf(mapOf(4), facts);
+      return [mayFail({ quorums, problems }), problems.some(failsStatus)];
+    };
+    expect(await resultOf({})).to.deep.equal([1, false]);
+    expect(await resultOf({ down: ['h4'] }), 'it has no replica').to.deep.equal([1, true]);
+    for (const fault of ['diskHangs', 'isLoading', 'lacksLeader'])
+      expect(await resultOf(onHost('h2', { [fault]: true })), fault).to.deep.equal([0, true]);
+    expect(await resultOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.deep.equal([0, true]);
   });
 
   it('takes from the app whether a quota is full', async () => {
@@ -206,7 +229,7 @@ describe('the status page of a sharded service', () => {
   it('lists the replicas with entries to apply, unless they load a snapshot', async () => {
     const backlogsOf = async (fields: Partial<ReplicaReport>): Promise<ClusterReport['backlogs']> =>
       (await reportOf(mapOf(3), onHost('h2', fields))).backlogs;
-    expect(await backlogsOf({ appliedIndex: 0 })).to.deep.include({ node: 'h2', group: 'main', applied: 0 });
+    expect((await backlogsOf({ appliedIndex: 0 }))?.[0]).to.include({ node: 'h2', group: 'main', applied: 0 });
     expect(await backlogsOf({ appliedIndex: 0, isLoading: true })).to.deep.equal([]);
   });
 

@@ -1,10 +1,13 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { problemsOf } from '../../src/admin/health-text.js';
+import { failsStatus, problemLine } from '@lolraft/raft-client/internal';
+import { diagnoseShards } from '../../src/survey/diagnose.js';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
-import { healthOf } from '../../src/survey/health.js';
+import { healthOf, type ServiceHealth } from '../../src/survey/health.js';
 import type { HostReport } from '../../src/survey/reports.js';
 import { changed, type Facts, mapOf, stateOf, viewOf } from '../support/reports.js';
+
+const problemsOf = (health: ServiceHealth): string[] => diagnoseShards(health).filter(failsStatus).map(problemLine);
 
 describe('the health of a group', () => {
   const statesOf = (facts: Facts): string[] => healthOf(viewOf(mapOf(3), facts)).groups.map(({ state }) => state);

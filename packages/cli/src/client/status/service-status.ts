@@ -1,5 +1,12 @@
-import { isHealthy } from './status-table.js';
-import { type NodeResponse, type StatusClient, survey, type Survey } from '@lolraft/raft-client/internal';
+import {
+  diagnose,
+  failsStatus,
+  type Findings,
+  type NodeResponse,
+  type StatusClient,
+  survey,
+  type Survey,
+} from '@lolraft/raft-client/internal';
 
 /** The fields that a sharded service adds to the status of one group. */
 export interface ShardsStatus {
@@ -9,9 +16,10 @@ export interface ShardsStatus {
   readonly problems: readonly string[];
   /** The machine-readable form. */
   readonly health: object;
+  readonly findings?: Findings;
 }
 
-export interface ServiceStatus<S extends ShardsStatus = ShardsStatus> {
+export interface ServiceStatus<S extends ShardsStatus = ShardsStatus> extends Findings {
   readonly nodes: Survey;
   /** Undefined if the service has no shards. */
   readonly shards: S | undefined;
@@ -34,10 +42,20 @@ export async function serviceStatus<S extends ShardsStatus>(
   const first = await survey(client, endpoints);
   const responding = first.answers.filter((response) => 'status' in response || lacksGroup(response));
   const shards = responding.length === 0 ? undefined : await queryShards(responding.map(({ endpoint }) => endpoint));
-  if (shards === undefined) return { nodes: first, shards, isHealthy: isHealthy(first.answers) };
+  if (shards === undefined) return groupStatus(first);
   // The endpoints may be hosts without a replica of this group.
   const { answers, best } = first.best === undefined ? await survey(client, shards.addresses) : first;
   const nodes = { answers: answers.filter((response) => !lacksGroup(response)), best };
-  const isGroupHealthy = shards.addresses.length === 0 || isHealthy(nodes.answers);
-  return { nodes, shards, isHealthy: isGroupHealthy && shards.problems.length === 0 };
+  const { problems = [], quorums = [], backlogs = [] } = shards.findings ?? {};
+  // The problems of the hosts explain those of one group, and have the advice that fits shards.
+  const isExplained = shards.addresses.length === 0 || shards.problems.length > 0;
+  const ofGroup = isExplained ? [] : diagnose(nodes.answers).problems.filter(failsStatus);
+  const isHealthy = shards.problems.length === 0 && ofGroup.length === 0;
+  return { nodes, shards, problems: [...problems, ...ofGroup], quorums, backlogs, isHealthy };
+}
+
+/** @internal */
+export function groupStatus(nodes: Survey): ServiceStatus<never> {
+  const { problems, quorums, backlogs } = diagnose(nodes.answers);
+  return { nodes, shards: undefined, problems, quorums, backlogs, isHealthy: !problems.some(failsStatus) };
 }

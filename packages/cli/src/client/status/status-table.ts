@@ -4,7 +4,6 @@ import {
   isRefusal,
   type NodeResponse,
   type Problem,
-  problemLine,
   type Survey,
   withAdvice,
 } from '@lolraft/raft-client/internal';
@@ -39,12 +38,6 @@ function notesAt(endpoint: string | undefined, problems: readonly Problem[]): st
   // An old copy explains the other problems, such as why the node is down.
   const oldCopy = own.filter(({ kind }) => kind === 'oldCopy');
   return [...new Set((oldCopy.length > 0 ? oldCopy : own).flatMap(({ note }) => note ?? []))];
-}
-
-/** @internal The problems that the table lacks, for standard error: scripts search the table for "leader". */
-export function statusWarnings({ answers, best }: Survey): string[] {
-  const problems = best === undefined ? [] : diagnose(answers).problems;
-  return problems.filter(({ note }) => note === undefined).map(problemLine);
 }
 
 /** Which versions of a declared app the code must have. A node that does not respond may need more. */
@@ -95,7 +88,7 @@ export function responseToJson(response: NodeResponse): object {
   return { endpoint, id, error: { code: error.code, message: withAdvice(error) } };
 }
 
-/** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has its state. */
+/** Whether every member follows the leader, no intended voter is a learner, and a write can commit. */
 export function isHealthy(responses: readonly NodeResponse[]): boolean {
   return !diagnose(responses).problems.some(failsStatus);
 }

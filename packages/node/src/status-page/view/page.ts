@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { ClusterReport, Problem, Severity } from '@lolraft/raft-client/internal';
+import { type ClusterReport, mayFail, type Problem, type Severity } from '@lolraft/raft-client/internal';
 import { type Chart, POINT_MS, POINTS } from '../activity.js';
 import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
@@ -49,7 +49,9 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   const headline = headlineOf(problems);
   const pages = Math.max(...[members, shards, moves].map(pageCount));
   const page = Math.min(wanted, pages);
-  const facts = summary.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+  const facts = [...toleranceFacts(report), ...summary].map(
+    ([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`,
+  );
   const overview = [facts.length > 0 && html`<dl>${facts}</dl>`, notes.slice(0, MAX_PROBLEMS).map(noteOf)];
   return html`<!doctype html>
 <html lang="en">
@@ -85,6 +87,12 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 <script>${new Html(script())}</script>
 </body>
 </html>`.markup;
+}
+
+function toleranceFacts({ quorums, problems }: ClusterReport): ClusterReport['summary'] {
+  if (quorums === undefined) return [];
+  const isUnknown = problems.some(({ severity }) => severity === 'unknown');
+  return [['More nodes that may fail', isUnknown ? 'unknown' : String(mayFail({ quorums, problems }))]];
 }
 
 function headlineOf(problems: readonly Problem[]): string {

@@ -1,0 +1,42 @@
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { TestCluster, testTerminal } from './support/cluster.js';
+
+describe('raftctl can-stop and status', () => {
+  it('count no voter that is down or cut off', async () => {
+    await using cluster = await TestCluster.start('can-stop');
+    const { id: leader } = await cluster.leaderStatus();
+    const [first = '', second = ''] = cluster.ids.filter((id) => id !== leader);
+    expect(await cluster.json(['status'])).to.deep.include({ healthy: true, mayFail: 1, problems: [] });
+    expect(await cluster.ctl(['can-stop', leader])).to.include({ code: 0, out: `${leader} can stop` });
+    expect((await cluster.ctl(['can-stop', 'n9', '--wait'])).code).to.equal(2);
+
+    await cluster.stop(first);
+    expect((await cluster.ctl(['can-stop', first])).code).to.equal(0);
+    const refused = await cluster.ctl(['can-stop', second, '--wait', '--timeout', '100']);
+    expect(refused.code).to.equal(1);
+    expect(refused.err).to.include(`${first} is down`).and.include(`cannot count on ${first}`);
+    const terminal = testTerminal();
+    const waiting = cluster.ctl(['can-stop', second, '--wait'], terminal);
+    await until(() => terminal.err.length > 0, 'it waits');
+    const restarted = await cluster.startNode(first);
+    expect((await waiting).code).to.equal(0);
+
+    cluster.isolate(restarted);
+    await until(() => restarted.group('main').status().leader === undefined, 'it has lost its leader');
+    const { code, out } = await cluster.ctl(['status']);
+    expect(code).to.equal(1);
+    expect(out)
+      .to.match(/\nnot healthy: no more nodes may fail$/)
+      .and.not.include('unreachable');
+    expect((await cluster.ctl(['can-stop', second])).code).to.equal(1);
+  });
+
+  it('does not wait for a cluster that is too small', async () => {
+    await using cluster = await TestCluster.start('can-stop', 1);
+    const { code, err } = await cluster.ctl(['can-stop', 'n1', '--wait']);
+    expect(code).to.equal(1);
+    expect(err).to.include('fewer than 3 voters');
+  });
+});

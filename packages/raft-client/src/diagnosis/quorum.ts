@@ -1,0 +1,96 @@
+// How many nodes may fail, and whether a certain one may. All commands and the page use this, with and without shards.
+import type { MemberRole } from '@lolraft/raft-core';
+import type { Problem } from './problem.js';
+
+interface QuorumMember {
+  /** With shards, the id of the host. */
+  readonly id: string;
+  readonly role: MemberRole;
+  /** Whether it is known to be the leader, or to follow it. */
+  readonly follows: boolean;
+}
+
+export interface Quorum {
+  readonly group: string;
+  readonly members: readonly QuorumMember[];
+  /** False if other voters may matter too, as before the configuration is committed. */
+  readonly isConfirmed: boolean;
+}
+
+/** A working replica that has entries left to apply. That is a problem only if it lasts. */
+export interface Backlog {
+  readonly node: string;
+  readonly group: string;
+  readonly applied: number;
+  /** The index at which it has caught up with this survey. */
+  readonly target?: number;
+  /** Whether the replica fetches or installs a snapshot, which may take longer than an entry. */
+  readonly isLoading?: boolean | undefined;
+  /** Grows with the bytes of that snapshot that have arrived, if those are known. */
+  readonly received?: number | undefined;
+}
+
+/** What one survey shows of a cluster. */
+export interface Findings {
+  readonly problems: readonly Problem[];
+  readonly quorums: readonly Quorum[];
+  readonly backlogs: readonly Backlog[];
+}
+
+/** The voters beyond a majority; negative without one. A joint configuration needs one of its old and its new voters. */
+export function spareVoters<M extends Pick<QuorumMember, 'role'>>(
+  members: readonly M[],
+  counts: (member: M) => boolean,
+): number {
+  const spare = ['outgoing', 'incoming'].map((half) => {
+    const voters = members.filter(({ role }) => role === 'voter' || role === half);
+    return voters.filter(counts).length - Math.floor(voters.length / 2) - 1;
+  });
+  return Math.min(...spare);
+}
+
+/** Returns a test of whether a member can acknowledge a write now. */
+export function worksDespite(problems: readonly Problem[]): (member: QuorumMember) => boolean {
+  const impaired = new Set(problems.map(({ impairs }) => impairs));
+  return ({ id, follows }) => follows && !impaired.has(id);
+}
+
+/** How many more nodes may fail, whichever they are, so that every group still commits. */
+export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): number {
+  const works = worksDespite(problems);
+  const spare = quorums.map(({ members }) => spareVoters(members, works));
+  return spare.length === 0 ? 0 : Math.max(0, Math.min(...spare));
+}
+
+export interface StopObstacle {
+  readonly reason: string;
+  /** Whether only a change of members can end it. */
+  readonly isPermanent: boolean;
+}
+
+/**
+ * Undefined if every group in which the node votes commits without it. The node's own state does not matter: one that
+ * seems down may only be cut off from the caller.
+ */
+export function stopObstacle({ quorums, problems }: Findings, node: string): StopObstacle | undefined {
+  const works = worksDespite(problems);
+  const obstacles = quorums.flatMap(({ group, members, isConfirmed }): StopObstacle[] => {
+    const own = members.filter(({ id }) => id === node);
+    const others = members.filter(({ id }) => id !== node);
+    const votes = own.some(({ role }) => role !== 'learner');
+    if (!votes || spareVoters(members, (member) => member.id !== node && works(member)) >= 0) {
+      const reason = `the members of group ${group} are changing`;
+      return isConfirmed || own.length === 0 ? [] : [{ reason, isPermanent: false }];
+    }
+    if (spareVoters(members, ({ id }) => id !== node) < 0) {
+      const reason = `group ${group} has fewer than 3 voters, so it is unavailable while one is stopped`;
+      return [{ reason, isPermanent: members.every(({ role }) => role === 'voter') }];
+    }
+    const missing = others.filter((member) => member.role !== 'learner' && !works(member)).map(({ id }) => id);
+    const reason = members.some(({ follows }) => follows)
+      ? `group ${group} would have no majority, because it cannot count on ${missing.join(', ')}`
+      : `group ${group} has no leader with a majority`;
+    return [{ reason, isPermanent: false }];
+  });
+  return obstacles.find(({ isPermanent }) => isPermanent) ?? obstacles[0];
+}

@@ -1,0 +1,126 @@
+// All that a survey shows of a sharded service, for the command lines and the page.
+import {
+  type Backlog,
+  diskHangsProblem,
+  type Findings,
+  lagProblem,
+  loadingProblem,
+  MAX_LAG,
+  type Problem,
+  type Quorum,
+  warningOf,
+} from '@lolraft/raft-client/internal';
+import type { MembershipStatus } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { ShardMap } from '../directory/shard-map.js';
+import { conditionsOf } from '../planner/conditions.js';
+import { planAhead } from '../planner/plan.js';
+import { diagnoseShards, isDirectoryDown, namesText, usedGroups } from './diagnose.js';
+import type { GroupHealth, ServiceHealth } from './health.js';
+import { ServiceView } from './service-view.js';
+import { MAX_MOVE_STALL, type Stalled } from './stalled-transfers.js';
+
+/** @param stalled From the earlier surveys of a host. */
+export function findingsOf(
+  view: ServiceView,
+  health: ServiceHealth,
+  stalled: Stalled = { moves: [], loads: [] },
+): Findings {
+  const { map, reports } = view;
+  const unconverted = unconvertedProblem(map, view.leader(map.first)?.leadership?.membership);
+  // The target of a move may get its keys at any moment.
+  const targets = health.groups.filter(
+    ({ id }) => map.moves.some(({ target }) => target === id) && view.isAvailable(id),
+  );
+  const inContact = new ServiceView(map, reports, { needsContact: true });
+  return {
+    problems: [
+      ...diagnoseShards(health),
+      ...stalled.loads,
+      ...health.hosts.flatMap(({ id }) => voterProblems(view, id)),
+      ...drainProblems(view, health),
+      ...stallProblems(stalled.moves),
+      ...(unconverted === undefined ? [] : [unconverted]),
+    ],
+    quorums: [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group)),
+    backlogs: backlogsOf(view, health),
+  };
+}
+
+function quorumOf(view: ServiceView, { id: group, state }: GroupHealth): Quorum {
+  const leader = view.leader(group);
+  const membership = leader?.leadership?.membership;
+  const members = membership?.members ?? view.voters(group).map((id) => ({ id, role: 'voter' as const }));
+  const follows = (host: string): boolean =>
+    state !== 'unavailable' &&
+    view.replicaProblem(group, host) === undefined &&
+    view.replica(group, host)?.term === leader?.term;
+  return {
+    group,
+    members: members.map(({ id, role }) => ({ id: hostOfReplica(id), role, follows: follows(hostOfReplica(id)) })),
+    isConfirmed: membership?.committed ?? false,
+  };
+}
+
+/** A replica that moves to the host is behind too, but it does not vote yet. */
+function voterProblems(view: ServiceView, host: string): Problem[] {
+  const replicas = view.host(host)?.replicas.filter(({ failure }) => failure === undefined) ?? [];
+  if (replicas.some(({ diskHangs }) => diskHangs === true)) return [diskHangsProblem(host)];
+  const voters = replicas.filter(({ group }) => view.voters(group).includes(host));
+  if (voters.some(({ isLoading }) => isLoading === true)) return [loadingProblem(host)];
+  const lags = voters.some(
+    ({ group, appliedIndex }) => (view.leader(group)?.appliedIndex ?? 0) - appliedIndex > MAX_LAG,
+  );
+  return lags ? [lagProblem(host)] : [];
+}
+
+/**
+ * Reports have no commit index. But an available group soon commits all entries of its leader. A replica that loads a
+ * snapshot has a longer limit, in `StalledTransfers`.
+ */
+function backlogsOf(view: ServiceView, { groups }: ServiceHealth): Backlog[] {
+  return groups.flatMap(({ id: group, state, live }) => {
+    const leader = view.leader(group);
+    if (leader === undefined || state === 'unavailable') return [];
+    return live.flatMap((node) => {
+      const replica = view.replica(group, node);
+      if (replica === undefined || replica.isLoading === true || replica.appliedIndex >= leader.lastIndex) return [];
+      return { node, group, applied: replica.appliedIndex, target: leader.lastIndex };
+    });
+  });
+}
+
+/** Names the learners of the first group that have never run with shards. The map does not wait for them. */
+export function unconvertedProblem(map: ShardMap, first: MembershipStatus | undefined): Problem | undefined {
+  if (map.epoch === 0 || map.isInferred === true) return undefined;
+  const learners = first?.members.filter(({ role }) => role === 'learner') ?? [];
+  const ids = learners.map(({ id }) => hostOfReplica(id)).filter((id) => !Object.hasOwn(map.hosts, id));
+  if (ids.length === 0) return undefined;
+  return warningOf(
+    'conversion',
+    `the conversion to shards waits for ${ids.join(', ')}`,
+    'restart each with shards, or remove it',
+  );
+}
+
+/** For drained hosts that run, and have replicas for which the planner finds no other host. */
+function drainProblems(view: ServiceView, health: ServiceHealth): Problem[] {
+  const { map } = view;
+  const drained = health.hosts.filter(({ id, problem }) => problem === undefined && map.hosts[id]?.isLeaving === true);
+  if (drained.length === 0 || isDirectoryDown(health)) return [];
+  const planned = new Map(planAhead(map, conditionsOf(view), 0).map(({ group, hosts }) => [group, hosts]));
+  return drained.flatMap(({ id }): Problem[] => {
+    const staying = Object.entries(map.groups).flatMap(([group, { hosts, wanted }]) =>
+      (planned.get(group) ?? wanted ?? hosts).includes(id) && view.isAvailable(group) ? group : [],
+    );
+    if (staying.length === 0) return [];
+    const text = `${id} is drained, but no other host can take ${namesText(staying)}`;
+    return [warningOf('drainBlocked', text, `add a host, or keep this one: "raftctl shards undrain ${id}"`)];
+  });
+}
+
+function stallProblems(moves: readonly string[]): Problem[] {
+  if (moves.length === 0) return [];
+  const text = `no progress in ${namesText(moves)} for over ${MAX_MOVE_STALL / 1_000} seconds`;
+  return [warningOf('moveStalled', text, 'read the log of the directory leader')];
+}
