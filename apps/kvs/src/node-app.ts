@@ -72,7 +72,7 @@ const MAX_ZONE = 63;
 const MAX_SHARDS = 4_095;
 
 /** Loads the reader of etcd's files only if there is one to read. */
-async function importEtcd(file: string, hasShards: boolean): Promise<ImportedBackup | undefined> {
+async function importEtcd(file: string, hasShards?: boolean): Promise<ImportedBackup | undefined> {
   const { importEtcdFile } = await import('./api/etcd/backup/import/import-file.js');
   return importEtcdFile(file, hasShards);
 }
@@ -86,7 +86,7 @@ export const KVS_BACKUP: AppBackup = {
     const { restoredState } = await import('./machine/snapshot/restored-state.js');
     yield* restoredState(state, reopen);
   },
-  import: (file) => importEtcd(file, false),
+  import: importEtcd,
   importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {
     const { shardedBackupSource } = await import('./shards/backup/backup-source.js');
@@ -247,8 +247,9 @@ export const KVS: NodeApp<KvsSettings> = {
   async compose(settings) {
     if (settings.shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      const backup: AppBackup = { ...KVS_BACKUP, import: (file) => importEtcd(file, true) };
-      return composeSharded({ ...settings, shards: settings.shards }, (warn) => restoreSource(settings, backup, warn));
+      return composeSharded({ ...settings, shards: settings.shards }, (warn) =>
+        restoreSource(settings, KVS_BACKUP, warn, true),
+      );
     }
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;

@@ -1,4 +1,6 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
+export { openBackup, verifyBackup } from './backup/restore-source.js';
+export { RESTORE_FOLDER } from './backup/spool.js';
 export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';

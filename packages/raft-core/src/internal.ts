@@ -7,7 +7,15 @@ export { classifyBatch } from './node/group/classify-batch.js';
 export { initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
-export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/bootstrap/init-service.js';
+export {
+  describeWaitingNode,
+  NO_CLUSTER,
+  requestInit,
+  requestRestore,
+  type RestoreResult,
+  type WaitingNode,
+} from './node/bootstrap/init-service.js';
+export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export { wasRestored } from './node/bootstrap/restore.js';
 export {

@@ -25,9 +25,10 @@ export interface AppBackup {
   /**
    * Reads a backup of another product. It is called for a regular file that is no snapshot of lol. The state must
    * depend on the file alone, and goes through `restored` like any other.
+   * @param hasShards Whether the new cluster has shards.
    * @returns undefined if the app does not know the format either.
    */
-  readonly import?: (file: string) => Promise<ImportedBackup | undefined>;
+  readonly import?: (file: string, hasShards?: boolean) => Promise<ImportedBackup | undefined>;
   /** The files that `import` reads, for error messages: `a snapshot of etcd`. */
   readonly importedFiles?: string;
   /**

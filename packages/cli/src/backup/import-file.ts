@@ -28,13 +28,17 @@ const HEADER: ResourceHeader = {
  * @throws {CorruptionError} if it is neither a lol snapshot nor a backup that the app can import.
  * @throws {LocalFileError | RaftError}
  */
-export async function importFile(file: string, backup: AppBackup | undefined): Promise<ImportedBackup | undefined> {
+export async function importFile(
+  file: string,
+  backup: AppBackup | undefined,
+  hasShards = false,
+): Promise<ImportedBackup | undefined> {
   // A pipe can be read only once.
   if (!(await withFileError(`${file} cannot be read`, stat(file))).isFile()) return undefined;
   // Our own format comes first, because a value in a snapshot may look like the other one.
   const problem = await problemAsSnapshot(file);
   if (problem === undefined) return undefined;
-  const imported = await backup?.import?.(file);
+  const imported = await backup?.import?.(file, hasShards);
   if (imported !== undefined) return imported;
   const others = backup?.importedFiles === undefined ? '' : `, or ${backup.importedFiles}`;
   throw new CorruptionError(

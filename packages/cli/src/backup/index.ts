@@ -4,4 +4,6 @@ export { freshSnapshot, Interruption, nodeOf, progress, saveSnapshot, showSnapsh
 /** @internal */
 export { inspectFile, saveFile } from './snapshot-file.js';
 /** @internal */
+export { readFile, withFileError } from './read-file.js';
+/** @internal */
 export { STANDARD_OUTPUT } from './stream-target.js';

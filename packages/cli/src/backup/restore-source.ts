@@ -25,11 +25,34 @@ export function restoreSource(
   { restore: file, restoreIndex, join }: Pick<Settings, 'restore' | 'restoreIndex'> & Partial<Pick<Settings, 'join'>>,
   backup: AppBackup | undefined,
   warn?: (text: string) => void,
+  hasShards = false,
 ): RestoreSource | undefined {
-  if (file === undefined || join !== undefined) return undefined;
+  return file === undefined || join !== undefined
+    ? undefined
+    : sourceOf(file, { backup, restoreIndex, hasShards, warn });
+}
+
+interface SourceOptions {
+  readonly backup: AppBackup | undefined;
+  readonly restoreIndex?: number | undefined;
+  readonly hasShards: boolean;
+  readonly warn: ((text: string) => void) | undefined;
+}
+
+/** Like `restoreSource`, but first lets the app read the backup. @throws {RaftError} */
+export async function verifiedSource(file: string, options: SourceOptions): Promise<RestoreSource> {
+  const { backup, hasShards } = options;
+  // Commands that run no node load this module too.
+  const { verifyBackup } = await import('@lolraft/node/internal');
+  const isSnapshot = (await importFile(file, backup, hasShards)) === undefined;
+  if (isSnapshot) await verifyBackup(file, (snapshot) => backup?.read(snapshot.read()));
+  return sourceOf(file, options);
+}
+
+function sourceOf(file: string, { backup, restoreIndex, hasShards, warn }: SourceOptions): RestoreSource {
   let isImported = false;
   async function* snapshotIn(name: string): AsyncGenerator<Uint8Array, void, undefined> {
-    const imported = await importFile(name, backup);
+    const imported = await importFile(name, backup, hasShards);
     if (imported === undefined) return yield* readFile(name);
     if (!isImported) for (const text of imported.warnings) warn?.(`${name}: ${text}`);
     isImported = true;

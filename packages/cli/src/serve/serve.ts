@@ -11,7 +11,7 @@ import {
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { parseListen } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
-import { ignoredRestore, restoreSource } from '../backup/restore-source.js';
+import { ignoredRestore, restoreSource, verifiedSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
 import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-rule.js';
 import { checkNotRemoved } from '../cluster/removed-mark.js';
@@ -52,6 +52,8 @@ export async function serve<Own extends object>(
   const clients = new AnyClientTransport(secrets.tls);
   const opened = await openResources(initialSettings, secrets, log);
   let settings = initialSettings;
+  const hasShards = app.directory?.(settings) !== undefined;
+  let sentFile: string | undefined;
   let parts: Composition | undefined;
   const { host, close } = await runNode({
     id,
@@ -63,14 +65,21 @@ export async function serve<Own extends object>(
     waitingTransport: () => openTransport(settings, secrets, (warning) => log.debug(warning)),
     backup: {
       file,
+      dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,
+      openSent(sent, warnClient) {
+        sentFile = sent;
+        return verifiedSource(sent, { backup: app.backup, hasShards, warn: warnClient });
+      },
       open(stored) {
         const warning = ignoredRestore(settings, stored);
         if (warning !== undefined) warn(warning);
-        return restoreSource(settings, app.backup, warn);
+        return restoreSource(settings, app.backup, warn, hasShards);
       },
     },
-    async compose({ cluster, initial, members }) {
+    async compose({ cluster, initial, members }, restore) {
       if (isManual(settings) && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
+      // An app that places its groups opens the backup itself.
+      if (restore !== undefined) settings = { ...settings, restore: file ?? sentFile };
       const own = (parts = await app.compose(settings));
       const transport = abortStartOn(signal, await openTransport(settings, secrets, warn, own.clientMemory));
       return {

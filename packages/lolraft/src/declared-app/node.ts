@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
+import { RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
 import { idOf } from '../node/network.js';
@@ -71,15 +72,24 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   options: DeclaredStartOptions<A> & NodeOptions,
 ): Promise<DeclaredNode<A>> {
   const isTemporary = options.storage === 'memory';
+  const dataDirectory = dataDirectoryOf(options, idOf(options.id));
   const folder = isTemporary
     ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
-    : path.join(dataDirectoryOf(options, idOf(options.id)), 'state', DEFAULT_GROUP);
+    : path.join(dataDirectory, 'state', DEFAULT_GROUP);
   const app = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     checkBackup: async (backup) => {
       // This moves a database aside that has lost its log. The backup would replace it.
       await app.install(undefined);
-      await app.install(backup);
+      // The restore may still be refused, and must leave no database then.
+      const scratch = isTemporary ? `${folder}-check` : path.join(dataDirectory, RESTORE_FOLDER, 'state');
+      const trial = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder: scratch });
+      try {
+        await trial.install(backup);
+      } finally {
+        await trial.close();
+        await rm(scratch, { recursive: true, force: true });
+      }
     },
     close: async () => {
       await app.close();

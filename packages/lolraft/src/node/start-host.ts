@@ -38,7 +38,7 @@ export interface NodeHealth {
 export interface AppKind {
   /** A group that all initial members run. */
   readonly group: string;
-  /** Verifies the file of the option `restore`. @throws {RaftError} */
+  /** Verifies a backup. @throws {RaftError} */
   openBackup(file: string): Promise<RestoreSource>;
   /** Returns a plain object. */
   compose(
@@ -110,6 +110,8 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
       waitingTransport: network.newTransport,
       backup: {
         file,
+        dataDirectory: stores.folder,
+        openSent: (sent) => kind.openBackup(sent),
         open(stored) {
           const { groups, removed = [] } = stored;
           isNew = groups.length + removed.length === 0 && !hasJoinedShards(stored);

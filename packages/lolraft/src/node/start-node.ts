@@ -1,4 +1,5 @@
 import type { Barrier, Check } from '@lolraft/node';
+import { openBackup } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   type CodedApp,
@@ -14,7 +15,6 @@ import { PROBE_QUERY } from '../probe-query.js';
 import { snapshotsOnClose } from './last-snapshot.js';
 import { NodeClient, ownClientOptions } from './node-client.js';
 import type { NodeOptions } from './options.js';
-import { openBackup } from './restore.js';
 import { type AppKind, type StartedHost, startHost } from './start-host.js';
 
 /** A running node with one group, and a client of its cluster. */

@@ -1,6 +1,6 @@
 import type { AppStatus, Background } from '@lolraft/app';
 import { refuseLead } from '@lolraft/app/internal';
-import type { Membership } from '@lolraft/node/internal';
+import { type Membership, openBackup } from '@lolraft/node/internal';
 import {
   type ClientTransport,
   InvalidArgumentError,
@@ -15,7 +15,6 @@ import { snapshotsOnClose } from '../node/last-snapshot.js';
 import { hasPortZero } from '../node/network.js';
 import { ownClientOptions } from '../node/node-client.js';
 import { checkStartOptions, logOf, type NodeOptions } from '../node/options.js';
-import { openBackup } from '../node/restore.js';
 import { type AppKind, startHost } from '../node/start-host.js';
 import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
@@ -129,12 +128,12 @@ function checkForShards({ members, sqlite, access, credential }: NodeOptions): v
 function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
   const { credential, tls } = options;
   /** As it was saved: the runtime converts it itself. */
-  let restore: RestoreSource | undefined;
+  let saved: RestoreSource | undefined;
   return {
     group: DIRECTORY,
     async openBackup(file) {
-      restore = await openBackup(file, () => undefined);
-      const converted = parts.convertBackup(restore);
+      saved = await openBackup(file, () => undefined);
+      const converted = parts.convertBackup(saved);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
       for await (const _ of converted());
       // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
@@ -144,7 +143,9 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
         );
       return converted;
     },
-    compose(membership, _, { clientTransport: clients }) {
+    compose(membership, converted, { clientTransport: clients }) {
+      // A backup that was opened may have been refused.
+      const restore = converted && saved;
       const common = parts.compose({ ...membership, restore, clients, credential, usesTls: tls !== undefined });
       return {
         ...common,

@@ -45,7 +45,7 @@ export async function waitForCluster(
   rule: ClusterRule,
   options: Omit<InitOptions, 'members'> & { readonly group: string; readonly signal: AbortSignal },
   log: Log,
-): Promise<Membership> {
+): Promise<Membership & Pick<Initialized, 'restore'>> {
   const { id, group, signal } = options;
   const { name, members, clusterId } = rule;
   const logged = new Set<string>();

@@ -12,7 +12,8 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type BackupSpool, isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { fileSpool, type SpoolOptions } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { followMovedMembers } from '../cluster/search.js';
@@ -37,7 +38,7 @@ export interface RunOptions {
   /** Creates the transport that listens during the manual bootstrap. */
   readonly waitingTransport: () => MaybePromise<Transport>;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
-  readonly backup: {
+  readonly backup: SpoolOptions & {
     readonly file: string | undefined;
     open(stored: StoredState): MaybePromise<RestoreSource | undefined>;
   };
@@ -64,15 +65,21 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   const { id, cluster, storage, snapshots, monitoring, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
   let host: RaftHost | undefined;
+  let spool: BackupSpool | undefined;
   try {
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
+    spool = fileSpool(backup, stored.store);
+    await spool.clear();
     let membership = await cluster.resolve(stored, signal);
-    const restore = await backup.open(stored);
+    let restore = await backup.open(stored);
     if (membership === undefined) {
       const wait = { id, group, storage, clients, credential, restore, signal, transport: options.waitingTransport };
-      membership = await waitForCluster(cluster, wait, log);
+      const canRestore = snapshots !== undefined && options.groups.length === 1;
+      const { restore: sent, ...found } = await waitForCluster(cluster, canRestore ? { ...wait, spool } : wait, log);
+      membership = found;
+      restore ??= sent;
       if (restore !== undefined && stored.groups.length === 0 && !isBootstrapRecord(membership.members))
         log.warn(
           {},
@@ -106,11 +113,13 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       },
     });
     const detach = await composition.attach(host);
+    await spool.clear();
     monitoring.attach(host, app, { transport: clients, credential });
     logWaiting(host, membership, cluster, log);
     return running(host, group, detach, options);
   } catch (error) {
     await Promise.all([monitoring.close(), ...(host ? [host] : [storage, snapshots]).map((each) => each?.close())]);
+    await spool?.clear();
     throw error;
   }
 }

@@ -16,8 +16,10 @@ import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } f
 import type { OnlineCall } from '../../command.js';
 import { isGroupElsewhere, locateGroup } from '../shards/group-hosts.js';
 
+/** Milliseconds for the whole command, unless --timeout is given. */
+export const INIT_TIMEOUT = 30_000;
 /** Milliseconds between two tries. */
-const RETRY_MS = 200;
+export const RETRY_MS = 200;
 /** Milliseconds within which a first election is normal. */
 const ELECTION_TIME = 5_000;
 /** Milliseconds that a member has to say whether it waits with a backup. */
@@ -34,8 +36,14 @@ export interface InitResult {
   readonly members: readonly string[];
 }
 
+/** A request that creates the cluster. */
+interface InitRequest {
+  send(address: string, node: WaitingNode, connection: ClientConnection, options: CallOptions): Promise<void>;
+  canRetry(): boolean;
+}
+
 /** Whether a call has ended without a response of the node. */
-function isInterrupted(error: unknown): error is RaftError {
+export function isInterrupted(error: unknown): error is RaftError {
   if (!(error instanceof RaftError)) return false;
   return error.outcome === 'unknown' || ['ABORTED', 'CLOSED', 'DEADLINE_EXCEEDED'].includes(error.code);
 }
@@ -52,36 +60,55 @@ export class ClusterInit {
   #hasMap = false;
   /** Why the command is not finished. */
   #problem: RaftError | undefined;
+  #hasNoted = false;
 
-  constructor(call: OnlineCall, signal: AbortSignal) {
+  constructor(call: OnlineCall) {
     this.#call = call;
-    this.#signal = signal;
+    this.#signal = AbortSignal.timeout(call.namedTimeout ?? INIT_TIMEOUT);
   }
 
   /** @throws {RaftError} with the outcome `unknown` if the cluster may have been created, else `not_applied`. */
   async run(): Promise<InitResult> {
     let problemSince: number | undefined;
-    let hasNoted = this.#call.json;
+    const request = { send: this.#request.bind(this), canRetry: () => true };
     for (;;) {
       // A last search follows the timeout, because a request may have been under way.
       const isLast = this.#signal.aborted;
       await this.#findCluster();
       if (this.#result?.leader !== undefined) return this.#result;
       if (isLast) return this.#afterTimeout();
-      if (this.#result === undefined && !this.#hasMap) await this.#send();
+      if (this.#result === undefined && !this.#hasMap) await this.#send(request);
       problemSince = this.#result === undefined ? undefined : (problemSince ?? performance.now());
       const isDue = problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME;
-      if (!hasNoted && isDue && this.#problem !== undefined) {
-        hasNoted = true;
-        this.#call.terminal.note(`raftctl: waiting: ${withAdvice(this.#problem)}`);
-      }
+      if (isDue) this.#noteProblem();
       await sleep(RETRY_MS);
     }
   }
 
+  /** Resolves once a member has accepted the request, or a cluster is found. */
+  async createWith(request: InitRequest): Promise<void> {
+    for (;;) {
+      await this.#findCluster();
+      if (this.#result !== undefined || this.#hasMap || (await this.#send(request))) return;
+      if (this.#signal.aborted) throw this.#lastProblem();
+      this.#noteProblem();
+      await sleep(RETRY_MS);
+    }
+  }
+
+  #noteProblem(): void {
+    if (this.#hasNoted || this.#call.json || this.#problem === undefined) return;
+    this.#hasNoted = true;
+    this.#call.terminal.note(`raftctl: waiting: ${withAdvice(this.#problem)}`);
+  }
+
+  #lastProblem(): RaftError {
+    return this.#problem ?? new DeadlineExceededError('not_applied', 'no endpoint has responded in time');
+  }
+
   #afterTimeout(): InitResult {
     if (this.#result?.created === true) return this.#result;
-    const problem = this.#problem ?? new DeadlineExceededError('not_applied', 'no endpoint has responded in time');
+    const problem = this.#lastProblem();
     const [node] = this.#unconfirmed.values();
     if (node === undefined || this.#result !== undefined) throw problem;
     throw new DeadlineExceededError(
@@ -93,7 +120,7 @@ export class ClusterInit {
 
   /** Checks all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
   async #findCluster(): Promise<void> {
-    const answers = await this.#survey();
+    const answers = await this.survey();
     const own = this.#result?.created === true ? this.#result : undefined;
     const statuses = answers
       .flatMap((response) => ('status' in response ? response.status : []))
@@ -113,7 +140,7 @@ export class ClusterInit {
   }
 
   /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
-  async #survey(): Promise<readonly NodeResponse[]> {
+  async survey(): Promise<readonly NodeResponse[]> {
     const { client, endpoints, connection } = this.#call;
     const { answers, best } = await survey(client, endpoints);
     if (best?.leader !== undefined || !answers.some((each) => 'error' in each && isGroupElsewhere(each.error)))
@@ -141,24 +168,31 @@ export class ClusterInit {
 
   /** @throws {IdentityMismatchError} if the node at `address` waits to restore a backup although a cluster exists. */
   async #checkWaiting(address: string, cluster: NodeStatus): Promise<void> {
-    const signal = AbortSignal.timeout(DESCRIBE_TIMEOUT);
-    const node = await this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
-      // The node is down, or does not wait.
-      if (error instanceof RaftError) return undefined;
-      throw error;
-    });
+    const node = await this.waitingAt(address);
     const conflict = node === undefined || node.restored === '' ? undefined : restoreConflict(node, cluster);
     if (conflict !== undefined) throw conflict;
   }
 
-  /** Sends the request to the first endpoint that accepts it. @throws {RaftError} if a retry cannot help. */
-  async #send(): Promise<void> {
+  /** Undefined if the node is down, or does not wait. */
+  waitingAt(address: string): Promise<WaitingNode | undefined> {
+    const signal = AbortSignal.timeout(DESCRIBE_TIMEOUT);
+    return this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
+      if (error instanceof RaftError) return undefined;
+      throw error;
+    });
+  }
+
+  /** Tries the endpoints in turn. @returns whether one has accepted. @throws {RaftError} if a retry cannot help. */
+  async #send(request: InitRequest): Promise<boolean> {
     let first: RaftError | undefined;
     for (const address of this.#call.endpoints) {
       try {
-        await this.#connected(address, this.#signal, (node, options) => this.#request(address, node, options));
-        return;
+        await this.#connected(address, this.#signal, async (connection, options) =>
+          request.send(address, await describeWaitingNode(connection, options), connection, options),
+        );
+        return true;
       } catch (error) {
+        if (!request.canRetry()) throw error;
         // The earlier problem says more than the timeout does.
         if (this.#signal.aborted && isInterrupted(error)) break;
         if (error instanceof MethodNotFoundError) {
@@ -177,10 +211,15 @@ export class ClusterInit {
       }
     }
     this.#problem = first ?? this.#problem;
+    return false;
   }
 
-  async #request(address: string, connection: ClientConnection, options: CallOptions): Promise<void> {
-    const node = await describeWaitingNode(connection, options);
+  async #request(
+    address: string,
+    node: WaitingNode,
+    connection: ClientConnection,
+    options: CallOptions,
+  ): Promise<void> {
     try {
       const clusterId = await requestInit(connection, options);
       const restored = node.restored !== '';

@@ -1,15 +1,17 @@
+import { stat } from 'node:fs/promises';
 import { EXIT } from '@lolraft/cli';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
-
-/** Milliseconds for the whole command, unless --timeout is given. */
-const DEFAULT_TIMEOUT = 30_000;
+import { type BackupStream, ClusterRestore } from './cluster-restore.js';
 
 const HELP = `
 Start every initial member with an empty data directory, the same members, and the manual bootstrap (--bootstrap manual,
 or the option bootstrap of an app). Then send this command to one of them. It waits for members that are still starting.
 If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
+
+With --from, the cluster begins with a backup of "raftctl snapshot save". The command sends the file, and ends once its
+data is served. It fails if a cluster exists. The default timeout does not limit the transfer.
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster.
 `;
@@ -26,8 +28,18 @@ function linesOf({ clusterId, created, restored, leader, members }: InitResult):
   ];
 }
 
-async function init(call: OnlineCall): Promise<number> {
-  const result = await new ClusterInit(call, AbortSignal.timeout(call.namedTimeout ?? DEFAULT_TIMEOUT)).run();
+async function openFile(file: string): Promise<BackupStream> {
+  const { readFile, withFileError } = await import('@lolraft/cli/backup');
+  const stats = await withFileError(`${file} cannot be read`, stat(file));
+  return { bytes: readFile(file), size: stats.isFile() ? stats.size : undefined };
+}
+
+async function init(call: OnlineCall<{ readonly from?: string }>): Promise<number> {
+  const { from } = call.options;
+  const result = await (from === undefined
+    ? new ClusterInit(call)
+    : new ClusterRestore(call, await openFile(from))
+  ).run();
   call.show(
     () => linesOf(result),
     () => result,
@@ -38,6 +50,7 @@ async function init(call: OnlineCall): Promise<number> {
 export function initCommand(calls: Calls): Command {
   return new Command('init')
     .description('create the cluster of nodes that wait for it, once')
+    .option('--from <file>', 'begin with this backup: a file or a pipe')
     .addHelpText('after', HELP)
     .action(calls.online(init, { showsNodes: true }));
 }

@@ -1,4 +1,4 @@
-import { ProtocolError } from '../../model/errors.js';
+import { InvalidArgumentError, ProtocolError } from '../../model/errors.js';
 import type { ClientConnection, CallOptions } from '../../ports/transport.js';
 
 /** The service of a node that waits for the manual bootstrap. A node that has a cluster does not have it. */
@@ -23,6 +23,12 @@ export interface WaitingNode {
   readonly clusterId?: string | undefined;
   /** The address at which it has just reached the calling member. */
   readonly callerAddress?: string | undefined;
+  /** Whether its cluster can begin with a backup that a client sends. */
+  readonly acceptsBackup?: boolean | undefined;
+  /** The method that it is running: `Init` or `Restore`. */
+  readonly running?: string | undefined;
+  /** The cluster to which an interrupted bootstrap has bound its storage. */
+  readonly boundTo?: string | undefined;
 }
 
 export function encodeWaitingNode(node: WaitingNode): Uint8Array {
@@ -34,9 +40,8 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 /** @throws {ProtocolError} */
 function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
   try {
-    const { id, store, name, group, members, restored, clusterId, callerAddress } = JSON.parse(
-      new TextDecoder().decode(bytes),
-    ) as Record<string, unknown>;
+    const fields = JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown>;
+    const { id, store, name, group, members, restored, clusterId, callerAddress, running, boundTo } = fields;
     if (isText(id) && isText(store) && isText(name) && isText(group) && isText(restored) && Array.isArray(members))
       return {
         id,
@@ -47,6 +52,9 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         restored,
         ...(isText(clusterId) && { clusterId }),
         ...(isText(callerAddress) && { callerAddress }),
+        ...(fields['acceptsBackup'] === true && { acceptsBackup: true }),
+        ...(isText(running) && { running }),
+        ...(isText(boundTo) && { boundTo }),
       };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
@@ -68,14 +76,16 @@ async function invoke(
 
 /**
  * @param caller The id of a member that the node must be able to reach.
+ * @param space The bytes that the node must have free. Only for a node with `acceptsBackup`.
  * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
  */
 export async function describeWaitingNode(
   connection: ClientConnection,
   options: CallOptions,
   caller?: string,
+  space = 0,
 ): Promise<WaitingNode> {
-  return decodeWaitingNode(await invoke(connection, 'Describe', options, caller));
+  return decodeWaitingNode(await invoke(connection, 'Describe', options, space > 0 ? `${caller} ${space}` : caller));
 }
 
 /**
@@ -85,4 +95,48 @@ export async function describeWaitingNode(
  */
 export async function requestInit(connection: ClientConnection, options: CallOptions): Promise<string> {
   return new TextDecoder().decode(await invoke(connection, 'Init', options));
+}
+
+/** The last response to `Restore`. On the wire it is a line for each field and warning, in UTF-8. */
+export interface RestoreResult {
+  readonly clusterId: string;
+  /** The index of the snapshot with which the cluster begins. */
+  readonly index: number;
+  readonly warnings: readonly string[];
+}
+
+export function encodeRestoreResult({ clusterId, index, warnings }: RestoreResult): Uint8Array {
+  return new TextEncoder().encode([clusterId, index, ...warnings].join('\n'));
+}
+
+const MESSAGE_BYTES = 64 * 1024;
+
+/**
+ * Like `requestInit`, for a cluster that begins with a backup.
+ * @param backup Read only after an empty response has said that all members are ready. Until then, a retry is possible.
+ */
+export async function requestRestore(
+  connection: ClientConnection,
+  options: CallOptions,
+  backup: AsyncIterable<Uint8Array>,
+): Promise<RestoreResult> {
+  if (connection.duplex === undefined) throw new InvalidArgumentError('this transport cannot send a backup');
+  let setReady: (isReady: boolean) => void = () => undefined;
+  const ready = new Promise<boolean>((resolve) => (setReady = resolve));
+  async function* messages(): AsyncGenerator<Uint8Array, void, undefined> {
+    if (!(await ready)) return;
+    for await (const chunk of backup)
+      for (let at = 0; at < chunk.length; at += MESSAGE_BYTES) yield chunk.subarray(at, at + MESSAGE_BYTES);
+  }
+  const request = { type: 'invokeDuplex', service: INIT_SERVICE, method: 'Restore' } as const;
+  try {
+    for await (const { bytes } of connection.duplex(request, messages(), options)) {
+      const [clusterId = '', index, ...warnings] = new TextDecoder().decode(bytes).split('\n');
+      if (index !== undefined) return { clusterId, index: Number(index), warnings };
+      setReady(true);
+    }
+    throw new ProtocolError('unexpected response to Restore');
+  } finally {
+    setReady(false);
+  }
 }

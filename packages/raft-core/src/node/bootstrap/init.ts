@@ -22,10 +22,18 @@ import type { RaftStorage, StoredGroup } from '../../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../../ports/transport.js';
 import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
 import { checkAddresses } from './group-bootstrap.js';
-import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
+import {
+  describeWaitingNode,
+  encodeRestoreResult,
+  encodeWaitingNode,
+  INIT_SERVICE,
+  NO_CLUSTER,
+  type WaitingNode,
+} from './init-service.js';
 import { Mounts } from '../calls/mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
 import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
+import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
 import { systemClock } from '../system-clock.js';
 import { waitFor } from '../wait-for.js';
 
@@ -55,6 +63,8 @@ export interface InitOptions {
   readonly clusterId?: string | undefined;
   /** The backup that the host will be given. */
   readonly restore?: RestoreSource | undefined;
+  /** @internal Lets a client send the backup. The host must then be given `Initialized.restore`. */
+  readonly spool?: BackupSpool | undefined;
   /** Called once the node listens, if it has to wait and no member has a cluster. */
   readonly onWaiting?: (() => void) | undefined;
   /**
@@ -78,6 +88,7 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   group: true,
   clusterId: true,
   restore: true,
+  spool: true,
   onWaiting: true,
   signal: true,
   clock: true,
@@ -88,6 +99,8 @@ export interface Initialized {
   readonly cluster: { readonly id: string };
   readonly initial: 'new' | 'existing';
   readonly members: readonly MemberOption[];
+  /** @internal The backup that a client has sent. */
+  readonly restore?: RestoreSource;
 }
 
 /**
@@ -111,7 +124,10 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
-  return await new InitWaiter(options, clock, { ...own, clusterId: options.clusterId }).run(store);
+  const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
+  return await new InitWaiter(options, clock, { ...own, ...ids, acceptsBackup: options.spool !== undefined }).run(
+    store,
+  );
 }
 
 /** Whether the group has members without stores, and an empty log. Such a group would bootstrap automatically. */
@@ -139,6 +155,9 @@ class InitWaiter {
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
+  /** The requests that are under way, or have created the cluster: one `Restore`, or any number of `Init`. */
+  readonly #running: ('Init' | 'Restore')[] = [];
+  #restoring: Promise<unknown> | undefined;
 
   constructor(options: InitOptions, clock: Clock, own: WaitingNode) {
     this.#options = options;
@@ -176,6 +195,8 @@ class InitWaiter {
       stopListening();
       abort();
       await transport.close();
+      // The check of a backup may use the app, which the host is about to start.
+      await Promise.allSettled([this.#restoring]);
     }
   }
 
@@ -238,17 +259,21 @@ class InitWaiter {
           request.type === 'invoke' && request.service === INIT_SERVICE
             ? mounts.call(request, context)
             : Promise.reject(waiting()),
+        onDuplex: (request, messages, context) => {
+          if (request.service !== INIT_SERVICE) throw waiting();
+          return mounts.duplex(request, messages, context);
+        },
         onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
       },
     );
   }
 
   #service(): MountedService {
+    const { spool } = this.#options;
     const init = async (): Promise<Uint8Array> => {
-      const listening = this.#listenUntil - this.#clock.now();
-      if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
-      if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
-      const { cluster, initial } = await this.#findOrCreate();
+      await this.#beginRequest('Init');
+      const create = async (): Promise<Initialized> => this.#finish(this.#record(await this.#collect()));
+      const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
       if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
       return new TextEncoder().encode(cluster.id);
     };
@@ -262,11 +287,59 @@ class InitWaiter {
         },
         Init: { kind: 'unary', role: 'admin', handle: init },
       },
+      ...(spool && {
+        duplex: { Restore: { role: 'admin', handle: (bytes, { signal }) => this.#restore(spool, bytes, signal) } },
+      }),
     };
   }
 
+  async #beginRequest(method: 'Init' | 'Restore'): Promise<void> {
+    const listening = this.#listenUntil - this.#clock.now();
+    if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
+    if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
+    checkAdmits({ ...this.#own, running: this.#running[0] }, method === 'Restore');
+    this.#running.push(method);
+  }
+
+  #endRequest(): void {
+    if (this.#result?.initial !== 'new') this.#running.pop();
+  }
+
+  /** Checks the members before the transfer, which may be long, and again after it. */
+  async *#restore(
+    spool: BackupSpool,
+    bytes: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array> {
+    const checkWaiting = (): void => {
+      if (this.#result !== undefined) throw new MethodNotFoundError(INIT_SERVICE, 'Restore', 'the node has a cluster');
+      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+    };
+    const create = async (): Promise<Uint8Array> => {
+      try {
+        const backup = await receiveBackup(this.#own, bytes, { spool, clock: this.#clock, signal });
+        const record = this.#record(await this.#collect(backup.space), backup.digest);
+        checkWaiting();
+        this.#finish({ ...record, restore: backup.restore });
+        return encodeRestoreResult({ ...backup, clusterId: record.cluster.id });
+      } catch (error) {
+        await spool.clear();
+        throw error;
+      }
+    };
+    await this.#beginRequest('Restore');
+    try {
+      await this.#findOr(() => this.#collect());
+      checkWaiting();
+      yield new Uint8Array();
+      yield await (this.#restoring = create());
+    } finally {
+      this.#endRequest();
+    }
+  }
+
   /** A member may have got the command a moment ago, or get it while this node collects the stores. */
-  async #findOrCreate(): Promise<Initialized> {
+  async #findOr<T>(create: () => Promise<T>): Promise<Initialized | T> {
     const find = async (): Promise<Initialized | undefined> => {
       const others = [...this.#conflicts.values()].flatMap(({ peer }) => (this.#peers.includes(peer) ? [] : peer));
       const conflicts = await Promise.all([...this.#peers, ...others].map((peer) => this.#search(peer)));
@@ -276,7 +349,7 @@ class InitWaiter {
     };
     const existing = await find();
     try {
-      return existing ?? this.#finish(await this.#record());
+      return existing ?? (await create());
     } catch (error) {
       const found = await find();
       if (found === undefined) throw error;
@@ -284,11 +357,12 @@ class InitWaiter {
     }
   }
 
-  /** @param caller The member that has the command. This node must reach it, to find the cluster there afterwards. */
-  async #describeOwn(caller: string): Promise<Uint8Array> {
+  /** The caller is the member that has the command. This node must reach it, to find the cluster there afterwards. */
+  async #describeOwn(request: string): Promise<Uint8Array> {
+    const [, caller, space = 0] = /^(\S+)(?: (\d{1,15}))?$/.exec(request) ?? [];
     const member = this.#peers.find(({ id }) => id === caller);
     if (member !== undefined) {
-      await this.#checkSpace();
+      await this.#checkSpace(Number(space));
       const problem = await this.#call(member, describeWaitingNode).then(
         ({ id }) => (id === caller ? undefined : `that is ${id}`),
         errorMessage,
@@ -299,14 +373,15 @@ class InitWaiter {
           'not_applied',
         );
     }
-    return encodeWaitingNode({ ...this.#own, callerAddress: member?.address });
+    return encodeWaitingNode({ ...this.#own, callerAddress: member?.address, running: this.#running[0] });
   }
 
   /** The group is stored only after `Init` has responded, so a full disk must be found before. */
-  async #checkSpace(): Promise<void> {
-    await this.#options.storage.checkSpace?.(0).catch((error: unknown) => {
+  async #checkSpace(bytes: number): Promise<void> {
+    await this.#options.storage.checkSpace?.(bytes).catch((error: unknown) => {
       if (!(error instanceof StorageFullError)) throw error;
-      throw new StorageFullError(`the disk of ${this.#own.id} is full, so no cluster was created. ${error.message}`);
+      const problem = bytes === 0 ? 'is full' : `lacks the ${bytes} bytes that the restore needs`;
+      throw new StorageFullError(`the disk of ${this.#own.id} ${problem}, so no cluster was created. ${error.message}`);
     });
   }
 
@@ -347,13 +422,10 @@ class InitWaiter {
     }
   }
 
-  /**
-   * Collects the stores of all members. The cluster id is a hash of them, so it is random, and two commands at
-   * different members write the same record.
-   */
-  async #record(): Promise<Initialized> {
-    const { members, clusterId: wanted } = this.#options;
-    const { id, restored } = this.#own;
+  /** Checks that all members are ready, and have `space` bytes free. */
+  async #collect(space = 0): Promise<WaitingNode[]> {
+    const { members } = this.#options;
+    const { id } = this.#own;
     if (!this.#own.members.includes(id))
       throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
     const [connected] = this.#connected.keys();
@@ -367,9 +439,9 @@ class InitWaiter {
           'CLUSTER_CONFLICT',
         ),
       );
-    await this.#checkSpace();
+    await this.#checkSpace(space);
     const nodes = await Promise.all(
-      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
+      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member, space))),
     );
     // The record uses this node's address from its own list. The other members have checked only the one in their
     // lists.
@@ -382,16 +454,28 @@ class InitWaiter {
         `${duplicates.map((node) => node.id).join(' and ')} have copies of one data directory: ` +
           'start each with an empty one',
       );
+    return nodes;
+  }
+
+  /** The cluster id is a hash of the stores, so it is random, and two commands at different members agree on it. */
+  #record(nodes: readonly WaitingNode[], restored = this.#own.restored): Initialized {
+    const { members, clusterId: wanted } = this.#options;
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
+    const bound = nodes.find(({ boundTo = cluster }) => boundTo !== cluster);
+    if (bound !== undefined)
+      throw new IdentityMismatchError(
+        `an interrupted bootstrap or restore has bound ${bound.id} to another cluster: repeat that with the same ` +
+          `backup, if it had one, or start ${bound.id} with an empty directory`,
+      );
     const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
     return { cluster: { id: cluster }, initial: 'new', members: record };
   }
 
-  async #describe(peer: MemberOption): Promise<WaitingNode> {
+  async #describe(peer: MemberOption, space = 0): Promise<WaitingNode> {
     const own = this.#own;
     const node = await this.#call(peer, (connection, options) =>
-      describeWaitingNode(connection, options, own.id),
+      describeWaitingNode(connection, options, own.id, space),
     ).catch((error: unknown) => {
       if (error instanceof MethodNotFoundError)
         throw new IdentityMismatchError(
@@ -427,6 +511,7 @@ class InitWaiter {
         `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: ` +
           'give all the same',
       );
+    if (node.id !== own.id) checkAdmits(node, this.#running[0] === 'Restore');
     if (node.restored !== '' && node.restored !== own.restored)
       throw new InvalidArgumentError(
         own.restored === ''

@@ -7,6 +7,7 @@ import {
   RESTORE_GAP,
   type MaybePromise,
   type RestoreSource,
+  StorageFullError,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
@@ -17,16 +18,24 @@ import { errorMessage } from '@lolraft/raft-core/internal';
  */
 const TERM_GAP = 2 ** 32;
 
+type StateCheck = (snapshot: StoredSnapshot) => MaybePromise<unknown>;
+
+/** Verifies a backup, and returns it as the first snapshot of a new cluster. @throws as `verifyBackup`. */
+export async function openBackup(file: string, checkState: StateCheck): Promise<RestoreSource> {
+  await verifyBackup(file, checkState);
+  return () =>
+    changeSnapshot(createReadStream(file), {
+      index: (original) => original + RESTORE_GAP,
+      term: (original) => original + TERM_GAP,
+    });
+}
+
 /**
- * Verifies a backup, and returns it as the first snapshot of a new cluster. Nothing is stored yet, so a wrong file
- * leaves the folder usable.
+ * Reads a backup before anything is stored, so that a wrong file leaves the data directory usable.
  * @param checkState throws if the app cannot start from this state.
  * @throws {RaftError} if the file is unreadable, damaged, or of another app.
  */
-export async function openBackup(
-  file: string,
-  checkState: (snapshot: StoredSnapshot) => MaybePromise<void>,
-): Promise<RestoreSource> {
+export async function verifyBackup(file: string, checkState: StateCheck): Promise<void> {
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(createReadStream(file))).state;
   }
@@ -38,17 +47,14 @@ export async function openBackup(
     return header;
   });
   await step(`${file} is not a backup of this app`, () => checkState({ index, term, time, read }));
-  return () =>
-    changeSnapshot(createReadStream(file), {
-      index: (original) => original + RESTORE_GAP,
-      term: (original) => original + TERM_GAP,
-    });
 }
 
 async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {
   try {
     return await run();
   } catch (cause) {
+    // A full disk says nothing about the backup.
+    if (cause instanceof StorageFullError) throw cause;
     const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
     throw new RaftError(code, `restore: ${failure}: ${errorMessage(cause)}`, { cause });
   }
