@@ -1,4 +1,5 @@
 // For other lol packages only. This API is not stable.
+export { backupService, requestBackup } from './backup/backup-service.js';
 export { FailureReporter } from './host/failure-reporter.js';
 export { PROBE_QUERY, shardComposition } from './host/shard-composition.js';
 export { tlsOnly } from './host/tls-only.js';

@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { AnyClientTransport, readTokenFile } from '@lolraft/cli';
 import { KvsClient, leaseRoutingKey, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { Composition, Settings } from '@lolraft/cli/serve';
@@ -11,7 +12,7 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { ShardRuntime } from '@lolraft/sharding';
-import { FailureReporter, PROBE_QUERY, shardComposition, tlsOnly } from '@lolraft/sharding/internal';
+import { backupService, FailureReporter, PROBE_QUERY, shardComposition, tlsOnly } from '@lolraft/sharding/internal';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
 import { OwnWrites } from '../api/http/own-writes.js';
@@ -124,11 +125,12 @@ export function composeSharded(
   const failures = new FailureReporter(warn);
   const watches = new WatchService();
   let client: KvsClient | undefined;
+  const ownClient = (): KvsClient => {
+    if (client === undefined) throw new ClosedError('the node');
+    return client;
+  };
   const service: ShardService = new ShardService({
-    client() {
-      if (client === undefined) throw new ClosedError('the node');
-      return client;
-    },
+    client: ownClient,
     query: PROBE_QUERY,
     onLeaseCall: (group, id) => runtime.countCall(group, leaseRoutingKey(id)),
     quotaUse,
@@ -190,6 +192,10 @@ export function composeSharded(
     log: warn,
     onTrouble: (what, error) => failures.add(what, error),
   });
+  const backups = backupService(async function* (options) {
+    const { saveOnNode } = await import('./backup/save-shards.js');
+    yield* saveOnNode(ownClient(), { ...options, folder: settings.storage === 'memory' ? tmpdir() : settings.dataDir });
+  });
   const quota = quotaReport(quotaUse);
   const common = shardComposition(runtime, 'bytes');
   return {
@@ -227,7 +233,7 @@ export function composeSharded(
         maintenance.remove(group);
         folders.remove(group);
       });
-      return [...common.services(), watched, ...service.mounted, maintenance.mount(host)];
+      return [...common.services(), watched, ...service.mounted, maintenance.mount(host), backups];
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));

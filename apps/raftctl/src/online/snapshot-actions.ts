@@ -1,6 +1,7 @@
 import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from '@lolraft/cli/backup';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError, MethodNotFoundError } from '@lolraft/raft-core';
 import { openShardState, saveBackup, ShardClient } from '@lolraft/sharding';
+import { requestBackup } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../command.js';
 import { hasShards } from './shards/has-shards.js';
@@ -42,7 +43,12 @@ export async function save(call: SaveCall, file: string): Promise<number> {
   if (options.node !== undefined) throw oneGroupOnly();
   // Its leases span shards, so only kvs can join them.
   if (await isKeyValueServer(client))
-    throw new InvalidArgumentError('this cluster has shards, and is a key-value server: run "kvs snapshot save"');
+    return saveSnapshot(saving, file, (reading) => requestBackup(client, reading), countBytes).catch(
+      (error: unknown) => {
+        if (!(error instanceof MethodNotFoundError)) throw error;
+        throw new InvalidArgumentError('this key-value server has shards, and an older build: run "kvs snapshot save"');
+      },
+    );
   await using shards = new ShardClient(forwarded(connection));
   return await saveSnapshot(saving, file, ({ folder: _, ...reading }) => saveBackup(shards, reading), countBytes);
 }

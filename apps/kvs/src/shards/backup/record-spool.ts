@@ -12,7 +12,7 @@ const VERSION = Uint8Array.of(1);
 
 /**
  * A list of records in a temporary file. The file has no name, so nothing stays behind, however the process ends.
- * Its calls block: only the command line uses it, and the state is encoded synchronously.
+ * Its calls block for one chunk, because the state is encoded synchronously.
  * All methods throw `LocalFileError`.
  */
 export class RecordSpool implements Disposable {

@@ -1,13 +1,27 @@
+import { setImmediate } from 'node:timers/promises';
 import { type KvsClient, MAX_KEPT_LEASES } from '@lolraft/kvs-client';
-import { DEFAULT_GROUP, encodeResource, groupId, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
+import {
+  DEFAULT_GROUP,
+  encodeResource,
+  groupId,
+  type ResourceHeader,
+  type SnapshotPart,
+  StorageFullError,
+} from '@lolraft/raft-core';
 import { readShards, type ReadShardsOptions } from '@lolraft/sharding';
 import { forwarded } from '@lolraft/raft-core/internal';
+import { SpaceGuard } from '@lolraft/storage-kit';
 import { JoinedStore } from './joined-store.js';
 import { boundsOf } from '../shard-bounds.js';
+
+/** The free bytes that a backup leaves on the disk of a node: more than the reserve of its log. */
+const NODE_RESERVE = 512 * 1024 * 1024;
 
 export interface SavingOptions extends ReadShardsOptions {
   /** For a temporary file of the size of the snapshot. */
   readonly folder: string;
+  /** Wraps the state of each shard. */
+  readonly guard?: (state: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
 
 /**
@@ -16,14 +30,14 @@ export interface SavingOptions extends ReadShardsOptions {
  */
 export async function* saveShards(
   client: KvsClient,
-  { onProgress, onDivergence, folder, ...options }: SavingOptions,
+  { onProgress, onDivergence, folder, guard, ...options }: SavingOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   using joined = new JoinedStore(folder);
   const headers = await readShards(
     client.calls.shards(),
     async ({ range, state }) => {
       const bounds = boundsOf(range);
-      if (bounds !== undefined) await joined.add(state, bounds);
+      if (bounds !== undefined) await joined.add(guard?.(state) ?? state, bounds);
     },
     { ...options, onProgress, onDivergence },
   );
@@ -35,6 +49,19 @@ export async function* saveShards(
     yield { type: 'snapshotPart', index: header.index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
+}
+
+/** `saveShards` on a node that serves. It neither fills the disk nor holds the event loop. */
+export async function* saveOnNode(client: KvsClient, options: SavingOptions): AsyncGenerator<SnapshotPart, void> {
+  const space = new SpaceGuard(options.folder, NODE_RESERVE);
+  async function* guard(state: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+    for await (const piece of state) {
+      if (!space.tryAdmit(piece.length) && !(await space.refreshAndTryAdmit(piece.length)))
+        throw new StorageFullError('the node lacks the space to join all shards: run "kvs snapshot save" elsewhere');
+      yield piece;
+    }
+  }
+  for await (const part of saveShards(client, { ...options, guard })) yield await setImmediate(part);
 }
 
 /** A header with the highest index, term and time of all shards. */
