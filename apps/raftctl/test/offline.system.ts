@@ -452,7 +452,7 @@ for (const storage of STORAGE_NAMES)
         expect(await list()).to.equal('one two three four');
         // A lost member that returns belongs to another cluster, and its id counts as removed.
         await cluster.resume('n1', clusterId);
-        expect((await ctl('add', 'n1', 'mem:n1')).err).to.match(/n1 was removed, and ids are never reused/);
+        expect(node.group('main').configuration.removed).to.include('n1');
         expect(node.group('main').status().peers).to.deep.equal([]);
         // And it grows again.
         await cluster.join('n4');

@@ -226,7 +226,7 @@ describe('commands against a cluster', function () {
       expect(await roles()).to.have.all.keys('n1', 'n2', 'n3');
       const { code, err } = await cluster.ctl(['add', 'n4', 'mem:n4']);
       expect(code).to.equal(2);
-      expect(err).to.match(/raftctl: n4 was removed, and ids are never reused/);
+      expect(err).to.match(/raftctl: n4 was removed, and runs with its old data directory/);
     });
 
     it('prompt before an irreversible change on a terminal, but not in a script', async () => {

@@ -58,6 +58,7 @@ export {
   type StoreId,
 } from './model/ids.js';
 export type { Member, Configuration } from './model/configuration.js';
+export type { Removal } from './model/configuration.js';
 export type { AgreementChange, ConfigurationChange, MemberChange, MembershipGoal } from './model/membership.js';
 export type { BootstrapSettings, GroupSettings } from './model/group-settings.js';
 export type { ConsensusOptions } from './consensus/options.js';

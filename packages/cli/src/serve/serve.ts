@@ -58,6 +58,8 @@ export async function serve<Own extends object>(
   const { host, close } = await runNode({
     id,
     cluster: clusterRule(settings, { clients, signal }, log),
+    bootstrap: settings.bootstrap,
+    autoRenew: settings.autoRenew,
     groups,
     ...opened,
     clients,

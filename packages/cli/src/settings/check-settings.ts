@@ -162,6 +162,9 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     clusterId: cluster === undefined ? undefined : clusterId(cluster),
     initial,
     bootstrap,
+    ...(raw['autoRenew'] !== undefined && {
+      autoRenew: choice(raw, 'autoRenew', 'true', ['true', 'false']) === 'true',
+    }),
     groups,
     storage,
     heartbeatInterval: integer(raw, 'heartbeatInterval', DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval, 60_000),

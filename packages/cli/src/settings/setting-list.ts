@@ -31,6 +31,11 @@ const COMMON: readonly Setting<keyof Settings>[] = [
       'as production needs (default: auto)',
   },
   {
+    key: 'autoRenew',
+    flag: '--auto-renew <true|false>',
+    description: 'take a member back that returns with an empty data directory (default: true with --bootstrap manual)',
+  },
+  {
     key: 'join',
     flag: '--join <list>',
     description:

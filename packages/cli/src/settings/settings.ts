@@ -26,6 +26,8 @@ export interface Settings {
   readonly initial: 'new' | 'existing';
   /** `manual`: an empty directory waits for `raftctl init`, or for a cluster among `members`. Absent: `auto`. */
   readonly bootstrap?: 'auto' | 'manual';
+  /** See `HostOptions.autoRenew`. Default: true with the manual bootstrap. */
+  readonly autoRenew?: boolean;
   readonly groups: readonly string[];
   /** Undefined means the storage of the existing data directory, or the default for a new one. */
   readonly storage: StorageName | 'memory' | undefined;

@@ -33,6 +33,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * `raftctl init`. With a new folder, `start` then waits for that command, or until one of `members` has the cluster.
    */
   readonly bootstrap?: 'auto' | 'manual';
+  /** Whether the cluster takes a member back that returns with an empty folder. Default: with the manual bootstrap. */
+  readonly autoRenew?: boolean;
   /** Ends the wait of the manual bootstrap: `start` rejects with `ABORTED`. It has no effect on a node that runs. */
   readonly signal?: AbortSignal;
   /** Folder for the data of this node. Default: `data/CLUSTER/ID`. */
@@ -108,6 +110,7 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?
   members: REQUIRED,
   app: REQUIRED,
   bootstrap: true,
+  autoRenew: true,
   signal: true,
   folder: true,
   clusterId: true,

@@ -101,6 +101,8 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     return await runNode({
       id,
       cluster: identity,
+      bootstrap: options.bootstrap,
+      autoRenew: options.autoRenew,
       groups: [kind.group],
       storage,
       snapshots,

@@ -93,7 +93,13 @@ export async function waitForCluster(
 }
 
 /** Logs the command that adds this node, for each group that it is waiting to join. */
-export function logWaiting(host: RaftHost, { members }: Membership, { join }: ClusterRule, log: Log): void {
+export function logWaiting(
+  host: RaftHost,
+  { members }: Membership,
+  { join }: ClusterRule,
+  autoRenew: boolean,
+  log: Log,
+): void {
   // The record names this node, so it need not be added.
   if (isBootstrapRecord(members)) return;
   const others = join ?? members.filter(({ id }) => id !== host.id).map(({ address }) => address);
@@ -101,7 +107,7 @@ export function logWaiting(host: RaftHost, { members }: Membership, { join }: Cl
     if (membership.members.length > 0) continue;
     const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
     const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join()}`;
-    const ifMember = `if this node is a member that lost its disk: raftctl renew ${member}${groupFlag}`;
+    const ifMember = `if this node is a member that lost its disk: ${autoRenew ? 'the leader renews it in a few seconds' : `raftctl renew ${member}${groupFlag}`}`;
     notice(log, { group, hint: ifMember }, `waits to be added to the cluster: ${command}`);
   }
 }

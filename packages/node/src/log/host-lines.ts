@@ -52,6 +52,21 @@ export const HOST_LINES = [
   ),
   line('messagesDropped', 'debug', 'messages dropped', ['peer', 'messages'], (event) => ({ ...event })),
   line(
+    'renewal',
+    'info',
+    'the leader renews this node, which has lost its data',
+    ['group', 'leader'],
+    ({ refusal, ...event }) => (refusal === undefined ? event : undefined),
+  ),
+  line(
+    'renewal',
+    'warn',
+    'the cluster knows another data directory under this id, and the leader does not renew this node yet. ' +
+      'If that directory is lost and this persists, run "raftctl renew" for it',
+    ['group', 'leader', 'refusal'],
+    (event) => (event.refusal === undefined ? undefined : { ...event }),
+  ),
+  line(
     'latecomer',
     'warn',
     'this data directory is new to a cluster that already exists: it waits for a leader. If this node has lost ' +

@@ -4,6 +4,7 @@ import {
   DEFAULT_GROUP,
   groupId,
   type HostOptions,
+  InvalidArgumentError,
   type MaybePromise,
   RaftHost,
   type RaftStorage,
@@ -26,6 +27,9 @@ import type { Monitoring } from './monitoring.js';
 export interface RunOptions {
   readonly id: string;
   readonly cluster: ClusterRule;
+  readonly bootstrap?: 'auto' | 'manual' | undefined;
+  /** See `HostOptions.autoRenew`. Default: true with the manual bootstrap. */
+  readonly autoRenew?: boolean | undefined;
   /** The groups to run. If the app places its groups: only the one that records their placement. */
   readonly groups: readonly string[];
   /** The node closes these three, also if its start fails. `tornEnd` is that of `openStorage`. */
@@ -89,11 +93,13 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
+    const autoRenew = autoRenewOf(options, app);
     app.checkStored?.(stored);
     host = await RaftHost.start({
       id,
       ...membership,
       ...composition.host,
+      autoRenew,
       ...(placed === undefined
         ? { groups: Object.fromEntries(options.groups.map((each) => [each, { ...app.group(groupId(each)), restore }])) }
         : { groups: {}, storedGroups: placed, ...(await placedRestore(options, placed, membership, stored, restore)) }),
@@ -115,13 +121,21 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const detach = await composition.attach(host);
     await spool.clear();
     monitoring.attach(host, app, { transport: clients, credential });
-    logWaiting(host, membership, cluster, log);
+    logWaiting(host, membership, cluster, autoRenew === true, log);
     return running(host, group, detach, options);
   } catch (error) {
     await Promise.all([monitoring.close(), ...(host ? [host] : [storage, snapshots]).map((each) => each?.close())]);
     await spool?.clear();
     throw error;
   }
+}
+
+/** With shards, the reconciler requests the renewals, so that a host does not fetch all its groups at once. */
+function autoRenewOf({ autoRenew, bootstrap }: RunOptions, app: AppParts): boolean | undefined {
+  if (app.placedGroup === undefined) return autoRenew ?? (bootstrap === 'manual' || undefined);
+  if (autoRenew === false)
+    throw new InvalidArgumentError('autoRenew does not apply to shards: "raftctl shards pause" stops their repair');
+  return undefined;
 }
 
 /**

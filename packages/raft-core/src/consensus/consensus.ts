@@ -428,7 +428,7 @@ export class Consensus {
       scheduleStartupElection(s);
       return;
     }
-    if (rejectIfRemoved(s, s.leadership, peer)) return;
+    if (rejectIfRemoved(s, s.leadership, peer, store)) return;
     if (isForeignStore(s, peer, store)) {
       // This request stops a second cluster, also before a commit in this term lets the leader refuse the store.
       if (isImpostor(s, peer, store)) requestPreVote(s, peer);
@@ -491,8 +491,8 @@ export class Consensus {
       else if (m.outdated === true) reportMutualRefusal(s, from);
       return;
     }
-    if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from)) return;
-    if (s.leadership === undefined && rejectIfRemovedByRecovery(s, from, m)) return;
+    if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from, store)) return;
+    if (s.leadership === undefined && rejectIfRemovedByRecovery(s, from, store, m)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
       // A deposed leader may lack entries that its successors have committed.
       if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);
@@ -576,7 +576,7 @@ export class Consensus {
         onStoreRefused(s, from, store, m);
         return;
       case 'memberRemoved':
-        if (!isImpostor(s, from, store)) onMemberRemoved(s);
+        if (!isImpostor(s, from, store)) onMemberRemoved(s, m.generation ?? 0);
         return;
       case 'timeoutNow':
         onTimeoutNow(s, from, m);

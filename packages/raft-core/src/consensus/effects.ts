@@ -229,6 +229,8 @@ export type Effect =
     }
   /** Change `id` was rejected, or did not complete in this leader term. */
   | { readonly type: 'membershipRefused'; readonly id: number; readonly error: RaftError }
+  /** The leader knows another store under the id of this empty node. Repeated with each of its heartbeats. */
+  | { readonly type: 'renewalNeeded'; readonly leader: NodeId }
   /** Transfer `id` has begun. It succeeds when `target` is seen as the leader of a later term. */
   | { readonly type: 'transferBegun'; readonly id: number; readonly target: NodeId }
   /** Transfer `id` was rejected or has failed. This node keeps its role. */

@@ -55,6 +55,7 @@ export function becomeLeader(s: ConsensusState): void {
     priorityAt: s.now + s.options.electionTimeoutMax,
     retiredAt: Infinity,
     told: new Set(),
+    promoted: undefined,
   };
   s.leadership = l;
   s.emitState();

@@ -67,6 +67,10 @@ export interface Identity {
   readonly initialMembers?: readonly NodeId[] | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: (() => RestoreCommand) | undefined;
+  /** See `Clock.date`. Default: 0. */
+  readonly date?: () => number;
+  /** See `HostOptions.autoRenew`. */
+  readonly autoRenew?: boolean | undefined;
 }
 
 /** A snapshot that this node is fetching. */
@@ -115,7 +119,7 @@ export interface CatchUp {
 
 /** A configuration change in progress on the leader. */
 export interface Change {
-  /** Assigned by the driver. */
+  /** Assigned by the driver, or `AUTOMATIC`. */
   readonly id: number;
   readonly goal: MembershipGoal;
   readonly force: boolean;
@@ -195,6 +199,8 @@ export interface Leadership {
   retiredAt: number;
   /** Removed members that have been notified. */
   readonly told: Set<NodeId>;
+  /** @internal The learners whose promotion this leader has resumed since the last requested change. */
+  promoted: readonly NodeId[] | undefined;
 }
 
 /**

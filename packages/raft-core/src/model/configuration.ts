@@ -16,6 +16,21 @@ export interface Member {
   readonly store?: StoreId;
   /** Leadership is transferred to the eligible voter with the highest priority. Default: 0. */
   readonly priority?: number;
+  /** A learner that is meant to vote. Any leader promotes it once it has caught up. Older builds drop this field. */
+  readonly promoting?: true;
+}
+
+/** The last removal of an id. */
+export interface Removal {
+  readonly id: NodeId;
+  /** Milliseconds since 1970, by the leader's clock. */
+  readonly time: number;
+  /** How often the id had returned before this removal. Absent: 0. */
+  readonly generation?: number;
+  /** The data directory that was removed, if known. */
+  readonly store?: StoreId;
+  /** The id was added again after this removal. */
+  readonly returned?: true;
 }
 
 /**
@@ -28,8 +43,10 @@ export interface Configuration {
   readonly voters: readonly Member[];
   readonly outgoing: readonly Member[];
   readonly learners: readonly Member[];
-  /** Ids that were members and never will be again (rule 11): the newest `MAX_REMOVED`, oldest first. Absent: none. */
+  /** Ids of former members (rule 11): the newest `MAX_REMOVED`, oldest first. Absent: none. */
   readonly removed?: readonly NodeId[];
+  /** The removals of these ids, and of members that have returned. Older builds drop this field. */
+  readonly removals?: readonly Removal[];
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
   /** Overrides of `DEFAULT_GROUP_SETTINGS`. */
@@ -134,6 +151,14 @@ export function validateConfiguration(configuration: Configuration): Configurati
   const removed = configuration.removed ?? [];
   if (removed.length > MAX_REMOVED) fail(`it remembers more than ${MAX_REMOVED} removed members`);
   for (const id of removed) if (addresses.has(memberId(id))) fail(`${id} is a member, and was removed`);
+  const { removals = [] } = configuration;
+  if (removals.length > MAX_REMOVED + MAX_MEMBERS) fail('it has too many removals');
+  for (const { id, time, generation = 0, store } of removals) {
+    memberId(id);
+    if (store !== undefined) storeId(store);
+    if (![time, generation].every((n) => Number.isSafeInteger(n) && n >= 0))
+      fail(`the removal of ${id} has an invalid number`);
+  }
   if (!Number.isSafeInteger(configuration.clusterVersion) || configuration.clusterVersion < 1)
     fail('clusterVersion is not a positive integer');
   checkGroupSettings(configuration.settings ?? {});
@@ -147,12 +172,23 @@ export function checkPriority({ id, priority }: Member): void {
     throw new InvalidArgumentError(`the priority of ${id} must be an integer from 0 to ${MAX_PRIORITY}`);
 }
 
-function plainMember({ id, address, store, priority }: Member): Member {
+function plainMember({ id, address, store, priority, promoting }: Member): Member {
   return {
     id,
     address,
     ...(store === undefined ? undefined : { store }),
     ...(priority === undefined ? undefined : { priority }),
+    ...(promoting === true && { promoting }),
+  };
+}
+
+function plainRemoval({ id, time, generation, store, returned }: Removal): Removal {
+  return {
+    id,
+    time,
+    ...(generation !== undefined && { generation }),
+    ...(store !== undefined && { store }),
+    ...(returned === true && { returned }),
   };
 }
 
@@ -164,6 +200,7 @@ export function plainConfiguration(configuration: Configuration): object {
     outgoing: configuration.outgoing.map(plainMember),
     learners: configuration.learners.map(plainMember),
     ...(configuration.removed === undefined ? undefined : { removed: configuration.removed }),
+    ...(configuration.removals && { removals: configuration.removals.map(plainRemoval) }),
     ...(configuration.settings === undefined ? undefined : { settings: configuration.settings }),
   };
 }
@@ -183,7 +220,8 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       if (!Array.isArray(members)) throw new TypeError(`${name} is not a list`);
       return members.map((m: Member) => plainMember(m));
     };
-    const { removed, settings } = parsed;
+    const { removed, removals, settings } = parsed;
+    if (removals !== undefined && !Array.isArray(removals)) throw new TypeError('removals is not a list');
     if (removed !== undefined && !Array.isArray(removed)) throw new TypeError('removed is not a list');
     if (settings !== undefined && (typeof settings !== 'object' || settings === null || Array.isArray(settings)))
       throw new TypeError('settings is not an object');
@@ -193,6 +231,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       outgoing: list('outgoing'),
       learners: list('learners'),
       ...(removed === undefined ? undefined : { removed: removed as NodeId[] }),
+      ...(removals && { removals: removals.map(plainRemoval) }),
       ...(settings === undefined ? undefined : { settings }),
     };
     // Reserved for members that vote but keep no state. Ignoring them would give wrong majorities.

@@ -324,7 +324,7 @@ export class DataLossError extends RaftError {
   }
 }
 
-/** The node was permanently removed from the cluster. Its id is never reused. */
+/** The node was removed from the cluster. Its id can be added again, but only with a new data directory. */
 export class RemovedError extends RaftError {
   constructor(id: string) {
     super('REMOVED', `${id} was removed from the cluster: it has stopped, and its data directory may be deleted`);

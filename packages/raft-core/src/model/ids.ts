@@ -2,7 +2,7 @@ import { InvalidArgumentError } from './errors.js';
 
 declare const brand: unique symbol;
 
-/** Identifies a node of the cluster. The id of a removed node is never reused. */
+/** Identifies a node of the cluster. */
 export type NodeId = string & { readonly [brand]: 'NodeId' };
 /** Names one Raft group; a host runs any number of them. */
 export type GroupId = string & { readonly [brand]: 'GroupId' };

@@ -3,7 +3,6 @@ import {
   findMember,
   isJoint,
   MAX_MEMBERS,
-  MAX_REMOVED,
   memberIn,
   membersOf,
   settingsOf,
@@ -15,17 +14,18 @@ import { InvalidArgumentError } from './errors.js';
 import { SINCE } from './features.js';
 import { changedSettings, checkGroupSettings, GROUP_SETTING_NAMES, type GroupSettings } from './group-settings.js';
 import type { NodeId, StoreId } from './ids.js';
+import { recordRemovals, recordReturns } from './removals.js';
 import { hostOfReplica, isNumbered, REPLICA_IDS_SINCE, resolveMember } from './replica-ids.js';
 import { requireClusterVersion } from './versions.js';
 
 /** One operation on the membership. Several can be combined into one change. */
 export type MemberChange =
-  /** A new member, or a learner that becomes a voter. Its id must be one that was never removed. */
+  /** A new member, or a learner that becomes a voter. A removed id returns only with a new data directory. */
   | { readonly type: 'add'; readonly id: NodeId; readonly address: string; readonly role: 'voter' | 'learner' }
   | { readonly type: 'remove'; readonly id: NodeId }
   /** A learner becomes a voter, once it has caught up. */
   | { readonly type: 'promote'; readonly id: NodeId }
-  /** A voter becomes a learner. */
+  /** A voter becomes a learner, or a learner is no longer meant to vote. */
   | { readonly type: 'demote'; readonly id: NodeId }
   /** `by` replaces `id`, and inherits its role and priority. */
   | { readonly type: 'replace'; readonly id: NodeId; readonly by: { readonly id: NodeId; readonly address: string } }
@@ -92,6 +92,10 @@ class Draft {
     this.#removed = new Set(configuration.removed);
   }
 
+  get lists(): Pick<Configuration, 'voters' | 'learners'> {
+    return { voters: [...this.voters.values()], learners: [...this.learners.values()] };
+  }
+
   #listOf(id: NodeId): Map<NodeId, Member> {
     return this.voters.has(id) ? this.voters : this.learners;
   }
@@ -101,8 +105,8 @@ class Draft {
   }
 
   #add(member: Member, list: Map<NodeId, Member>): void {
-    if (this.#removed.has(member.id))
-      throw new InvalidArgumentError(`${member.id} was removed, and ids are never reused: give the node a new one`);
+    if (this.#removed.has(member.id) && isNumbered(member.id))
+      throw new InvalidArgumentError(`${member.id} was removed, and numbers are never reused: use a higher one`);
     if (this.voters.has(member.id) || this.learners.has(member.id))
       throw new InvalidArgumentError(`${member.id} is a member already`);
     list.set(member.id, member);
@@ -127,22 +131,26 @@ class Draft {
         return;
       case 'promote':
         if (this.voters.has(id)) throw new InvalidArgumentError(`${id} is a voter already`);
-        this.voters.set(id, requireMember(this.learners, id));
+        this.voters.set(id, withPromoting(requireMember(this.learners, id), false));
         this.learners.delete(id);
         return;
       case 'demote':
-        if (this.learners.has(id)) throw new InvalidArgumentError(`${id} is a learner already`);
-        this.learners.set(id, requireMember(this.voters, id));
+        if (this.learners.has(id) && this.learners.get(id)?.promoting !== true)
+          throw new InvalidArgumentError(`${id} is a learner already`);
+        this.learners.set(id, withPromoting(requireMember(this.#listOf(id), id), false));
         this.voters.delete(id);
         return;
       case 'replace': {
         const list = this.#listOf(id);
-        const { priority } = requireMember(list, id);
+        const { priority, promoting } = requireMember(list, id);
         list.delete(id);
         // Resume an earlier attempt that left the replacement as a learner.
         const learner = this.learners.get(change.by.id);
         if (learner?.address === change.by.address) this.learners.delete(learner.id);
-        this.#add({ ...change.by, ...(priority === undefined ? undefined : { priority }) }, list);
+        this.#add(
+          { ...change.by, ...(priority === undefined ? undefined : { priority }) },
+          promoting ? this.voters : list,
+        );
         return;
       }
       case 'renew': {
@@ -192,11 +200,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
       throw new InvalidArgumentError(`${change.type} cannot be combined with other changes`);
     draft.apply(change);
   }
-  const goal: Configuration = {
-    ...configuration,
-    voters: [...draft.voters.values()],
-    learners: [...draft.learners.values()],
-  };
+  const goal = recordReturns({ ...configuration, ...draft.lists });
   if (goal.voters.length === 0) throw new InvalidArgumentError('no voter would be left');
   if (configuration.voters.every(({ id }) => draft.renewed.has(id)))
     throw new InvalidArgumentError('every voter would lose its data directory: no copy of the data would remain');
@@ -212,6 +216,13 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (draft.renewed.size === 0 && sameMembership(configuration, goal))
     throw new InvalidArgumentError('the membership is already as requested');
   return { configuration: goal, renewed: draft.renewed };
+}
+
+/** The goal in which these learners vote. `goalOf` has checked it when the promotion was requested. */
+export function promotionGoal(configuration: Configuration, ids: readonly NodeId[]): MembershipGoal {
+  const draft = new Draft(configuration);
+  for (const id of ids) draft.apply({ type: 'promote', id });
+  return { configuration: { ...configuration, ...draft.lists }, renewed: draft.renewed };
 }
 
 /**
@@ -289,7 +300,9 @@ function sameList(a: readonly Member[], b: readonly Member[]): boolean {
     a.length === b.length &&
     a.every((member) => {
       const other = of.get(member.id);
-      return other !== undefined && other.address === member.address && other.priority === member.priority;
+      return (
+        other?.address === member.address && other.priority === member.priority && other.promoting === member.promoting
+      );
     })
   );
 }
@@ -323,7 +336,8 @@ export function nextStep(
   );
   const newcomers = membersOf(goal.configuration).filter(({ id }) => findMember(current, id) === undefined);
   if (newcomers.length > 0 || learning.length > current.learners.length || current.learners.some(lost)) {
-    const next = { ...current, voters: [...keptVoters.values()], learners: [...learning, ...newcomers] };
+    const learners = [...learning, ...newcomers].map((m) => withPromoting(m, isPromoting(current, goal, m.id)));
+    const next = recordReturns({ ...current, voters: [...keptVoters.values()], learners });
     return { type: 'append', configuration: transitionTo(current, next) };
   }
   const waiting = goal.configuration.voters.filter(({ id }) => !keptVoters.has(id) && !isReady(id));
@@ -340,6 +354,18 @@ export function nextStep(
   return { type: 'append', configuration: transitionTo(current, next) };
 }
 
+/** Whether a learner is to vote even if the change ends early. A replacement is not: that would be half a change. */
+function isPromoting(current: Configuration, { configuration }: MembershipGoal, id: NodeId): boolean {
+  const { voters, learners } = configuration;
+  if (memberIn(voters, id) === undefined) return memberIn(learners, id)?.promoting === true;
+  if (memberIn(current.voters, id) !== undefined || memberIn(current.learners, id)?.promoting === true) return true;
+  return current.voters.every((voter) => memberIn(voters, voter.id) !== undefined);
+}
+
+function withPromoting({ promoting: _, ...member }: Member, promoting: boolean): Member {
+  return promoting ? { ...member, promoting } : member;
+}
+
 /** The member, bound to `store` and no other. */
 function withStore({ store: _, ...member }: Member, store: StoreId | undefined): Member {
   return store === undefined ? member : { ...member, store };
@@ -351,20 +377,13 @@ function transitionTo(current: Configuration, next: Configuration): Configuratio
   if (current.voters.length === ids.size && current.voters.every((m) => ids.has(m.id)))
     return recordRemovals(current, next);
   // Each id has one address, so the outgoing half takes the new addresses.
-  const outgoing = current.voters.map((member) => withStore(findMember(next, member.id) ?? member, member.store));
+  const outgoing = current.voters.map((member) =>
+    withStore(withPromoting(findMember(next, member.id) ?? member, false), member.store),
+  );
   return recordRemovals(current, { ...next, outgoing });
 }
 
 /** Leaves joint consensus, keeping only the new half. */
 export function leave(joint: Configuration): Configuration {
   return recordRemovals(joint, { ...joint, outgoing: [] });
-}
-
-/** Adds the members that are in `before` but not in `after` to `removed`. */
-function recordRemovals(before: Configuration, after: Configuration): Configuration {
-  const gone = membersOf(before)
-    .map((m) => m.id)
-    .filter((id) => findMember(after, id) === undefined);
-  if (gone.length === 0) return after;
-  return { ...after, removed: [...(after.removed ?? []), ...gone].slice(-MAX_REMOVED) };
 }

@@ -141,10 +141,12 @@ export interface StoreRefused {
   readonly outdated?: boolean;
 }
 
-/** The receiver was removed, and its group stops. Never stale, because ids are not reused. */
+/** The receiver's id was removed. Its group stops, unless the id has returned with this data directory since. */
 export interface MemberRemoved {
   readonly type: 'memberRemoved';
   readonly term: number;
+  /** See `Removal.generation`. */
+  readonly generation?: number;
 }
 
 /**
@@ -268,6 +270,10 @@ export const PeerTopic = {
   Digests: 2,
   /** Asks the leader to compare the state soon. It has no response. */
   StateCheck: 3,
+  /** Asks the leader to renew the sender, which is empty. The response is the text of a refusal, or empty. */
+  Renewal: 4,
+  /** Whether the receiver is connected to the store with this id. It responds with a payload only if so. */
+  IsConnected: 5,
 } as const;
 
 /** Largest payload of a `PeerRequest` or `PeerResponse`, in bytes. */

@@ -4,7 +4,7 @@ import { nodeId, type NodeId } from './ids.js';
 /**
  * @internal The id of a replica in the configuration of its group. The first replica of a group on a host has the
  * number 0, and the id of the host. A later one has a higher number, as in `n1.17`. So a group can return to a host,
- * though no id of a member is ever used again (rule 11). The id of a host has no dot.
+ * though a removal is final for an id on one store (rule 11). The id of a host has no dot.
  */
 export function replicaId(host: string, replica: number): NodeId {
   return (replica === 0 ? host : `${host}.${replica}`) as NodeId;

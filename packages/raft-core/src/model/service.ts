@@ -381,6 +381,8 @@ export interface MemberStatus {
   /** The data directory bound to the id. Undefined until a leader has reached the member. */
   readonly store: string | undefined;
   readonly priority: number;
+  /** A learner that is meant to vote. The leader promotes it once it has caught up. */
+  readonly promoting?: true;
 }
 
 /** The configuration in effect on a node. */

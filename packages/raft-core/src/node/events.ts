@@ -39,6 +39,8 @@ export interface HostEvents {
    * admits or refuses it.
    */
   latecomer: { readonly group: GroupId; readonly peer: NodeId };
+  /** @internal This node has asked the leader to renew it: see `HostOptions.autoRenew`. It retries after a refusal. */
+  renewal: { readonly group: GroupId; readonly leader: NodeId; readonly refusal: string | undefined };
   /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
   bootstrapBlocked: { readonly group: GroupId; readonly peer: NodeId };
   /** @internal A node of `cluster` has responded at the address of `peer`. Emitted at each dial. */

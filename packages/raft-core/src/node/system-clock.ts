@@ -58,6 +58,11 @@ class SystemClock implements Clock {
   }
 }
 
+/** Milliseconds since 1970. */
+export function dateOf(clock: Clock): number {
+  return clock.date?.() ?? Date.now();
+}
+
 let shared: Clock | undefined;
 
 /** The process-wide clock. It keeps the process alive only while a timer or deferred callback is pending. */

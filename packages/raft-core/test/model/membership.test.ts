@@ -103,7 +103,7 @@ function model(from: Configuration, operations: readonly MemberChange[]): Modell
       members.set(id, { role, address, priority });
   const stores = new Set(membersOf(from).flatMap(({ id, store }) => (store === undefined ? [] : [id])));
   const renewed = new Set<NodeId>();
-  const isFree = (id: NodeId): boolean => !members.has(id) && from.removed?.includes(id) !== true;
+  const isFree = (id: NodeId): boolean => !members.has(id);
   for (const wish of operations) {
     const known = members.get(wish.id);
     if (wish.type === 'add') {
@@ -265,7 +265,8 @@ describe('membership', () => {
           }
           const gone = membersOf(before).filter(({ id }) => findMember(after, id) === undefined);
           for (const { id } of gone) expect(after.removed).to.include(id);
-          for (const id of before.removed ?? []) expect(after.removed).to.include(id);
+          for (const id of before.removed ?? [])
+            expect(after.removed?.includes(id)).to.equal(findMember(goal.configuration, id) === undefined);
         }
       }),
       { numRuns: 4000 },
@@ -291,7 +292,7 @@ describe('membership', () => {
       const goal = goalOf(configuration(), [wish]);
       const step = nextStep(configuration(), goal, () => false);
       if (step.type !== 'append') throw new Error('d learns first');
-      expect(step.configuration.learners).to.deep.equal([member('d')]);
+      expect(step.configuration.learners).to.deep.equal([{ ...member('d'), ...(wish === add && { promoting: true }) }]);
       expect(goalOf(step.configuration, [wish]).configuration).to.deep.equal(goal.configuration);
     }
   });
@@ -328,7 +329,7 @@ describe('membership', () => {
   });
 
   it('validates each operation', () => {
-    const from = configuration({ learners: [member('l')], removed: [nodeId('r')] });
+    const from = configuration({ learners: [member('l')], removed: [nodeId('r'), 'r.2' as NodeId] });
     const refused = (wish: MemberChange): string => {
       try {
         goalOf(from, [wish]);
@@ -340,7 +341,8 @@ describe('membership', () => {
     };
     const add = (id: string, role: 'voter' | 'learner' = 'voter', address = `mem:${id}`): string =>
       refused({ type: 'add', id: nodeId(id), address, role });
-    expect(add('r')).to.match(/never reused/);
+    expect(add('r')).to.equal('taken');
+    expect(refused({ type: 'add', id: 'r.2' as NodeId, address: 'mem:r', role: 'voter' })).to.match(/never reused/);
     expect(add('b')).to.match(/member already/);
     expect(add('l', 'learner')).to.match(/member already/);
     expect(add('l', 'voter', 'mem:elsewhere'), 'another node under the id of a learner').to.match(/member already/);

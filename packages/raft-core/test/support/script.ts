@@ -150,6 +150,8 @@ function describeEffect(id: string, e: Effect): string | undefined {
       return `${id} fails read ${e.id}`;
     case 'bootstrapBlocked':
       return `${id} does not bootstrap without ${e.peer}`;
+    case 'renewalNeeded':
+      return `${id} needs a renewal by ${e.leader}`;
     case 'latecomer':
       return `${id} is late: ${e.peer} has a seat`;
     case 'peerFault':

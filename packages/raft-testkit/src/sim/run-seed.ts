@@ -107,6 +107,7 @@ function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
     const clock = scenario.clocks[node.index];
     if (clock !== undefined) node.settings = { ...node.settings, clock };
     node.knowsRest = node.index >= (scenario.restless ?? 0);
+    if (scenario.losses?.autoRenew === true) node.autoRenew = true;
     if (explicitBootstrap !== undefined) {
       node.bootstrapRecord = record;
       if (node.index >= explicitBootstrap) node.begins = 'joins';

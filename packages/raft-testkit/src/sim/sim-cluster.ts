@@ -397,6 +397,9 @@ export class SimCluster {
     options: ChangeOptions = {},
     done: (end: CallEnd) => void = () => undefined,
   ): SimCall | undefined {
+    const { requested } = this.ledger(group).membership;
+    for (const each of changes)
+      if (each.type === 'add' || each.type === 'replace') requested.add(each.type === 'add' ? each.id : each.by.id);
     warnOfUnknownOptions('SimCluster.change', options, CHANGE_OPTIONS);
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.change(callee, changes, options, done);

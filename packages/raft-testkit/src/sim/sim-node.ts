@@ -117,6 +117,8 @@ export class SimNode {
   build: VersionRange = BUILD_VERSIONS;
   /** Whether that build supports rest. */
   knowsRest = true;
+  /** @internal See `HostOptions.autoRenew`. */
+  autoRenew: boolean | undefined;
   /** @internal The number of coming starts that fail before the node listens. Each is retried. */
   failingStarts = 0;
   /** @internal While true, an `OutsideHost` has the node's address, and the node does not start. */
@@ -197,6 +199,8 @@ export class SimNode {
     const { kernel, network, ledgers } = this.#deps;
     const { settings, id } = this;
     this.#starts++;
+    if (this.autoRenew === true && !this.lost)
+      for (const { membership } of ledgers) membership.intact.add(this.disk.store);
     if (!this.knowsRest) this.#outvoted.forget();
     this.#trace(TraceEvent.Start, `starts, life ${this.#starts}`);
     const process = new SimProcess(kernel, settings.process);
@@ -272,6 +276,7 @@ export class SimNode {
       consensus: this.knowsRest ? consensus : { ...consensus, checkInterval: Infinity },
       settings,
       limits,
+      autoRenew: this.autoRenew,
     };
   }
 
@@ -498,10 +503,8 @@ export class SimNode {
 
   /** Kills the process and replaces its disk with an empty one. */
   loseDisk(): void {
-    this.crash();
+    this.#loseState();
     this.disk.replace();
-    this.#outvoted.forget();
-    this.lost = true;
     this.hasOldCopy = false;
     this.failingStarts = 0;
     this.#trace(TraceEvent.Fault, 'has lost its disk');
@@ -509,12 +512,17 @@ export class SimNode {
 
   /** Kills the process and restores the disk to its state before the process started. */
   putBackDisk(): void {
-    this.crash();
+    this.#loseState();
     this.disk.putBack();
-    this.#outvoted.forget();
-    this.lost = true;
     this.hasOldCopy = true;
     this.#trace(TraceEvent.Fault, 'has an old copy of its disk');
+  }
+
+  #loseState(): void {
+    this.crash();
+    for (const { membership } of this.#deps.ledgers) membership.intact.delete(this.disk.store);
+    this.#outvoted.forget();
+    this.lost = true;
   }
 
   /** Changes the state of one replica outside of the log. */

@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, 'c32d8cd314178a04'],
-  [5, '49785ac7e20d9f8a'],
+  [5, '2ba1c5d929f6f30d'],
   [3, '6df1b6f3a27c168e'],
   [11, '37891ebd6c8141f0'],
 ]);

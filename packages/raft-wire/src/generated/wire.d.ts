@@ -2577,7 +2577,7 @@ export namespace lol {
         interface IMemberRemoved extends lol.v1.MemberRemoved.$Properties {
         }
 
-        /** The receiver was removed from the cluster, and its group stops. This is permanent: ids are never reused. */
+        /** The receiver's id was removed. Its group stops, unless the id has returned with this data directory since. */
         class MemberRemoved {
 
             /**
@@ -2591,6 +2591,9 @@ export namespace lol {
 
             /** MemberRemoved term. */
             term: number;
+
+            /** How often the id had returned before this removal. */
+            generation: number;
 
             /**
              * Encodes the specified MemberRemoved message. Does not implicitly {@link lol.v1.MemberRemoved.verify|verify} messages.
@@ -2618,6 +2621,9 @@ export namespace lol {
 
                 /** MemberRemoved term */
                 term?: (number|null);
+
+                /** How often the id had returned before this removal. */
+                generation?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -7767,6 +7773,9 @@ export namespace lol {
             /** 0 to 1,000,000. */
             priority: number;
 
+            /** A learner that is meant to vote. */
+            promoting: boolean;
+
             /**
              * Encodes the specified MemberStatus message. Does not implicitly {@link lol.v1.MemberStatus.verify|verify} messages.
              * @param message MemberStatus message or plain object to encode
@@ -7805,6 +7814,9 @@ export namespace lol {
 
                 /** 0 to 1,000,000. */
                 priority?: (number|null);
+
+                /** A learner that is meant to vote. */
+                promoting?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -1145,12 +1145,14 @@ class lol_v1_ReadIndexReply {
 class lol_v1_MemberRemoved {
   constructor(properties) {
     this.term = 0;
+    this.generation = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
     if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.generation) != null && v !== 0) w.uint32(16).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1160,6 +1162,7 @@ class lol_v1_MemberRemoved {
       const tag = r.tag();
       switch (tag) {
         case 8: m.term = r.uint64(); break;
+        case 16: m.generation = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3408,6 +3411,7 @@ class lol_v1_MemberStatus {
     this.role = 0;
     this.store = null;
     this.priority = 0;
+    this.promoting = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3418,6 +3422,7 @@ class lol_v1_MemberStatus {
     if ((v = m.role) != null && v !== 0) w.uint32(24).int32(v);
     if ((v = m.store) != null) w.uint32(34).string(v);
     if ((v = m.priority) != null && v !== 0) w.uint32(40).uint32(v);
+    if ((v = m.promoting) != null && v !== false) w.uint32(48).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3431,6 +3436,7 @@ class lol_v1_MemberStatus {
         case 24: m.role = r.int32(); break;
         case 34: m.store = r.stringVerify(); break;
         case 40: m.priority = r.uint32(); break;
+        case 48: m.promoting = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -126,7 +126,10 @@ function decodeBody(m: proto.PeerMessage): PeerMessage {
       ...(outdated ? { outdated } : undefined),
     };
   }
-  if (m.memberRemoved) return { type: 'memberRemoved', term: checkedTerm(scalars(m.memberRemoved).term) };
+  if (m.memberRemoved) {
+    const { term, generation } = scalars(m.memberRemoved);
+    return { type: 'memberRemoved', term: checkedTerm(term), ...(generation > 0 && { generation }) };
+  }
   if (m.timeoutNow) return { type: 'timeoutNow', term: checkedTerm(scalars(m.timeoutNow).term) };
   if (m.readIndexRequest) {
     const { term, asker, id, lease } = scalars(m.readIndexRequest);

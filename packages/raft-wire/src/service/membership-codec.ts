@@ -138,13 +138,21 @@ export function membershipToProto(status: MembershipStatus): proto.MembershipSta
   };
 }
 
-function memberToProto({ id, address, role, store, priority }: MemberStatus): proto.MemberStatus.$Properties {
+function memberToProto({
+  id,
+  address,
+  role,
+  store,
+  priority,
+  promoting,
+}: MemberStatus): proto.MemberStatus.$Properties {
   const cut = cutText(address, MAX_ADDRESS_BYTES);
   return {
     id: memberIdToWire(id),
     address: cut,
     role: ROLES.valueOf(role),
     store: store ?? null,
+    promoting: promoting ?? null,
     priority: checkedPriority(id, priority),
   };
 }
@@ -167,13 +175,14 @@ export function membershipFromProto(m: proto.MembershipStatus.$Properties | null
 }
 
 function memberFromProto(m: proto.MemberStatus.$Properties): MemberStatus {
-  const { address, role, priority } = scalars(m);
+  const { address, role, priority, promoting } = scalars(m);
   const id = idOf(m);
   return {
     id,
     address: bounded('an address', address, MAX_ADDRESS_BYTES),
     role: present('the role of a member', ROLES.nameOf(role)),
     store: typeof m.store === 'string' ? storeId(m.store) : undefined,
+    ...(promoting && { promoting }),
     priority: checkedPriority(id, priority),
   };
 }

@@ -11,7 +11,7 @@ import type { HostCallOptions, ShardRuntimeOptions } from './shard-runtime-optio
 
 /** The options of `RaftHost`, without groups: the shard map decides which groups run here. */
 export interface ShardHostOptions
-  extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
+  extends Omit<MountingHostOptions, 'autoRenew' | 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
     ShardRuntimeOptions,
     HostCallOptions {}
 

@@ -213,7 +213,7 @@ function recoveredConfiguration(
   const reused = named.find(({ id }) => removed.includes(id));
   if (reused !== undefined)
     throw new InvalidArgumentError(
-      `${reused.id} was removed from the cluster, and ids are never reused: name another one`,
+      `${reused.id} was removed from the cluster: name another one, or add it after the recovery`,
     );
   const all = [...removed, ...gone].slice(-MAX_REMOVED);
   const learners: Member[] = named.filter(({ id }) => id !== node).map(({ id, address }) => ({ id, address }));

@@ -12,8 +12,8 @@ export interface RenewFlags {
 type RenewCall = OnlineCall<ChangeFlags & RenewFlags>;
 
 /**
- * Renews a member in the role that it has. A renewal that ends early leaves a former voter as a learner, and the
- * cluster does not store that it was a voter. That learner looks like a deliberate one, so only `--voter` promotes it.
+ * Renews a member in the role that it has. If a renewal ends early under a leader of an older build, a former voter
+ * looks like a deliberate learner, so only `--voter` promotes it.
  */
 export async function renew(call: RenewCall, id: NodeId): Promise<number> {
   if (call.options.voter === true && (await roleOf(call, id)).isLearner) return renewAsVoter(call, id);
@@ -21,8 +21,7 @@ export async function renew(call: RenewCall, id: NodeId): Promise<number> {
     return await confirmAndChange(call, [{ type: 'renew', id }]);
   } catch (error) {
     if (call.options.voter === true && isNotLost(error)) return confirmVoter(call, id, error);
-    if (await needsAdvice(call, id, error))
-      call.terminal.note(`raftctl: ${id} is a learner. If it is to vote, start it and run this again with --voter`);
+    await adviseLearner(call, id, error);
     throw error;
   }
 }
@@ -54,11 +53,16 @@ async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Prom
   return EXIT.ok;
 }
 
-/** Whether the failed command leaves a learner that may have been a voter. */
-async function needsAdvice(call: RenewCall, id: NodeId, error: unknown): Promise<boolean> {
-  if (call.json || !(isRefusal(error) || error instanceof LearnerBehindError)) return false;
+/** Says what becomes of a learner that the failed command leaves. */
+async function adviseLearner(call: RenewCall, id: NodeId, error: unknown): Promise<void> {
+  if (call.json || !(isRefusal(error) || error instanceof LearnerBehindError)) return;
   // A failure of this request must not hide that of the renewal.
-  return (await roleOf(call, id).catch(() => undefined))?.isLearner === true;
+  const role = await roleOf(call, id).catch(() => undefined);
+  if (role?.isLearner !== true) return;
+  const advice = role.promoting
+    ? 'It votes again once it runs with an empty data directory, and has caught up'
+    : 'If it is to vote, start it and run this again with --voter';
+  call.terminal.note(`raftctl: ${id} is a learner. ${advice}`);
 }
 
 /** The refusal of a renewal has no code of its own. */
@@ -73,12 +77,18 @@ function isRefusal(error: unknown): boolean {
 async function roleOf(
   { client }: OnlineCall,
   id: NodeId,
-): Promise<{ readonly isVoter: boolean; readonly isLearner: boolean; readonly index: number }> {
+): Promise<{
+  readonly isVoter: boolean;
+  readonly isLearner: boolean;
+  readonly promoting: boolean;
+  readonly index: number;
+}> {
   const { members, index } = (await client.status()).membership;
-  const role = members.find((member) => member.id === resolveMember(members, id))?.role;
+  const { role, promoting = false } = members.find((member) => member.id === resolveMember(members, id)) ?? {};
   return {
     isVoter: role === 'voter' || role === 'incoming',
     isLearner: role === 'learner',
+    promoting,
     index,
   };
 }

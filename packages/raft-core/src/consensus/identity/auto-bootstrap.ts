@@ -116,6 +116,7 @@ export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
 
 /** Whether only a member of a bootstrapped cluster could have sent the message. */
 function provesCluster(m: ConsensusMessage): boolean {
+  if (m.type === 'memberRemoved') return true;
   return m.type === 'storeRefused' ? m.outdated !== true : 'standing' in m && m.standing === 'taken';
 }
 

@@ -5,13 +5,14 @@ import type { StoreRefused } from '../../model/messages.js';
 import type { Notes } from '../../model/notes.js';
 import { withReason } from '../../model/reason.js';
 import { hasRecord } from './bootstrap.js';
-import { seatOf } from './seats.js';
+import { isRemovedStore } from '../membership/removal.js';
+import { ownSeat, seatOf } from './seats.js';
 import type { ConsensusState, Leadership } from '../state.js';
 
 /**
  * Rule 19: the replicated configuration binds each node id to one data directory. The first leader that reaches a node
  * binds it. After that, another store under that id, such as a wiped disk, neither votes nor counts until a membership
- * change renews the member. A store in `lost` is not bound again.
+ * change renews the member. A store that was removed or is in `lost` is not bound again.
  */
 export function withKnownStores(
   s: ConsensusState,
@@ -30,7 +31,8 @@ export function withKnownStores(
           : l.peers.get(id)?.answered === true
             ? s.peerStores.get(id)
             : undefined;
-      if (store === undefined && known !== undefined && lost?.get(id) !== known) bound = bindStore(bound, id, known);
+      if (store !== undefined || known === undefined || isRemovedStore(s, id, known)) continue;
+      if (lost?.get(id) !== known) bound = bindStore(bound, id, known);
     }
   return bound;
 }
@@ -99,7 +101,12 @@ export function onStoreRefused(
     stopPermanently(s, undefined);
     return;
   }
-  const { node, store: own } = s.identity;
+  const { node, store: own, autoRenew } = s.identity;
+  // A store that never had a seat has promised nothing, so it can wait for one.
+  if (autoRenew === true && ownSeat(s) === 'none') {
+    s.emit({ type: 'renewalNeeded', leader: from });
+    return;
+  }
   const why =
     `the cluster knows another data directory under the id ${node} (this one is ${own}): ` +
     'a lost or wiped directory comes back only by a membership change that replaces it';

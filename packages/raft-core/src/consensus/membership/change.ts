@@ -1,12 +1,21 @@
 import { findMember } from '../../model/configuration.js';
 import { LeadershipLostError, LearnerBehindError, type RaftError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
+import type { MembershipGoal } from '../../model/membership.js';
 import { isOutdated, outdatedBuildError } from './builds.js';
 import { awaitsExport } from '../snapshots/snapshot-offers.js';
 import type { Change, ConsensusState, Leadership } from '../state.js';
 
 /** Maximum number of catch-up rounds for a learner (thesis §4.2.1). */
 const MAX_ROUNDS = 10;
+
+/** The id of a change that the leader has begun by itself. It has no caller, and any request supersedes it. */
+export const AUTOMATIC = -1;
+
+export function beginChange(s: ConsensusState, l: Leadership, id: number, goal: MembershipGoal, force: boolean): void {
+  const from = s.configurations.current.index;
+  l.change = { id, goal, force, since: s.now, from, catchUps: new Map(), rollCall: undefined };
+}
 
 /**
  * Whether a learner has caught up enough to become a voter: a full round took at most an election timeout, so it
@@ -76,7 +85,7 @@ export function failChange(s: ConsensusState, l: Leadership, error: RaftError): 
   const { change } = l;
   if (change === undefined) return;
   l.change = undefined;
-  s.emit({ type: 'membershipRefused', id: change.id, error });
+  if (change.id !== AUTOMATIC) s.emit({ type: 'membershipRefused', id: change.id, error });
 }
 
 /** Fails the current change on step-down. A later leader may still complete it. */

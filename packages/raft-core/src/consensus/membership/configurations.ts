@@ -12,6 +12,7 @@ import type { EntryBatch } from '../../model/entry-batch.js';
 import { EntryKind } from '../../model/entry.js';
 import type { GroupSettings } from '../../model/group-settings.js';
 import type { NodeId } from '../../model/ids.js';
+import { undatedRemovals } from '../../model/removals.js';
 import { BUILD_VERSIONS, checkVersion, type VersionRange } from '../../model/versions.js';
 
 /** A configuration with precomputed properties. */
@@ -19,6 +20,8 @@ export interface KnownConfiguration {
   readonly configuration: Configuration;
   /** Every member is bound to its store (rule 19). */
   readonly bound: boolean;
+  /** @internal A leader has nothing to complete: no binding, promotion or date of a removal. */
+  readonly complete: boolean;
   /** Whether any store is bound, so that this is the bootstrap record or a successor of it (rule 21). */
   readonly agreed: boolean;
   readonly settings: GroupSettings;
@@ -43,6 +46,9 @@ function intern(input: Configuration): KnownConfiguration {
     const known: KnownConfiguration = {
       configuration,
       bound: members.every((m) => m.store !== undefined),
+      complete:
+        members.every((m) => m.store !== undefined && m.promoting !== true) &&
+        undatedRemovals(configuration).length === 0,
       agreed: members.some((m) => m.store !== undefined),
       settings: settingsOf(configuration),
       removed: new Set(configuration.removed),
@@ -89,8 +95,8 @@ export class Configurations {
 
   #known(index: number, configuration: Configuration): IndexedConfiguration {
     if (!isBlank(configuration)) checkVersion(configuration.clusterVersion, this.#build);
-    const { configuration: shared, bound, agreed, settings, removed } = intern(configuration);
-    return { index, configuration: shared, bound, agreed, settings, removed };
+    const { configuration: shared, bound, complete, agreed, settings, removed } = intern(configuration);
+    return { index, configuration: shared, bound, complete, agreed, settings, removed };
   }
 
   get current(): IndexedConfiguration {

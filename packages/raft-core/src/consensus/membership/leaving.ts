@@ -11,12 +11,13 @@ export function updatePeerProgress(s: ConsensusState, l: Leadership, before: Con
   const { index, configuration } = s.configurations.current;
   for (const { id } of s.others()) {
     const existing = l.peers.get(id);
-    if (existing !== undefined) {
-      existing.leaving = undefined;
+    // The progress of a leaving member describes its removed store, and not the one that returns.
+    if (existing !== undefined && existing.leaving === undefined) {
       existing.seatedStore = undefined;
       continue;
     }
     const progress = new Progress(s.log.lastIndex + 1, s.now, s.options.heartbeatInterval / 2);
+    l.told.delete(id);
     l.peers.set(id, progress);
     replicate(s, l, id, progress);
   }

@@ -1,4 +1,4 @@
-import { isJoint, type Configuration } from '../../model/configuration.js';
+import { findMember, isJoint, type Configuration } from '../../model/configuration.js';
 import {
   AbortedError,
   ChangeInProgressError,
@@ -10,10 +10,13 @@ import {
 } from '../../model/errors.js';
 import { EntryDraft } from '../../model/entry-draft.js';
 import type { NodeId } from '../../model/ids.js';
-import { goalOf, leave, nextStep, type MembershipGoal } from '../../model/membership.js';
+import { goalOf, leave, nextStep, promotionGoal, type MembershipGoal } from '../../model/membership.js';
+import { dateRemovals } from '../../model/removals.js';
 import { appendAsLeader, configurationEntry } from '../replication/append.js';
 import { checkNewVoters, checkVersionRaise } from './builds.js';
-import { failChange, catchUpFailure, isReady } from './change.js';
+import { AUTOMATIC, beginChange, failChange, catchUpFailure, isReady } from './change.js';
+import { isResumed, resumePromotions } from './promotion.js';
+import { checkReturns } from './removal.js';
 import type { Input } from '../effects.js';
 import { withKnownStores } from '../identity/identity.js';
 import { isVoter, majority } from '../quorum.js';
@@ -29,7 +32,7 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     const l = s.leadership;
     if (l === undefined) throw new NotLeaderError(s.leaderElsewhere);
     const { index, configuration } = s.configurations.current;
-    if (l.change !== undefined && l.change.id !== input.supersedes)
+    if (l.change !== undefined && l.change.id !== input.supersedes && l.change.id !== AUTOMATIC)
       throw new ChangeInProgressError('another change of the configuration is under way');
     if (l.transfer !== undefined) throw new ChangeInProgressError('leadership is being handed over');
     if (s.commitIndex < l.termStart)
@@ -38,7 +41,10 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
       throw new ChangeInProgressError('the configuration in effect is not committed yet');
     if (input.expected !== undefined && input.expected !== index)
       throw new ConfigurationChangedError(input.expected, index);
-    const goal = goalOf(configuration, input.changes);
+    const changes = input.changes.filter((change) => !isResumed(s, l, change));
+    const isDone = changes.length === 0 && input.changes.length > 0;
+    const goal = isDone ? promotionGoal(configuration, []) : goalOf(configuration, changes);
+    checkReturns(s, goal.configuration);
     for (const [id, store] of goal.renewed) {
       if (s.peerStores.get(id) === store || id === s.identity.node)
         throw new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`);
@@ -48,15 +54,8 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     if (!input.force) checkQuorumPossible(s, l, goal);
     // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
     failChange(s, l, new AbortedError('unknown', 'superseded by another change'));
-    l.change = {
-      id: input.id,
-      goal,
-      force: input.force,
-      since: s.now,
-      from: index,
-      catchUps: new Map(),
-      rollCall: undefined,
-    };
+    l.promoted = undefined;
+    beginChange(s, l, input.id, goal, input.force);
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
     s.emit({ type: 'membershipRefused', id: input.id, error });
@@ -112,15 +111,16 @@ function confirmNewQuorum(s: ConsensusState, l: Leadership, change: Change, conf
  * takes the next step of the current change. A leader that is no longer a voter then retires (rule 11).
  */
 export function advanceMembership(s: ConsensusState, l: Leadership): void {
-  const { index, configuration, bound } = s.configurations.current;
+  const { index, configuration, complete } = s.configurations.current;
   if (s.commitIndex < l.termStart || index > s.commitIndex) return;
   const isSelfVoter = isVoter(configuration, s.identity.node);
-  if (bound && l.change === undefined && isSelfVoter && !isJoint(configuration)) return;
-  const known = withKnownStores(s, l, configuration, l.change?.goal.renewed);
+  if (complete && l.change === undefined && isSelfVoter && !isJoint(configuration)) return;
+  const known = withKnownStores(s, l, dated(s, configuration), l.change?.goal.renewed);
   if (isJoint(configuration)) {
     append(s, l, leave(known));
     return;
   }
+  if (l.change === undefined && isSelfVoter) resumePromotions(s, l);
   const next = l.change === undefined ? known : stepTowards(s, l, known);
   if (!isSelfVoter) l.retiredAt = Math.min(l.retiredAt, s.now);
   else if (next !== configuration) append(s, l, next);
@@ -137,7 +137,7 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
   switch (step.type) {
     case 'reached':
       l.change = undefined;
-      s.emit({ type: 'membershipChanged', id: change.id, index, configuration });
+      if (change.id !== AUTOMATIC) s.emit({ type: 'membershipChanged', id: change.id, index, configuration });
       return from;
     case 'append':
       if (l.transfer !== undefined) return from;
@@ -161,6 +161,14 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
 /** Appends nothing during a leadership transfer (rule 12). This leader or the next one re-evaluates the step later. */
 function append(s: ConsensusState, l: Leadership, configuration: Configuration): void {
   if (l.transfer !== undefined) return;
-  appendAsLeader(s, l, EntryDraft.of([configurationEntry(configuration)]));
+  appendAsLeader(s, l, EntryDraft.of([configurationEntry(dated(s, configuration))]));
   replicateAll(s, l);
+}
+
+function dated(s: ConsensusState, configuration: Configuration): Configuration {
+  return dateRemovals(configuration, s.identity.date?.() ?? 0, (id) => {
+    const member = findMember(s.configuration, id);
+    // After an earlier removal, the connected store may be a new one that waits to be added.
+    return member && (member.store ?? s.peerStores.get(id));
+  });
 }

@@ -1,24 +1,50 @@
-import { RemovedError } from '../../model/errors.js';
-import type { NodeId } from '../../model/ids.js';
+import { type Configuration, findMember } from '../../model/configuration.js';
+import { InvalidArgumentError, RemovedError } from '../../model/errors.js';
+import type { NodeId, StoreId } from '../../model/ids.js';
 import type { ConsensusMessage } from '../../model/messages.js';
+import { generationOf, removalOf } from '../../model/removals.js';
+import { isNumbered } from '../../model/replica-ids.js';
+import { ownSeat } from '../identity/seats.js';
 import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import type { ConsensusState, Leadership } from '../state.js';
 
-/** Whether the removal of `id` is committed. This is permanent, because ids are never reused. */
-function isRemoved(s: ConsensusState, id: NodeId): boolean {
-  const { index, removed } = s.configurations.at(s.commitIndex);
-  return index <= s.commitIndex && removed.has(id);
+/** The generation of the committed removal of this id or store. Undefined if there is none. */
+function removedGeneration(s: ConsensusState, id: NodeId, store: StoreId): number | undefined {
+  const { index, removed, configuration } = s.configurations.at(s.commitIndex);
+  const isRemoved = removed.has(id) || removalOf(configuration, id)?.store === store;
+  return index <= s.commitIndex && isRemoved ? generationOf(configuration, id, store) : undefined;
+}
+
+/** @returns Whether the peer was removed, and is notified. */
+function notifyIfRemoved(s: ConsensusState, peer: NodeId, store: StoreId): boolean {
+  const generation = removedGeneration(s, peer, store);
+  if (generation !== undefined)
+    s.send(peer, { type: 'memberRemoved', term: s.term, ...(generation > 0 && { generation }) });
+  return generation !== undefined;
+}
+
+/** Whether the current configuration has removed this store, whether or not its id has returned. */
+export function isRemovedStore(s: ConsensusState, id: NodeId, store: StoreId | undefined): boolean {
+  return store !== undefined && removalOf(s.configuration, id)?.store === store;
+}
+
+/** @throws {InvalidArgumentError} if an id is to return while it is connected with its removed store. */
+export function checkReturns(s: ConsensusState, goal: Configuration): void {
+  for (const id of s.configurations.current.removed)
+    if (findMember(goal, id) !== undefined && isRemovedStore(s, id, s.peerStores.get(id)))
+      throw new InvalidArgumentError(`${id} was removed, and runs with its old data directory: give it an empty one`);
 }
 
 /**
  * Notifies a returning member that missed its removal. Returns true if the sender is such a member. Its message must
  * then be ignored, so that its term cannot disrupt the cluster.
  */
-export function rejectIfRemoved(s: ConsensusState, l: Leadership, from: NodeId): boolean {
+export function rejectIfRemoved(s: ConsensusState, l: Leadership, from: NodeId, store: StoreId): boolean {
+  const p = l.peers.get(from);
   // A member that is still replicated to learns of its removal from the log.
-  if (l.peers.has(from) || !isRemoved(s, from)) return false;
+  if (p !== undefined && (p.leaving !== undefined || !isRemovedStore(s, from, store))) return false;
+  if (!notifyIfRemoved(s, from, store)) return false;
   l.told.add(from);
-  s.send(from, { type: 'memberRemoved', term: s.term });
   return true;
 }
 
@@ -26,12 +52,15 @@ export function rejectIfRemoved(s: ConsensusState, l: Leadership, from: NodeId):
  * The members that a recovery has removed may be a majority of their old configuration, and may not know the leader.
  * So every member notifies them and ignores their messages. Returns whether the sender is one of them.
  */
-export function rejectIfRemovedByRecovery(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
+export function rejectIfRemovedByRecovery(
+  s: ConsensusState,
+  from: NodeId,
+  store: StoreId,
+  m: ConsensusMessage,
+): boolean {
   // A candidate may have learnt the new term, but its log ends before the gap. Lost members may have had later terms.
   const term = m.type === 'preVoteRequest' || m.type === 'voteRequest' ? m.lastTerm : m.term;
-  if (s.term - term < RESTORE_TERM_GAP / 2 || !isRemoved(s, from)) return false;
-  s.send(from, { type: 'memberRemoved', term: s.term });
-  return true;
+  return s.term - term >= RESTORE_TERM_GAP / 2 && notifyIfRemoved(s, from, store);
 }
 
 /**
@@ -39,20 +68,32 @@ export function rejectIfRemovedByRecovery(s: ConsensusState, from: NodeId, m: Co
  * unprompted.
  */
 export function notifyRemovedPeers(s: ConsensusState, l: Leadership): void {
-  for (const peer of s.peerStores.keys()) if (!l.told.has(peer)) rejectIfRemoved(s, l, peer);
+  for (const [peer, store] of s.peerStores) if (!l.told.has(peer)) rejectIfRemoved(s, l, peer, store);
 }
 
 /** Stops this node once its removal is committed. A leader transfers leadership first. */
 export function stopIfRemoved(s: ConsensusState): void {
-  if (s.stopped || s.leadership !== undefined || !isRemoved(s, s.identity.node)) return;
-  onMemberRemoved(s);
+  if (s.stopped || s.leadership !== undefined) return;
+  const generation = removedGeneration(s, s.identity.node, s.identity.store);
+  if (generation !== undefined) onMemberRemoved(s, generation);
+}
+
+/**
+ * Whether a removal of this node's id means this store. A new store waits to be added, then replays the removal of its
+ * predecessor, and may be notified of it by a node that lags.
+ */
+function isOwnRemoval(s: ConsensusState, generation: number): boolean {
+  const { node, store } = s.identity;
+  const wasMember = ownSeat(s) !== 'none' || isRemovedStore(s, node, store) || isNumbered(node);
+  return wasMember && generation >= generationOf(s.configuration, node, store);
 }
 
 /**
  * Applies the committed entries before stopping, unless a snapshot is due to replace the app's state: they might then
  * never be applied.
  */
-export function onMemberRemoved(s: ConsensusState): void {
+export function onMemberRemoved(s: ConsensusState, generation: number): void {
+  if (!isOwnRemoval(s, generation)) return;
   const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
   s.stop(new RemovedError(s.identity.node), replacing ? s.appliedIndex : s.commitIndex);
 }

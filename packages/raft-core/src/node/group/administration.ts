@@ -2,13 +2,14 @@ import type { Consensus } from '../../consensus/consensus.js';
 import type { Effect, Input } from '../../consensus/effects.js';
 import { membersOf } from '../../model/configuration.js';
 import { TransferFailedError, type RaftError } from '../../model/errors.js';
-import type { NodeId } from '../../model/ids.js';
+import type { GroupId, NodeId } from '../../model/ids.js';
 import type { ConfigurationChange } from '../../model/membership.js';
 import { resolveMember } from '../../model/replica-ids.js';
 import { bounded, errorBeforeStart, type Settle } from '../calls/bounded-call.js';
 import { notApplied, unknownOutcome } from '../calls/call-errors.js';
 import type { CallerOptions } from '../calls/call-options.js';
 import type { HostServices } from '../host/host-services.js';
+import { checkLost } from './renewal.js';
 
 export interface ChangeOptions extends CallerOptions {
   /** Makes the change only if the configuration still has this index (see `NodeStatus.membership`). */
@@ -53,7 +54,8 @@ function addressesOf(changes: readonly ConfigurationChange[]): string[] {
 
 /** The dependencies that a group provides to `Administration`. */
 export interface AdministrationDeps {
-  readonly host: Pick<HostServices, 'clock' | 'checkAddress'>;
+  readonly id: GroupId;
+  readonly host: Pick<HostServices, 'clock' | 'checkAddress' | 'now' | 'requests' | 'events'>;
   readonly consensus: Consensus;
   step(input: Input): void;
 }
@@ -78,20 +80,35 @@ export class Administration {
     const ended = errorBeforeStart(caller);
     if (ended !== undefined) return Promise.reject(ended);
     return new Promise((resolve, reject) => {
-      // Check first: a member's id cannot be reused, even if the member was never reachable.
       for (const address of addressesOf(changes)) this.#deps.host.checkAddress(address);
       const id = ++this.#lastCallId;
       const { clock } = this.#deps.host;
-      // A change continues after its caller has left, but only until another one is requested.
-      const running = this.#deps.consensus.state.leadership?.change?.id;
-      const supersedes = running !== undefined && !this.#changes.has(running) ? running : undefined;
       const fail = (error: RaftError): void => {
         this.#changes.delete(id);
         reject(error);
       };
       this.#changes.set(id, bounded(clock, caller, 'unknown', { resolve, reject: fail }));
-      this.#deps.step({ type: 'changeMembership', now: clock.now(), id, changes, expected, force, supersedes });
+      const { state } = this.#deps.consensus;
+      const renewed = changes.filter((change) => change.type === 'renew');
+      if (renewed.length === 0 || state.leadership === undefined) {
+        this.#begin(id, changes, expected, force);
+        return;
+      }
+      // The result of the check holds only for the stores of this configuration.
+      const { index, configuration } = state.configurations.current;
+      Promise.all(renewed.map((each) => checkLost(this.#deps, resolveMember(membersOf(configuration), each.id)))).then(
+        () => this.#changes.has(id) && this.#begin(id, changes, expected ?? index, force),
+        (error: RaftError) => this.#changes.get(id)?.reject(error),
+      );
     });
+  }
+
+  #begin(id: number, changes: readonly ConfigurationChange[], expected: number | undefined, force: boolean): void {
+    const { consensus, host } = this.#deps;
+    // A change continues after its caller has left, but only until another one is requested.
+    const running = consensus.state.leadership?.change?.id;
+    const supersedes = running !== undefined && !this.#changes.has(running) ? running : undefined;
+    this.#deps.step({ type: 'changeMembership', now: host.clock.now(), id, changes, expected, force, supersedes });
   }
 
   /** Always has a timeout: the result is known only once there is a new leader, and there may never be one. */

@@ -32,6 +32,7 @@ import { offeredRealm } from '../../ports/snapshot-names.js';
 import type { PeerIdentity } from '../../ports/transport.js';
 import { SessionTable, type Applied } from '../../sessions/session-table.js';
 import { Administration } from './administration.js';
+import { confirmConnection, grantRenewal, RenewalRequests } from './renewal.js';
 import { Applier, type ApplierDeps } from './applier.js';
 import { Attachment, describeApp } from '../app/attachment.js';
 import { asRaftError, noSnapshots, notApplied } from '../calls/call-errors.js';
@@ -80,6 +81,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #writes: GroupWrites | undefined;
   #reads: GroupReads | undefined;
   #administration: Administration | undefined;
+  #renewal: RenewalRequests | undefined;
   #logReads: LogReads | undefined;
   #attachment: Attachment | undefined;
   #numbered: NumberedPeers | undefined;
@@ -343,10 +345,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   /** Undefined if there is no response to this request. */
-  respond({ topic, payload }: PeerRequest): MaybePromise<Uint8Array | undefined> {
+  respond({ topic, payload }: PeerRequest, from: NodeId): MaybePromise<Uint8Array | undefined> {
     // A deploy waits for a replica that has stopped, so that a rollback stays possible.
     if (topic === PeerTopic.Description) return this.comparison.refusal === undefined ? this.describe() : undefined;
     if (topic === PeerTopic.Digests) return this.comparison.vote(payload);
+    if (topic === PeerTopic.Renewal) return this.failure === undefined ? grantRenewal(this, from) : undefined;
+    if (topic === PeerTopic.IsConnected)
+      return this.failure === undefined ? confirmConnection(this.consensus, payload) : undefined;
     if (topic !== PeerTopic.StateCheck) return undefined;
     this.comparison.writer.isScanWanted = true;
     this.wake();
@@ -635,6 +640,10 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         case 'transferBegun':
         case 'transferFailed':
           this.#administration?.perform(effect);
+          break;
+        case 'renewalNeeded':
+          this.#renewal ??= new RenewalRequests(this);
+          this.#renewal.refused(effect.leader);
           break;
         case 'latecomer':
         case 'bootstrapBlocked':

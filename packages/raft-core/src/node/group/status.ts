@@ -50,12 +50,13 @@ function membershipOf({ configurations, commitIndex, leadership }: Readonly<Cons
     index,
     committed: index <= commitIndex,
     joint: isJoint(configuration),
-    members: membersOf(configuration).map(({ id, address, store, priority = 0 }) => ({
+    members: membersOf(configuration).map(({ id, address, store, priority = 0, promoting }) => ({
       id,
       address,
       role: roleOf(configuration, id),
       store,
       priority,
+      ...(promoting && { promoting }),
     })),
     catchingUp: [...(leadership?.change?.catchUps ?? [])]
       .filter(([, { ready }]) => !ready)

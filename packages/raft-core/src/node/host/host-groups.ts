@@ -38,6 +38,7 @@ import { recoverConsensus } from '../disk/recovery.js';
 import type { ReplicaStorage } from '../disk/replica-storage.js';
 import { divergedOwnerOf } from '../snapshots/diverged-state.js';
 import { partOwnerOf } from '../snapshots/parts/manifest.js';
+import { dateOf } from '../system-clock.js';
 
 /** A group that the storage of a host holds. */
 export interface HostedGroup {
@@ -100,7 +101,7 @@ function checksumOf(group: GroupId): number {
  *                  delete all its stored data except the name
  * ```
  *
- * A group name is never reused, like a node id. A removed replica has lost its votes and acknowledged entries. If the
+ * A group name is never reused on a store. A removed replica has lost its votes and acknowledged entries. If the
  * name came back, absent members, delayed messages and clients with old sessions would mistake the new group
  * for the former one (rule 19). So the same group returns only as a new member: a replica with a higher number.
  */
@@ -123,6 +124,7 @@ export class HostGroups {
   readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
+  readonly #date = (): number => dateOf(this.#deps.options.clock);
   #listenUntil = 0;
   #isClosed = false;
   #rejectClosed: (error: ClosedError) => void = () => undefined;
@@ -401,6 +403,8 @@ export class HostGroups {
         precedence: precedenceOf(id),
         initialMembers,
         commandAfterRestore,
+        date: this.#date,
+        autoRenew: this.#deps.options.autoRenew,
       },
       settings,
       this.#deps.services.limits.maxReadBytes,

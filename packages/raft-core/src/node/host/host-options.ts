@@ -51,7 +51,7 @@ export interface NewGroupOptions extends GroupOptions {
 }
 
 export interface HostOptions {
-  /** This node's id: 1 to 63 letters, digits, `-` or `_`; never reused for another node. */
+  /** This node's id: 1 to 63 letters, digits, `-` or `_`. */
   readonly id: string;
   readonly cluster: ClusterOption;
   /**
@@ -88,6 +88,11 @@ export interface HostOptions {
   readonly forward?: ForwardOptions;
   /** A list that is read at each status request. Everyone who may read the status sees their text. */
   readonly problems?: readonly ProblemCheck[] | undefined;
+  /**
+   * If true, and this node has lost its data directory, it asks the leader to renew it, and waits. If false, it also
+   * refuses such requests as a leader. Default: it grants them, but stops with `STORE_REFUSED` after its own loss.
+   */
+  readonly autoRenew?: boolean | undefined;
   readonly clock?: Clock;
   readonly consensus?: Partial<ConsensusOptions>;
   readonly limits?: Partial<HostLimits>;
@@ -107,6 +112,7 @@ export interface CheckedHostOptions {
   readonly snapshots: SnapshotStore | undefined;
   readonly forward: ForwardOptions | undefined;
   readonly problems: readonly ProblemCheck[];
+  readonly autoRenew: boolean | undefined;
   readonly clock: Clock;
   readonly consensus: ConsensusOptions;
   readonly limits: HostLimits;
@@ -136,6 +142,7 @@ const HOST_OPTIONS: OptionNames<HostOptions & { readonly services?: unknown }> =
   settings: true,
   forward: true,
   problems: true,
+  autoRenew: true,
   clock: true,
   consensus: true,
   limits: true,
@@ -209,6 +216,7 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
   for (const [name, group] of Object.entries(options.groups)) groups.set(groupId(name), checkGroup(name, group));
   checkCluster(options.cluster);
   refuseStoredName('node', options.id);
+  if (typeof (options.autoRenew ?? false) !== 'boolean') throw new InvalidArgumentError('autoRenew must be a boolean');
   const realm = options.snapshots?.realm;
   if (realm !== undefined && (realm.length === 0 || realm.length > MAX_REALM))
     throw new InvalidArgumentError(`the realm of the snapshot store must have 1 to ${MAX_REALM} characters`);
@@ -233,6 +241,7 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
     snapshots: options.snapshots,
     forward: options.forward,
     problems: checkedProblems(options.problems),
+    autoRenew: options.autoRenew,
     clock: options.clock ?? systemClock(),
     consensus: consensusOptions({
       ...options.consensus,

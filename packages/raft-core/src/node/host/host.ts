@@ -449,7 +449,7 @@ export class RaftHost {
           from.node,
           envelopeGroup(group, receiver, sender),
           message,
-          driver?.respond(message),
+          driver?.respond(message, replicaId(from.node, sender)),
         );
         return;
       case 'peerResponse':

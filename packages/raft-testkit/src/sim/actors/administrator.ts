@@ -23,6 +23,7 @@ export class Administrator {
     this.#settings = settings;
     this.#random = cluster.kernel.random.fork();
     this.#next();
+    if (settings.returns === true) this.#emptyRemovedDisks();
   }
 
   static of(cluster: SimCluster, { membership }: Scenario): Administrator | undefined {
@@ -38,6 +39,22 @@ export class Administrator {
       if (this.#stopped) return;
       this.#act();
       this.#next();
+    });
+  }
+
+  /** Continues after `stop`, because a node that was added again must be able to join. */
+  #emptyRemovedDisks(): void {
+    const { kernel, nodes, ledgers } = this.#cluster;
+    kernel.after(this.#random.between(0, 4 * this.#cluster.consensus.electionTimeoutMax), () => {
+      for (const node of nodes) {
+        const hasStopped = node.group(0)?.failure?.code === 'REMOVED';
+        if (!hasStopped && ledgers[0]?.membership.wasRemoved(node.id, node.disk.store) !== true) continue;
+        node.loseDisk();
+        node.lost = false;
+        node.begins = 'joins';
+        node.start();
+      }
+      this.#emptyRemovedDisks();
     });
   }
 
@@ -77,6 +94,7 @@ export class Administrator {
     // A node that is joining has no configuration yet.
     if (isBlank(configuration)) return [];
     const members = new Set<string>(membersOf(configuration).map((m) => m.id));
+    if (this.#settings.returns !== true) for (const id of configuration.removed ?? []) members.add(id);
     const outside = random.shuffled(this.#cluster.nodes.filter(({ id }) => !members.has(id)).map(({ id }) => id));
     if (random.chance(0.1)) {
       const pairs = configuration.voters.slice(0, outside.length);

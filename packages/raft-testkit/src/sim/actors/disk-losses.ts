@@ -85,7 +85,8 @@ export class DiskLosses {
     this.#later(this.#random.between(0, this.#settings.neglect), () => {
       const { ledgers } = this.#cluster;
       // A cluster that was bootstrapping may have accepted the new disk, and may depend on it by now.
-      if (!isOld && ledgers.every((_, index) => node.group(index)?.consensusState.seated === true)) {
+      const isAccepted = ledgers.every((_, index) => node.group(index)?.consensusState.seated === true);
+      if (!isOld && (isAccepted || node.autoRenew === true)) {
         this.#confirm(node);
         return;
       }

@@ -257,7 +257,9 @@ export class GroupChecker {
   checkRemoved(): void {
     if (this.#removalChecked || this.#group.failure?.code !== 'REMOVED') return;
     this.#removalChecked = true;
-    if (!this.#ledger.wasRemoved(this.#node.id)) this.#fail('configuration', 'stops as removed, but was not');
+    const { node, store } = this.#group.consensusState.identity;
+    if (!this.#ledger.wasRemoved(node) || this.#ledger.membership.binds(node, store))
+      this.#fail('configuration', 'stops as removed, but was not');
   }
 
   #isOnQuorum({ voters, outgoing }: Configuration, index: number, term: number): boolean {

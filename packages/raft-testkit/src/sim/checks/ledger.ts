@@ -35,7 +35,8 @@ export class Ledger {
   /** Checksum and previous term of every entry (index, term) that was ever seen in a log: log matching by induction. */
   readonly #entries = new Map<number, number>();
   readonly #configurations = new Map<number, Configuration>();
-  readonly #membership: MembershipLedger;
+  /** @internal */
+  readonly membership: MembershipLedger;
   /** The term of each committed entry. Index 0 is the bootstrap record. */
   readonly #committed: number[] = [0];
   /** The last index that was committed by the leader of each term that committed anything, in order. */
@@ -55,7 +56,7 @@ export class Ledger {
   constructor(group: string, kernel: Kernel) {
     this.group = group;
     this.#kernel = kernel;
-    this.#membership = new MembershipLedger((rule, what) => this.violate(rule, what));
+    this.membership = new MembershipLedger((rule, what) => this.violate(rule, what));
   }
 
   violate(rule: string, what: string): void {
@@ -117,7 +118,7 @@ export class Ledger {
 
   /** Whether a committed configuration lists this id as removed. */
   wasRemoved(id: string): boolean {
-    return this.#membership.wasRemoved(id);
+    return this.membership.wasRemoved(id);
   }
 
   get committed(): number {
@@ -133,7 +134,7 @@ export class Ledger {
   commits(term: number, leaderTerm: number): void {
     this.#committed.push(term);
     const configuration = this.#configurations.get(this.committed * TERM_SPACE + term);
-    if (configuration !== undefined) this.#membership.commits(this.committed, configuration);
+    if (configuration !== undefined) this.membership.commits(this.committed, configuration);
     const last = this.#commits[this.#commits.length - 1];
     if (last !== undefined && last.term >= leaderTerm) last.index = this.committed;
     else this.#commits.push({ term: leaderTerm, index: this.committed });

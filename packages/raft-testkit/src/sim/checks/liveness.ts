@@ -190,6 +190,7 @@ function hasConverged(cluster: SimCluster, group: number): boolean {
   }
   const leading = leader?.group(group)?.consensusState;
   if (leader === undefined || leading === undefined || isJoint(leading.configuration)) return false;
+  if (leading.configuration.learners.some(({ promoting }) => promoting)) return false;
   const last = leading.log.lastIndex;
   if (leading.appliedIndex !== last) return false;
   const digest = leader.app(group)?.digest;

@@ -1,29 +1,48 @@
-import { findMember, membersOf, type Configuration } from '@lolraft/raft-core';
+import { findMember, membersOf, type Configuration, type NodeId } from '@lolraft/raft-core';
 
 /** Tracks and checks the committed configurations of a group. */
 export class MembershipLedger {
+  /** The ids for which an administrator has requested an `add` or a `replace`. */
+  readonly requested = new Set<string>();
+  /** The stores that no renewal may displace, because they are not lost. */
+  readonly intact = new Set<string>();
   readonly #violate: (rule: string, what: string) => void;
   readonly #removed = new Set<string>();
+  /** Each entry has an id and a store. */
+  readonly #removedSeats = new Set<string>();
   #committed: Configuration | undefined;
 
   constructor(violate: (rule: string, what: string) => void) {
     this.#violate = violate;
   }
 
-  /** Checks the next committed configuration: removed ids are recorded and never return (rule 11). */
+  /** Checks the next committed configuration against rules 11 and 19. */
   commits(index: number, configuration: Configuration): void {
     const { removed = [] } = configuration;
-    for (const { id } of membersOf(configuration))
-      if (this.#removed.has(id)) this.#violate('removed for ever', `configuration ${index} has ${id} again`);
-    if (this.#committed !== undefined)
-      for (const { id } of membersOf(this.#committed))
-        if (findMember(configuration, id) === undefined && !removed.includes(id))
-          this.#violate('removed for ever', `configuration ${index} drops ${id} without recording its removal`);
+    const fail = (what: string): void => this.#violate('removed for ever', `configuration ${index} ${what}`);
+    for (const { id, store } of membersOf(configuration)) {
+      if (this.#removed.has(id) && !this.requested.has(id)) fail(`has ${id} again`);
+      if (this.wasRemoved(id, store ?? '')) fail(`binds ${id} to its removed store`);
+    }
+    for (const { id, store } of this.#committed === undefined ? [] : membersOf(this.#committed)) {
+      const member = findMember(configuration, id);
+      if (member === undefined) {
+        if (!removed.includes(id)) fail(`drops ${id} without recording its removal`);
+        if (store !== undefined) this.#removedSeats.add(`${id} ${store}`);
+      } else if (store !== undefined && member.store !== store && this.intact.has(store))
+        this.#violate('renewal', `configuration ${index} displaces the store of ${id}, which is not lost`);
+    }
     for (const id of removed) this.#removed.add(id);
     this.#committed = configuration;
   }
 
-  wasRemoved(id: string): boolean {
-    return this.#removed.has(id);
+  /** Whether the id was ever removed; with `store`, while it was bound to that one. */
+  wasRemoved(id: string, store?: string): boolean {
+    return store === undefined ? this.#removed.has(id) : this.#removedSeats.has(`${id} ${store}`);
+  }
+
+  /** Whether the last committed configuration binds the id to this store. */
+  binds(id: NodeId, store: string): boolean {
+    return this.#committed !== undefined && findMember(this.#committed, id)?.store === store;
   }
 }

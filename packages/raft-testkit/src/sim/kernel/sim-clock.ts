@@ -59,6 +59,11 @@ export class SimClock implements Clock {
     return this.#last;
   }
 
+  /** Every simulation begins in 1970. */
+  date(): number {
+    return this.#owner.trueTime();
+  }
+
   /** @internal The true time at which this clock reads `local`, unless it jumps or changes its rate. */
   trueTimeOf(local: number): number {
     return this.#since + (local - this.#base) / this.#rate;

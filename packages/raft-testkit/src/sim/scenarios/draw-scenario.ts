@@ -24,7 +24,17 @@ export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
     [10, quiescence],
   ]);
   const focused = focus(basic, random);
-  return withCommonOptions(fixedNodes === undefined || focused.nodes === fixedNodes ? focused : basic, random);
+  const scenario = fixedNodes === undefined || focused.nodes === fixedNodes ? focused : basic;
+  return withEmptyReturns(withCommonOptions(scenario, random), random);
+}
+
+/** A duplicate would rightly replace an original that is down, and an older build renews nobody. */
+function withEmptyReturns(scenario: Scenario, random: SimRandom): Scenario {
+  const { losses, membership, groups, nodes, duplicates, restless = 0, newGroups, growth } = scenario;
+  if (duplicates !== undefined || restless > 0 || nodes === 1 || !random.chance(0.5)) return scenario;
+  if (losses !== undefined) return { ...scenario, losses: { ...losses, autoRenew: true } };
+  if (membership === undefined || groups > 1 || (newGroups ?? growth) !== undefined) return scenario;
+  return { ...scenario, membership: { ...membership, returns: true } };
 }
 
 function withCommonOptions(scenario: Scenario, random: SimRandom): Scenario {

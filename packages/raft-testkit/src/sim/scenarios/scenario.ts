@@ -40,6 +40,8 @@ export interface FaultWeights {
 
 /** Random membership changes. */
 export interface MembershipSettings {
+  /** Whether removed nodes are added again, and get an empty disk before or after that. Only for one group. */
+  readonly returns?: boolean;
   /** Nodes that are not initial members, and wait to be added. */
   readonly spares: number;
   /** Mean milliseconds between two requests. */
@@ -76,6 +78,8 @@ export interface LossSettings {
   readonly failedStarts?: number;
   /** If true, disks are only put back from old copies, and never emptied. */
   readonly onlyOldCopies?: boolean;
+  /** Whether a node with an empty disk asks for its renewal itself, and no operator does. */
+  readonly autoRenew?: boolean;
 }
 
 /** Nodes that are added to every initial group as soon as it has a leader. */

@@ -43,7 +43,7 @@ function linkRefusal(state: State, type: 'cut' | 'heal', a: NodeName, b: NodeNam
 function nodeRefusal(state: State, type: NodeActionType, node: NodeState): string | undefined {
   const { id, status, membership } = node;
   const notRunning = unless(status === 'running', `${id} is ${status}.`);
-  const removed = unless(!node.wasRemoved, `${id} was removed, and its id cannot be used again.`);
+  const removed = unless(!node.wasRemoved, `${id} was removed, and its disk cannot be used again.`);
   const others = state.nodes.filter((other) => other !== node && other.status !== 'spare');
   switch (type) {
     case 'kill':

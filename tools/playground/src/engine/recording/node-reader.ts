@@ -85,7 +85,7 @@ export class NodeReader {
   }
 
   #note(disk: NodeState['disk'], wasRemoved: boolean): string | undefined {
-    if (wasRemoved) return 'It was removed, and its id cannot be used again.';
+    if (wasRemoved) return 'It was removed, and its disk cannot be used again.';
     if (disk === 'lost')
       return 'It has lost its log and its vote, so it takes no part until a majority accepts its new disk.';
     const failure = this.#node.group(this.#group)?.failure;
