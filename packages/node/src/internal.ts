@@ -10,3 +10,4 @@ export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';
 export { Monitoring } from './run/monitoring.js';
 export { runNode, type RunningNode, type RunOptions } from './run/run-node.js';
+export { checkTls, NodeSecurity } from './security/node-security.js';

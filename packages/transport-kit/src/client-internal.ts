@@ -2,4 +2,4 @@
 export { invalidAddress } from './address.js';
 export { FrameClientTransport } from './client/frame-client-transport.js';
 export { CloseCode } from './connection/close-codes.js';
-export { certificatesIn, securityOf } from './security/tls.js';
+export { securityOf } from './security/tls.js';

@@ -1,5 +1,12 @@
 import { openStorage } from '@lolraft/data-directory';
-import { type Composition as NodeComposition, Monitoring, runNode, type RunOptions } from '@lolraft/node/internal';
+import type { HttpTls } from '@lolraft/node';
+import {
+  type Composition as NodeComposition,
+  Monitoring,
+  type NodeSecurity,
+  runNode,
+  type RunOptions,
+} from '@lolraft/node/internal';
 import { MetricsPage } from '@lolraft/node/prometheus';
 import {
   type ClientTransport,
@@ -9,17 +16,17 @@ import {
   type SnapshotStore,
 } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { parseListen } from '@lolraft/transport-kit';
+import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
 import { ignoredRestore, restoreSource, verifiedSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
 import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-rule.js';
 import { checkNotRemoved } from '../cluster/removed-mark.js';
 import type { Settings } from '../settings/settings.js';
-import { attachApp, httpsOf } from './attach-app.js';
+import { attachApp } from './attach-app.js';
 import { connectionLimits } from './descriptors.js';
 import type { Composition, NodeApp } from './node-app.js';
-import { readSecrets, type Secrets } from './security.js';
+import { readSecrets } from './security.js';
 import { openSnapshots } from './snapshots.js';
 import { abortStartOn, openTransport, usesGrpc } from './transport.js';
 
@@ -43,14 +50,15 @@ export async function serve<Own extends object>(
   signal: AbortSignal,
 ): Promise<Server> {
   checkNotRemoved(initialSettings);
-  const secrets = readSecrets(initialSettings);
+  const security = readSecrets(initialSettings);
   // The search for a cluster may take long, so wrong addresses are refused first.
   usesGrpc(initialSettings);
   parseListen(initialSettings.listen);
   const { id, groups, restore: file, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
-  const clients = new AnyClientTransport(secrets.tls);
-  const opened = await openResources(initialSettings, secrets, log);
+  const clients = new AnyClientTransport(security.tls);
+  security.onTls((tls) => clients.reload(tls));
+  const opened = await openResources(initialSettings, security, log);
   let settings = initialSettings;
   const hasShards = app.directory?.(settings) !== undefined;
   let sentFile: string | undefined;
@@ -62,9 +70,10 @@ export async function serve<Own extends object>(
     autoRenew: settings.autoRenew,
     groups,
     ...opened,
+    security,
     clients,
     // The transport of the host gives the same warnings.
-    waitingTransport: () => openTransport(settings, secrets, (warning) => log.debug(warning)),
+    waitingTransport: () => openTransport(settings, security, (warning) => log.debug(warning)),
     backup: {
       file,
       dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,
@@ -83,11 +92,11 @@ export async function serve<Own extends object>(
       // An app that places its groups opens the backup itself.
       if (restore !== undefined) settings = { ...settings, restore: file ?? sentFile };
       const own = (parts = await app.compose(settings));
-      const transport = abortStartOn(signal, await openTransport(settings, secrets, warn, own.clientMemory));
+      const transport = abortStartOn(signal, await openTransport(settings, security, warn, own.clientMemory));
       return {
         app: own,
         host: { transport, ...hostOptions(settings, own, clients) },
-        attach: (started) => attachApp(own, started, { ...opened, settings, secrets, transport, clients, log }),
+        attach: (started) => attachApp(own, started, { ...opened, settings, security, log }),
       };
     },
     drainDelay,
@@ -104,10 +113,11 @@ export async function serve<Own extends object>(
 /** The HTTP server comes first, so that `/livez` responds while a large storage opens. */
 async function openResources(
   settings: Settings,
-  { tls, access }: Secrets,
+  security: NodeSecurity,
   log: Logger,
 ): Promise<Pick<RunOptions, 'monitoring' | 'storage' | 'snapshots'>> {
   const { id, statusPage, httpListen: listen, storage: name } = settings;
+  const { tls, access } = security;
   const isRestricted = access !== undefined || tls?.require === 'everybody';
   const metricsPage = listen === undefined ? undefined : new MetricsPage();
   const monitoring = new Monitoring({ id, statusPage, isRestricted, metricsPage });
@@ -116,6 +126,7 @@ async function openResources(
   try {
     if (listen !== undefined)
       await monitoring.listen({ listen, maxConnections: connectionLimits().http, ...https }, log);
+    if (https) security.onTls((renewed) => monitoring.http?.renewTls(httpsOf(renewed, settings)));
     snapshots = await openSnapshots(settings);
     const storage = name === 'memory' ? new MemoryStorage() : await openStorage(settings.dataDir, { storage: name });
     return { monitoring, storage, snapshots };
@@ -123,6 +134,10 @@ async function openResources(
     await Promise.all([monitoring.close(), snapshots?.close()]);
     throw error;
   }
+}
+
+function httpsOf({ cert, key, ca }: TlsOptions, { httpTls }: Settings): HttpTls {
+  return { cert, key, requireCertificate: httpTls === 'mutual', ca };
 }
 
 function hostOptions(

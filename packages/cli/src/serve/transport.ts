@@ -1,10 +1,10 @@
 import { isGrpcAddress } from '../client/client-transport.js';
+import type { NodeSecurity } from '@lolraft/node/internal';
 import { AbortedError, InvalidArgumentError, type Transport } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { connectionLimits } from './descriptors.js';
-import type { ReloadableTransport, Secrets } from './security.js';
 import type { Settings } from '../settings/settings.js';
 
 /** @throws {InvalidArgumentError} if the addresses mix WebSockets and gRPC. */
@@ -23,15 +23,16 @@ export function usesGrpc({ advertise, members, join = [] }: Settings): boolean {
 /** Creates the WebSocket or gRPC transport, according to the addresses in the settings. */
 export async function openTransport(
   settings: Settings,
-  { tls, access }: Secrets,
+  security: NodeSecurity,
   onWarning: (warning: string) => void,
   clientMemory?: ClientMemory,
-): Promise<ReloadableTransport> {
+): Promise<Transport> {
+  const { tls, access } = security;
   const { listen, advertise } = settings;
   const options = { listen, advertise, tls, access, clientMemory, onWarning, limits: connectionLimits().transport };
-  if (!usesGrpc(settings)) return new WsTransport(options);
+  if (!usesGrpc(settings)) return security.keepCurrent(new WsTransport(options));
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
-  return new GrpcTransport(options);
+  return security.keepCurrent(new GrpcTransport(options));
 }
 
 /** Lets `signal` abort the transport's start, which may wait long for DNS. The start then throws `AbortedError`. */

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { NodeSecurity } from '@lolraft/node/internal';
 import {
   InvalidArgumentError,
   nodeId,
@@ -20,11 +21,14 @@ export interface Network {
   /** Creates a separate transport for waiting for `raftctl init`, because a transport can start only once. */
   readonly newTransport: () => Transport;
   readonly clientTransport: ClientTransport;
+  readonly security: NodeSecurity;
 }
 
 /** @throws {InvalidArgumentError} on an id or address that can never work. */
 export function networkOf(options: NodeOptions): Network {
-  const { tls, access, transport: own } = options;
+  const { transport: own } = options;
+  const security = new NodeSecurity({ ...options, handlesSignals: options.endOnSignals });
+  const { tls, access } = security;
   const id = idOf(options.id);
   const members = Object.entries(options.members).map(([name, address]) => ({ id: idOf(name), address }));
   const address = options.address ?? members.find((member) => member.id === id)?.address;
@@ -32,13 +36,14 @@ export function networkOf(options: NodeOptions): Network {
     throw new InvalidArgumentError(`members has no ${options.id}: add it, or for a node that joins, give its address`);
   const peers = members.filter((member) => member.id !== id).map((member) => member.address);
   const clientTransport = options.clientTransport ?? new WsClientTransport(tls === undefined ? {} : { tls });
+  if (options.tlsCert !== undefined) security.onTls((renewed) => reloadable(clientTransport).reload(renewed));
   for (const each of [address, ...members.map((member) => member.address)]) clientTransport.checkAddress?.(each);
   const unreachable = peers.length === 0 ? undefined : [address, ...peers].find(hasPortZero);
   if (unreachable !== undefined)
     throw new InvalidArgumentError(`no other node can reach ${unreachable}: port 0 is only for a cluster of one node`);
   if (options.bootstrap === 'manual' && hasPortZero(address))
     throw new InvalidArgumentError(`"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`);
-  const newTransport = (): Transport =>
+  const create = (): Transport =>
     (typeof own === 'function' ? own() : own) ??
     new WsTransport({
       listen: options.listen ?? listenOf(address),
@@ -46,16 +51,27 @@ export function networkOf(options: NodeOptions): Network {
       tls,
       access,
     });
-  return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport };
+  const hasFiles = (options.tlsCert ?? options.accessFile) !== undefined;
+  const newTransport = (): Transport => (hasFiles ? security.keepCurrent(reloadable(create())) : create());
+  return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport, security };
+}
+
+/** @throws {InvalidArgumentError} */
+function reloadable<T extends object>(transport: T): T & { reload(options: object): void } {
+  if ('reload' in transport) return transport as T & { reload(options: object): void };
+  throw new InvalidArgumentError('tlsCert and accessFile need transports that have the method reload');
 }
 
 /**
  * The transport of the node's own client, which reaches this node without a socket. A user's `clientTransport` gets all
  * calls. So does TLS if the rights depend on the node's certificate, which only a handshake verifies.
  */
-export function ownClientTransport({ transport, clientTransport }: Network, options: NodeOptions): ClientTransport {
+export function ownClientTransport(
+  { transport, clientTransport, security }: Network,
+  options: NodeOptions,
+): ClientTransport {
   const needsCertificate =
-    options.tls !== undefined && options.access !== undefined && options.credential === undefined;
+    security.tls !== undefined && security.access !== undefined && options.credential === undefined;
   if (options.clientTransport !== undefined || needsCertificate || !(transport instanceof WsTransport))
     return clientTransport;
   return {

@@ -90,9 +90,21 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly clusterId?: string;
   /** Certificates, for `wss:` addresses. */
   readonly tls?: TlsOptions;
+  /**
+   * Instead of `tls`: the paths of the node's certificate, its key, and the authorities, as PEM. The node reads them
+   * again within seconds of a change, and its connections follow.
+   */
+  readonly tlsCert?: string | undefined;
+  readonly tlsKey?: string | undefined;
+  readonly tlsCa?: string | undefined;
+  /** With `tlsCert`: as `require` and `nodeName` of `tls`. */
+  readonly tlsRequire?: TlsOptions['require'];
+  readonly tlsNodeName?: string | undefined;
+  /** Instead of `access`: the path of an access file. The node reads it again within seconds of a change. */
+  readonly accessFile?: string | undefined;
   /** Who may call the node. Default: everyone who can reach it. */
   readonly access?: AccessPolicy;
-  /** Token that this node sends with its own calls, if there is an access policy. */
+  /** Token for this node's own calls. With an access policy, `node.commands` need one of the role `write`. */
   readonly credential?: string;
   /**
    * Whether SIGINT and SIGTERM stop the node cleanly and then end the process. Default: true. If the program has its
@@ -119,6 +131,12 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?
   listen: true,
   join: true,
   tls: true,
+  tlsCert: true,
+  tlsKey: true,
+  tlsCa: true,
+  tlsRequire: true,
+  tlsNodeName: true,
+  accessFile: true,
   access: true,
   credential: true,
   endOnSignals: true,
@@ -176,6 +194,22 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
   const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
   if (transport !== undefined && ignored !== undefined)
     throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);
+  checkFileOptions(options);
+}
+
+function checkFileOptions(options: NodeOptions): void {
+  const { tls, tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName, access, accessFile } = options;
+  // A key that is passed by mistake must not appear in an error, as the name of a missing file.
+  for (const [name, value] of Object.entries({ tlsCert, tlsKey, tlsCa, accessFile }))
+    if (value !== undefined && (typeof value !== 'string' || value === '' || value.includes('-----BEGIN')))
+      throw new InvalidArgumentError(`${name} must be the path of a file`);
+  const usesFiles = (tlsCert ?? tlsKey ?? tlsCa ?? tlsRequire ?? tlsNodeName) !== undefined;
+  if (usesFiles && (tls !== undefined || tlsCert === undefined || tlsKey === undefined))
+    throw new InvalidArgumentError('give either tls alone, or both tlsCert and tlsKey');
+  if (![undefined, 'peers', 'everybody', 'nobody'].includes(tlsRequire))
+    throw new InvalidArgumentError("tlsRequire must be 'peers', 'everybody' or 'nobody'");
+  if (access !== undefined && accessFile !== undefined)
+    throw new InvalidArgumentError('give either access or accessFile');
 }
 
 function isAddressMap(members: unknown): boolean {

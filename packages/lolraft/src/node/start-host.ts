@@ -88,12 +88,12 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     kind.group === DIRECTORY ? undefined : kind.group,
   );
   const network = networkOf(options);
-  const { id, transport, clientTransport: clients } = network;
+  const { id, transport, clientTransport: clients, security } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);
   const { storage, snapshots } = stores;
   const identity = new ClusterIdentity(options, network, stores, kind.group);
   // A user's transport may have restrictions of its own.
-  const isRestricted = (options.access ?? options.transport) !== undefined || options.tls?.require === 'everybody';
+  const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
   let isNew = false;
   const run = async (signal: AbortSignal): Promise<RunningNode> => {
@@ -107,6 +107,7 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
       storage,
       snapshots,
       monitoring,
+      security,
       clients,
       credential,
       waitingTransport: network.newTransport,

@@ -1,6 +1,6 @@
 import type { AppStatus, Background } from '@lolraft/app';
 import { refuseLead } from '@lolraft/app/internal';
-import { type Membership, openBackup } from '@lolraft/node/internal';
+import { type Membership, NodeSecurity, openBackup } from '@lolraft/node/internal';
 import {
   type ClientTransport,
   InvalidArgumentError,
@@ -113,7 +113,9 @@ export async function startShardedApp({
   }
 }
 
-function checkForShards({ members, sqlite, access, credential }: NodeOptions): void {
+function checkForShards(options: NodeOptions): void {
+  const { members, sqlite, credential } = options;
+  const { access } = new NodeSecurity(options);
   if (sqlite !== undefined) throw noSqlite();
   if (Object.values(members).some(hasPortZero))
     throw new InvalidArgumentError('the map of shards records the addresses of members, so they need a fixed port');
@@ -126,7 +128,7 @@ function checkForShards({ members, sqlite, access, credential }: NodeOptions): v
 }
 
 function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
-  const { credential, tls } = options;
+  const { credential } = options;
   /** As it was saved: the runtime converts it itself. */
   let saved: RestoreSource | undefined;
   return {
@@ -143,7 +145,7 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
         );
       return converted;
     },
-    compose(membership, converted, { clientTransport: clients }) {
+    compose(membership, converted, { clientTransport: clients, security: { tls } }) {
       // A backup that was opened may have been refused.
       const restore = converted && saved;
       const common = parts.compose({ ...membership, restore, clients, credential, usesTls: tls !== undefined });

@@ -20,6 +20,8 @@ import { identityService } from '@lolraft/raft-client/client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
+import { expiryReport } from '../security/expiry-report.js';
+import type { NodeSecurity } from '../security/node-security.js';
 import type { AppParts, Composition } from './composition.js';
 import { drainHost } from './drain.js';
 import type { Monitoring } from './monitoring.js';
@@ -36,6 +38,8 @@ export interface RunOptions {
   readonly storage: RaftStorage & { readonly tornEnd?: object | undefined };
   readonly snapshots: SnapshotStore | undefined;
   readonly monitoring: Monitoring;
+  /** The node watches its files, also while it waits for a cluster. */
+  readonly security: NodeSecurity;
   /** How this node calls the others. */
   readonly clients: ClientTransport;
   readonly credential?: string | undefined;
@@ -66,11 +70,14 @@ export interface RunningNode {
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
 export async function runNode(options: RunOptions): Promise<RunningNode> {
-  const { id, cluster, storage, snapshots, monitoring, clients, credential, backup, log, signal } = options;
+  const { id, cluster, storage, snapshots, monitoring, security, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
   let host: RaftHost | undefined;
   let spool: BackupSpool | undefined;
   try {
+    security.watch(log);
+    const expiry = expiryReport(id, security);
+    monitoring.notes.push({ name: 'files', problem: () => security.problem }, ...expiry.notes);
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
@@ -113,7 +120,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         monitoring.notes.push(...(app.notes ?? []));
         return [
           ...(app.services?.(starting) ?? []),
-          monitoring.countMetrics(starting, app.metrics?.() ?? []),
+          monitoring.countMetrics(starting, [...expiry.metrics, ...(app.metrics?.() ?? [])]),
           ...(placed ? [identityService(starting)] : []),
         ];
       },
@@ -124,7 +131,9 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     logWaiting(host, membership, cluster, autoRenew === true, log);
     return running(host, group, detach, options);
   } catch (error) {
-    await Promise.all([monitoring.close(), ...(host ? [host] : [storage, snapshots]).map((each) => each?.close())]);
+    await Promise.all(
+      [monitoring, security, ...(host ? [host] : [storage, snapshots])].map(async (each) => each?.close()),
+    );
     await spool?.clear();
     throw error;
   }
@@ -180,7 +189,7 @@ function running(host: RaftHost, group: string, detach: () => MaybePromise<void>
       await detach();
     } finally {
       // Unlike `close`, this stores a state that only this node has.
-      await host.shutdown().finally(() => monitoring.close());
+      await host.shutdown().finally(() => Promise.all([monitoring.close(), options.security.close()]));
     }
   };
   let closing: Promise<void> | undefined;

@@ -133,7 +133,9 @@ export class ConnectionGuard {
     const needed = needs === undefined ? roleOf(request, services) : needs(request);
     if (caller.type === 'node') {
       if (grants('read', needed)) return;
-      throw new PermissionDeniedError(`${caller.name} may only read, and forward client requests`);
+      throw new PermissionDeniedError(
+        `${caller.name} may only read, and forward client requests: give it a token as its credential`,
+      );
     }
     if (grants(caller.role, needed)) return;
     throw new PermissionDeniedError(`${request.type} needs the role ${needed}, and ${caller.name} has ${caller.role}`);

@@ -68,11 +68,17 @@ const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value 
 const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined =>
   ca === undefined ? undefined : (Array.isArray(ca) ? (ca as readonly Pem[]) : [ca as Pem]).map(pem);
 
-/** Every certificate in PEM texts. @throws {Error} if one is malformed. */
+/** The certificates in PEM texts. Skips a malformed one: TLS accepts a file with such a later entry. */
 export function certificatesIn(texts: Pem | readonly Pem[] = []): X509Certificate[] {
   const text = [texts].flat().map(pem).join('\n');
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
-  return blocks.map((block) => new X509Certificate(block));
+  return blocks.flatMap((block) => {
+    try {
+      return new X509Certificate(block);
+    } catch {
+      return [];
+    }
+  });
 }
 
 function credentials(

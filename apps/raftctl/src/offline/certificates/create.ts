@@ -1,11 +1,11 @@
-import { createPrivateKey, randomBytes, type X509Certificate } from 'node:crypto';
+import { createPrivateKey, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import path from 'node:path';
 import { EXIT, LocalFileError, readPemFile } from '@lolraft/cli';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { certificatesIn } from '@lolraft/transport-kit/client/internal';
+import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { type Issuer, sign, type Subject } from './sign.js';
 
@@ -68,7 +68,7 @@ function validity({ options }: CertCall, backdate: number): Pick<Subject, 'notBe
 /** The certificate that is being renewed. @throws {InvalidArgumentError} if the file is of another kind. */
 function previousOf(call: CertCall, name: string, kind: 'node' | 'client'): X509Certificate | undefined {
   const file = filesOf(call, name).cert;
-  const [previous] = existsSync(file) ? parse(file, certificatesIn) : [];
+  const [previous] = existsSync(file) ? certificatesIn(readPemFile(file)) : [];
   if (previous === undefined) return undefined;
   const isNode = previous.subjectAltName?.includes('URI:lol://') === true;
   if (name.toLowerCase() === 'ca' || isNode !== (kind === 'node') || (previous.ca && !isNode))
@@ -82,9 +82,9 @@ function issuerOf(call: CertCall, { notAfter }: Subject): Issuer {
     throw new InvalidArgumentError(
       `there is no ${files.key}: give its folder as --dir, or run "raftctl cert create-ca"`,
     );
-  const key = parse(files.key, createPrivateKey);
+  const key = readKey(files.key);
   // The file has two authorities while a cluster changes from one to the other.
-  const cert = parse(files.cert, certificatesIn).find((each) => each.ca && each.checkPrivateKey(key));
+  const cert = certificatesIn(readPemFile(files.cert)).find((each) => each.ca && each.checkPrivateKey(key));
   if (cert === undefined) throw new InvalidArgumentError(`${files.cert} has no authority with the key ${files.key}`);
   const end = new Date(cert.validTo);
   const advice = `the authority is valid only until ${end.toISOString()}: change it as docs/security.md says`;
@@ -93,11 +93,11 @@ function issuerOf(call: CertCall, { notAfter }: Subject): Issuer {
   return { cert: cert.toString(), key };
 }
 
-function parse<T>(file: string, parser: (pem: string) => T): T {
+function readKey(file: string): KeyObject {
   const pem = readPemFile(file);
   if (pem.includes('ENCRYPTED')) throw new InvalidArgumentError(`${file} cannot be used: it has a passphrase`);
   try {
-    return parser(pem);
+    return createPrivateKey(pem);
   } catch (error) {
     throw new InvalidArgumentError(`${file} cannot be used: ${errorMessage(error)}`);
   }

@@ -1,0 +1,155 @@
+import { existsSync } from 'node:fs';
+import process from 'node:process';
+import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import {
+  type AccessPolicy,
+  type ClientTlsOptions,
+  dialTls,
+  narrowPolicy,
+  parseAccessFile,
+  type ReloadOptions,
+  type TlsOptions,
+  WatchedFiles,
+} from '@lolraft/transport-kit';
+import { fileNamed, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
+import type { Log } from '../log/log.js';
+
+/** Fixed values, or the files that have them. */
+interface SecurityOptions extends ReloadOptions {
+  readonly tlsCert?: string | undefined;
+  readonly tlsKey?: string | undefined;
+  readonly tlsCa?: string | undefined;
+  readonly tlsRequire?: TlsOptions['require'];
+  readonly tlsNodeName?: string | undefined;
+  readonly accessFile?: string | undefined;
+  /** Whether SIGHUP reloads the files. Default: true. */
+  readonly handlesSignals?: boolean | undefined;
+}
+
+/** The current certificates and access policy of a node. Never logged. */
+export class NodeSecurity {
+  tls: TlsOptions | undefined;
+  access: AccessPolicy | undefined;
+  /** Why the last reload has failed. */
+  problem: string | undefined;
+  readonly #options: SecurityOptions;
+  readonly #files: string[] = [];
+  readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
+  readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
+  #watched: WatchedFiles | undefined;
+  readonly #onHangUp = (): void => void this.#watched?.reload();
+
+  /**
+   * @throws {InvalidArgumentError} that names the option whose file cannot be used.
+   * @throws {UnavailableError} if the file is not there.
+   */
+  constructor(options: SecurityOptions) {
+    const { tlsCert, tlsKey, tlsCa, accessFile } = options;
+    for (const [name, file] of Object.entries({ tlsCert, tlsKey, tlsCa, accessFile })) {
+      if (file === undefined) continue;
+      // Retryable: the file, or its volume, may appear a moment later.
+      if (!existsSync(fileNamed(file)))
+        throw new UnavailableError(`${name} cannot be read: there is no ${file}`, 'not_applied');
+      this.#files.push(fileNamed(file));
+    }
+    this.#options = options;
+    this.tls = options.tls;
+    this.access = options.access;
+    this.#readTls();
+    this.#readAccess();
+  }
+
+  /** Also calls the listener at once, so that it cannot miss a reload. */
+  onTls(listener: (tls: TlsOptions) => void): void {
+    this.#tlsListeners.push(listener);
+    if (this.tls !== undefined) listener(this.tls);
+  }
+
+  /** Like `onTls`. */
+  onAccess(listener: (policy: AccessPolicy) => void): void {
+    this.#accessListeners.push(listener);
+    if (this.access !== undefined) listener(this.access);
+  }
+
+  /** Passes each reload to a transport, and returns it. */
+  keepCurrent<T extends { reload(options: ReloadOptions): void }>(transport: T): T {
+    this.onTls((tls) => transport.reload({ tls }));
+    this.onAccess((access) => transport.reload({ access }));
+    return transport;
+  }
+
+  /**
+   * Reloads the files when one changes, and on SIGHUP. Invalid certificates are logged, and the previous ones stay in
+   * use. If the access file is invalid, only those previous grants remain that it still lists.
+   */
+  watch(log: Log): void {
+    const files = this.#files;
+    if (files.length === 0) return;
+    const reload = async (): Promise<void> => {
+      // Reload independently, so that an invalid certificate cannot keep a revoked token valid.
+      const problems = [() => this.#readAccess(), () => this.#readTls()].flatMap(problemsOf);
+      this.problem = problems.length === 0 ? undefined : problems.join('; ');
+      if (this.problem !== undefined) throw new InvalidArgumentError(this.problem);
+      log.info({ files }, 'certificates and access file read anew');
+    };
+    this.#watched = new WatchedFiles(files, reload, (error) => {
+      const why = errorMessage(error);
+      log.error({ files, why }, 'certificates and access file cannot be used: the node keeps the previous ones');
+    });
+    if (this.#options.handlesSignals !== false) process.on('SIGHUP', this.#onHangUp);
+  }
+
+  async close(): Promise<void> {
+    process.off('SIGHUP', this.#onHangUp);
+    await this.#watched?.close();
+  }
+
+  #readTls(): void {
+    const { tlsCert, tlsKey, tlsCa, tlsNodeName, tlsRequire = 'peers' } = this.#options;
+    if (tlsCert === undefined || tlsKey === undefined) return;
+    const own = { cert: readPemFile(tlsCert, 'tlsCert'), key: readPemFile(tlsKey, 'tlsKey') };
+    checkTls('tlsCert with tlsKey', own);
+    const trusted = tlsCa === undefined ? undefined : { ca: readPemFile(tlsCa, 'tlsCa') };
+    checkTls('tlsCa', trusted);
+    const tls = { ...own, ...trusted, require: tlsRequire, nodeName: tlsNodeName };
+    for (const listener of this.#tlsListeners) listener(tls);
+    this.tls = tls;
+  }
+
+  #readAccess(): void {
+    const { accessFile } = this.#options;
+    if (accessFile === undefined) return;
+    const text = readTextFile(accessFile, 'accessFile');
+    try {
+      this.#setAccess(parseAccessFile(text));
+    } catch (error) {
+      if (this.access !== undefined) this.#setAccess(narrowPolicy(this.access, text));
+      throw error;
+    }
+  }
+
+  #setAccess(policy: AccessPolicy): void {
+    this.access = policy;
+    for (const listener of this.#accessListeners) listener(policy);
+  }
+}
+
+/** @throws {InvalidArgumentError} that has the name. */
+export function checkTls(name: string, tls: ClientTlsOptions | undefined): void {
+  try {
+    dialTls(tls);
+  } catch (error) {
+    if (!(error instanceof InvalidArgumentError)) throw error;
+    throw new InvalidArgumentError(`${name} cannot be used: ${error.message}`);
+  }
+}
+
+function problemsOf(reload: () => void): string[] {
+  try {
+    reload();
+    return [];
+  } catch (error) {
+    return [errorMessage(error)];
+  }
+}

@@ -1,0 +1,4 @@
+// Only for other packages of lol, and not stable.
+export { certificateEnd, expiryWarning } from './security/expiry.js';
+export { appendLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
+export { certificatesIn } from './security/tls.js';
