@@ -1,0 +1,44 @@
+{{/* The variables of kvs and lock, without their prefix. */}}
+{{- define "lol.serveSettings" -}}
+ID: $(POD)
+MEMBERS: $(MEMBERS)
+BOOTSTRAP: manual
+DATA_DIR: /data
+LISTEN: "{{ .Values.listenHost }}:7001"
+HTTP_LISTEN: "{{ .Values.listenHost }}:9464"
+HTTP_TLS: server
+TLS_CA: /etc/lol/ca.pem
+TLS_CERT: /run/lol/node.pem
+TLS_KEY: /run/lol/node.key
+TLS_NODE_NAME: DNS:{node}.{{ include "lol.domain" . }}
+ACCESS_FILE: /etc/lol/access
+DRAIN_DELAY: "3000"
+SHUTDOWN_TIMEOUT: "30000"
+{{- if .Values.shards }}
+SHARDS: {{ quote .Values.shards }}
+SHARD_TOKEN_FILE: /run/lol/node.token
+ZONE: $(ZONE)
+{{- else }}
+# All possible pods, because a later one may become the leader.
+HTTP_MEMBERS: {{ include "lol.podList" (list . 9 "%s=https://%[1]s.%s:9464") }}
+{{- end }}
+{{- end }}
+
+{{/* The options of `start`. */}}
+{{- define "lol.startOptions" -}}
+{
+  "id": "$(POD)",
+  "members": { $(MEMBERS) },
+  "bootstrap": "manual",
+  "folder": "/data",
+  "listen": "{{ .Values.listenHost }}:7001",
+  "http": "{{ .Values.listenHost }}:9464",
+  "tls": {
+    "caFile": "/etc/lol/ca.pem",
+    "certFile": "/run/lol/node.pem",
+    "keyFile": "/run/lol/node.key",
+    "nodeName": "DNS:{node}.{{ include "lol.domain" . }}"
+  },
+  "accessFile": "/etc/lol/access"
+}
+{{- end }}

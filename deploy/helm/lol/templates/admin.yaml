@@ -1,0 +1,23 @@
+{{- $labels := include "lol.labels" (list . "admin") }}
+# An idle pod for `kubectl exec`. A node must not hold its token, which would outlast the node's removal.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ .Release.Name }}-admin
+spec:
+  selector:
+    matchLabels: {{ $labels }}
+  template:
+    metadata:
+      labels: {{ $labels }}
+    spec:
+      automountServiceAccountToken: false
+      # As process 1, sleep ignores SIGTERM.
+      terminationGracePeriodSeconds: 1
+      {{- include "lol.adminPod" . | nindent 6 }}
+            {{- if ne .Values.kind "app" }}
+            {{- range list "ENDPOINTS" "TLS_CA" "TOKEN_FILE" }}
+            - { name: {{ upper $.Values.kind }}_{{ . }}, value: $(RAFTCTL_{{ . }}) }
+            {{- end }}
+            {{- end }}
+          command: [sleep, infinity]
