@@ -240,6 +240,15 @@ function steps(scale) {
       resultLines: /skipped|\d+ of \d+ passed|passed,|FAILED/,
     },
     {
+      name: 'helm',
+      what:
+        'the Helm chart under a real control plane, with its pods as processes (needs Linux, helm, kubectl, etcd, ' +
+        'kube-apiserver, kube-controller-manager and kube-scheduler)',
+      command: npm('tools/integration/test/helm/chart.release.ts', '--timeout', '3600000'),
+      env: { LOL_HELM: '1' },
+      resultLines: /not on the PATH|\d+ writes|passed,|FAILED/,
+    },
+    {
       name: 'locks',
       what: '10,000 sessions with 50,000 waiters, and many seeds of the lock service in the simulator',
       command: npm('apps/lock', '--grep', 'cost of the lock service|service in the simulator', '--timeout', '3600000'),

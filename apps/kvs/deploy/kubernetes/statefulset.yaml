@@ -30,8 +30,8 @@ spec:
       # A volume that RocksDB keeps needs x64: then add a nodeSelector for kubernetes.io/arch.
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # KVS_DRAIN_DELAY, the handing over, and what is left of KVS_SHUTDOWN_TIMEOUT.
-      terminationGracePeriodSeconds: 40
+      # The preStop hook, KVS_DRAIN_DELAY, the handing over, and what is left of KVS_SHUTDOWN_TIMEOUT.
+      terminationGracePeriodSeconds: 100
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -40,6 +40,16 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      # Only preferences, so that one machine is enough for a trial. The Helm chart requires both.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: kvs
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -75,6 +85,11 @@ spec:
               containerPort: 7001
             - name: http
               containerPort: 9464
+          # Waits until the cluster can do without this pod. The timeout ends the wait if all pods stop.
+          lifecycle:
+            preStop:
+              exec:
+                command: ["sh", "-c", "raftctl can-stop $KVS_ID --wait --timeout 60s"]
           # The start reads the log from the disk, however long it is.
           startupProbe:
             httpGet:

@@ -9,6 +9,8 @@ import { sqliteTally } from './sqlite-app.js';
 export interface Connection {
   readonly transport: ClientTransport;
   readonly endpoints: readonly string[];
+  readonly credential?: string;
+  readonly timeout?: number;
 }
 
 /** A client that makes numbered writes, and looks for them. */
@@ -98,19 +100,19 @@ export const KINDS = {
   app: {
     hasShards: false,
     translate: forApp,
-    open: ({ transport, endpoints }) => tallyStore(connect(tally, endpoints, { transport })),
+    open: ({ endpoints, ...options }) => tallyStore(connect(tally, endpoints, options)),
   },
   'app with shards': {
     hasShards: true,
     translate: forApp,
-    open: ({ transport, endpoints }) => tallyStore(connect(shardedTally, endpoints, { transport })),
+    open: ({ endpoints, ...options }) => tallyStore(connect(shardedTally, endpoints, options)),
   },
   'app in SQLite': {
     hasShards: false,
     prepare: prepareSqlite,
     env: { APP_SQLITE: SQLITE_BINDING },
     translate: forApp,
-    open: ({ transport, endpoints }) => tallyStore(connect(sqliteTally, endpoints, { transport })),
+    open: ({ endpoints, ...options }) => tallyStore(connect(sqliteTally, endpoints, options)),
   },
 } as const satisfies Record<string, Kind>;
 

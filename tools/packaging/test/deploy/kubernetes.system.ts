@@ -10,6 +10,7 @@ interface Container {
   readonly env: readonly { readonly name: string; readonly value?: string }[];
   readonly ports: readonly { readonly name: string; readonly containerPort: number }[];
   readonly resources: Readonly<Record<'requests' | 'limits', { readonly memory: string }>>;
+  readonly lifecycle: { readonly preStop: { readonly exec: { readonly command: readonly string[] } } };
   readonly startupProbe: Probe;
   readonly livenessProbe: Probe;
   readonly readinessProbe: Probe;
@@ -90,6 +91,8 @@ for (const app of APPS)
         value === undefined ? [] : [[name, value.replaceAll('$(NAMESPACE)', 'prod')]],
       );
       const pods = Array.from({ length: spec.replicas }, (_, i) => `${ours}-${i}`);
+      const hook = `raftctl can-stop $${app.variable('ID')} --wait --timeout 60s`;
+      expect(container.lifecycle.preStop.exec.command).to.deep.equal(['sh', '-c', hook]);
       for (const pod of pods) {
         const { bootstrap, members, drainDelay, shutdownTimeout, advertise, httpMembers } = app.settings({
           ...data,
@@ -107,7 +110,7 @@ for (const app of APPS)
         for (const [id, url] of httpMembers ?? [])
           expect(url).to.equal(`http://${id}.${spec.serviceName}.prod.svc:9464`);
         if (ours === 'lock') expect(httpMembers).to.have.all.keys(...pods);
-        expect(spec.template.spec.terminationGracePeriodSeconds * 1000).to.be.above(shutdownTimeout);
+        expect(spec.template.spec.terminationGracePeriodSeconds * 1000).to.be.above(60_000 + shutdownTimeout);
         expect(shutdownTimeout).to.be.above(drainDelay);
       }
     });
