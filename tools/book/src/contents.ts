@@ -47,6 +47,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
   Operations: {
     'docs/first-cluster.md': 'A first cluster',
     'docs/operations.md': 'Running a server',
+    'docs/kubernetes.md': 'Kubernetes',
     'docs/status-page.md': 'Status page',
     'packages/raft-metrics/README.md': 'Monitoring',
     'docs/security.md': 'Security',

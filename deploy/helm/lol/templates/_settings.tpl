@@ -33,12 +33,10 @@ HTTP_MEMBERS: {{ include "lol.podList" (list . 9 "%s=https://%[1]s.%s:9464") }}
   "folder": "/data",
   "listen": "{{ .Values.listenHost }}:7001",
   "http": "{{ .Values.listenHost }}:9464",
-  "tls": {
-    "caFile": "/etc/lol/ca.pem",
-    "certFile": "/run/lol/node.pem",
-    "keyFile": "/run/lol/node.key",
-    "nodeName": "DNS:{node}.{{ include "lol.domain" . }}"
-  },
+  "tlsCa": "/etc/lol/ca.pem",
+  "tlsCert": "/run/lol/node.pem",
+  "tlsKey": "/run/lol/node.key",
+  "tlsNodeName": "DNS:{node}.{{ include "lol.domain" . }}",
   "accessFile": "/etc/lol/access"
 }
 {{- end }}

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { ServerProcess } from '@lolraft/tool-process-kit';
@@ -103,6 +103,7 @@ export class PodProcess {
       } else if (subPathExpr === undefined) {
         mkdirSync(target, { recursive: true });
         for (const [file, content] of Object.entries(await this.#filesOf(volume))) {
+          if (existsSync(`${target}/${file}`) && readFileSync(`${target}/${file}`, 'utf8') === content) continue;
           writeFileSync(`${target}/.new`, content, { mode: (volume.configMap ?? volume.secret)?.defaultMode });
           renameSync(`${target}/.new`, `${target}/${file}`);
         }
