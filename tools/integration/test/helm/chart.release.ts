@@ -133,7 +133,7 @@ describe('the Helm chart', function () {
         await until(() => podsOf('node').length === count && podsOf('node').every(isReady), `${count} pods are ready`);
         let status = '';
         const passes = async (): Promise<boolean> => {
-          status = await admin('raftctl status').catch((error: { stdout: string }) => `failed: ${error.stdout}`);
+          status = await admin('raftctl status').catch((error: Error & { stdout: string }) => `failed: ${error.message}${error.stdout}`);
           return !status.startsWith('failed');
         };
         await until(passes, () => `the status is healthy; ${status}`);
