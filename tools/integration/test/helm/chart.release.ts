@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { makeDataFolder, privateLoopback, until } from '@lolraft/tool-process-kit';
+import { makeDataFolder, privateLoopback, quickProgram, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import type { PersistentVolumeClaimList, Pod } from 'kubernetes-types/core/v1.js';
@@ -16,7 +16,7 @@ import { isReady, PodRunner } from './pod-runner.js';
 
 const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
 const CHART = `${ROOT}deploy/helm/lol`;
-const APP = ['node', fileURLToPath(new URL('app-main.js', import.meta.url))];
+const APP = ['node', await quickProgram(new URL('app-main.js', import.meta.url))];
 const IMAGES: readonly (readonly [KindName, values: object, command: readonly string[]])[] = [
   ['kvs', {}, ['kvs', 'serve']],
   ['kvs with shards', { shards: SHARDS }, ['kvs', 'serve']],
@@ -87,7 +87,8 @@ describe('the Helm chart', function () {
     writeFileSync(`${plane.folder}/rendered.yaml`, rendered);
     const apply = ['apply', '--dry-run=server', '--validate=strict', '--server-side'];
     await plane.run('kubectl', ...apply, '-f', `${plane.folder}/rendered.yaml`);
-    for (const app of ['kvs', 'lock']) await plane.run('kubectl', ...apply, '-k', `${ROOT}apps/${app}/deploy/kubernetes`);
+    for (const app of ['kvs', 'lock'])
+      await plane.run('kubectl', ...apply, '-k', `${ROOT}apps/${app}/deploy/kubernetes`);
   });
 
   for (const [kind, values, command] of IMAGES)
@@ -133,7 +134,9 @@ describe('the Helm chart', function () {
         await until(() => podsOf('node').length === count && podsOf('node').every(isReady), `${count} pods are ready`);
         let status = '';
         const passes = async (): Promise<boolean> => {
-          status = await admin('raftctl status').catch((error: Error & { stdout: string }) => `failed: ${error.message}${error.stdout}`);
+          status = await admin('raftctl status').catch(
+            (error: Error & { stdout: string }) => `failed: ${error.message}${error.stdout}`,
+          );
           return !status.startsWith('failed');
         };
         await until(passes, () => `the status is healthy; ${status}`);
@@ -270,7 +273,8 @@ describe('the Helm chart', function () {
       it('allows one eviction at a time, and has every write', async () => {
         const evict = async (name: string): Promise<number> => {
           const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
-          return (await plane.request('POST', `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, eviction)).status;
+          return (await plane.request('POST', `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, eviction))
+            .status;
         };
         isWriting = false;
         await load;

@@ -4,7 +4,7 @@ import type { Pod, PodList } from 'kubernetes-types/core/v1.js';
 import { type PodDeps, PodProcess } from './pod-process.js';
 
 /** Milliseconds. A kubelet needs up to a minute or so to update a volume, and pods must cope with that. */
-const POLL = 500;
+const POLL = 1_000;
 const RESTART_DELAY = 10_000;
 const VOLUME_DELAY = 20_000;
 
