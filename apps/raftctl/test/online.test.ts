@@ -296,21 +296,18 @@ describe('commands against a cluster', function () {
     });
 
     for (const command of ['renew', 'replace'])
-      it(`${command} --voter gives the vote back after the leader has given up`, async () => {
+      it(`${command} gives the vote back after the command has timed out`, async () => {
         const lost = await follower();
         const { id: leader } = await cluster.leaderStatus();
         expect((await cluster.ctl(['tune', '--all', 'consensus.snapshotPatience=1000'])).code).to.equal(0);
         await cluster.stop(lost);
         const first = await cluster.ctl([command, lost]);
         expect(first.code).to.equal(1);
-        expect(first.err).to.include('has not connected: start it, then retry').and.to.include('with --voter');
+        expect(first.err).to.include('has not connected: start it, then retry').and.to.include('It votes again once');
         expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
         await cluster.join(lost);
-        if (command === 'replace')
-          await until(
-            async () => (await members()).members.every(({ store }) => store !== undefined),
-            'the new directory is bound',
-          );
+        await until(async () => (await roles())[lost] === 'voter' && (await members()).committed, 'it votes');
+        await succeeds('demote', lost);
         const repeated = await cluster.ctl([command, lost]);
         expect(repeated.code).to.equal(2);
         expect(repeated.err).to.include('with --voter');

@@ -90,6 +90,19 @@ describe('a member that returns empty', () => {
     expect(memberOf(cluster, node)?.store).to.equal(node.disk.store);
   });
 
+  it('replaces a member that is down, which stops when it returns with its data', async () => {
+    const { cluster, node } = await threeNodes(true);
+    const disk = outsideDisk(cluster);
+    disk.copyFrom(node.disk);
+    startEmpty(node);
+    await votes(cluster, node);
+    node.crash();
+    const former = new OutsideHost(cluster, node, { disk, address: node.index });
+    await cluster.pass(10_000);
+    expect(former.running).to.have.length(0);
+    expect(memberOf(cluster, node)?.store).to.equal(node.disk.store);
+  });
+
   it('gets its vote however late it comes, from any leader, but only with the log', async () => {
     const { cluster, leader, node } = await threeNodes();
     node.crash();

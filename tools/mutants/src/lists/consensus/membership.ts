@@ -6,12 +6,20 @@ const driver = mutantsOf('packages/raft-core/src/node');
 
 /** Faults of changes of membership. */
 const CHANGES: readonly Mutant[] = [
+  driver("a-renewal-displaces-a-member-that-a-follower-reaches", 'rule 19', 'group/renewal', "return isConnected ? Uint8Array.of(1) : undefined;", "return undefined;"),
+  driver("a-leader-renews-although-that-is-switched-off", 'rule 19', 'group/renewal', "state.identity.autoRenew === false", "false"),
+  core("a-store-with-a-seat-asks-for-its-renewal", 'rule 19', 'identity/identity', "autoRenew === true && ownSeat(s) === 'none'", "autoRenew === true"),
+  core("a-late-member-stays-a-learner", 'rule 19', 'membership/promotion', "if (ids.length === 0) return;", "if (ids.length >= 0) return;"),
+  model("a-renewed-learner-gets-a-vote", 'rule 19', 'membership', "return memberIn(learners, id)?.promoting === true;", "return true;"),
+  core("a-removed-store-is-not-told-after-its-id-has-returned", 'rule 11', 'membership/removal', "removed.has(id) || removalOf(configuration, id)?.store === store", "removed.has(id)"),
+  core("a-new-store-stops-at-the-removal-of-its-predecessor", 'rule 11', 'membership/removal', "return wasMember && generation", "return generation"),
+  core("a-delayed-notification-stops-a-returned-member", 'rule 11', 'membership/removal', "generation >= generationOf(s.configuration, node, store)", "generation >= 0"),
   core(
     'a-follower-does-not-stop-a-lost-member',
     'rule 11',
     'membership/removal',
-    'if (s.term - term < RESTORE_TERM_GAP / 2 || !isRemoved(s, from)) return false;',
-    'if (s.term - term < Infinity || !isRemoved(s, from)) return false;',
+    's.term - term >= RESTORE_TERM_GAP / 2',
+    's.term - term >= Infinity',
   ),
   core(
     'the-version-goes-up-without-an-absent-member',
@@ -61,7 +69,7 @@ const CHANGES: readonly Mutant[] = [
     'two-changes-at-once',
     'rule 7, M8',
     'membership/membership',
-    "    if (l.change !== undefined && l.change.id !== input.supersedes)\n      throw new ChangeInProgressError('another change of the configuration is under way');\n",
+    "    if (l.change !== undefined && l.change.id !== input.supersedes && l.change.id !== AUTOMATIC)\n      throw new ChangeInProgressError('another change of the configuration is under way');\n",
     '',
   ),
   core(
@@ -158,13 +166,13 @@ const CHANGES: readonly Mutant[] = [
     'a-removed-id-is-used-again',
     'rule 11',
     'membership',
-    'if (this.#removed.has(member.id))',
+    'if (this.#removed.has(member.id) && isNumbered(member.id))',
     'if (this.#removed.has(member.id) && this.learners.has(member.id))',
   ),
   model(
     'removed-ids-are-not-remembered',
     'rule 11',
-    'membership',
+    'removals',
     'if (gone.length === 0) return after;',
     'if (gone.length >= 0) return after;',
   ),
@@ -267,22 +275,23 @@ const REMOVAL: readonly Mutant[] = [
     'uncommitted-removal-is-announced',
     'rule 11',
     'membership/removal',
-    `  const { index, removed } = s.configurations.at(s.commitIndex);
-  return index <= s.commitIndex && removed.has(id);`,
-    `  return s.configurations.current.removed.has(id);`,
+    `s.configurations.at(s.commitIndex);
+  const isRemoved`,
+    `{ ...s.configurations.current, index: 0 };
+  const isRemoved`,
   ),
   core(
     'a-removal-is-overlooked-while-the-next-change-is-on-its-way',
     'rule 11, E8',
     'membership/removal',
-    'const { index, removed } = s.configurations.at(s.commitIndex);',
-    'const { index, removed } = s.configurations.current;',
+    'const { index, removed, configuration } = s.configurations.at(s.commitIndex);',
+    'const { index, removed, configuration } = s.configurations.current;',
   ),
   core(
     'a-removed-node-is-listened-to',
     'rule 11, E8',
     'consensus',
-    'if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from)) return;\n    if (s.leadership ',
+    'if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from, store)) return;\n    if (s.leadership ',
     'if (s.leadership ',
   ),
   core('silent-removed-node-is-not-notified', 'rule 11, E8', 'leadership', 'notifyRemovedPeers(s, l);\n  ', ''),
@@ -491,8 +500,8 @@ const NODES: readonly Mutant[] = [
     'a-renewed-member-is-bound-to-the-lost-store',
     'rule 19',
     'identity/identity',
-    'if (store === undefined && known !== undefined && lost?.get(id) !== known)',
-    'if (store === undefined && known !== undefined && lost !== null)',
+    'if (lost?.get(id) !== known)',
+    'if (lost !== null)',
   ),
   model(
     'a-renewed-voter-keeps-its-seat',
