@@ -306,7 +306,10 @@ describe('commands against a cluster', function () {
         expect(first.err).to.include('has not connected: start it, then retry').and.to.include('It votes again once');
         expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
         await cluster.join(lost);
-        await until(async () => (await roles())[lost] === 'voter' && (await members()).committed, 'it votes');
+        await until(
+          async () => (await roles())[lost] === 'voter' && (await cluster.leaderStatus()).membership.committed,
+          'it votes',
+        );
         await succeeds('demote', lost);
         const repeated = await cluster.ctl([command, lost]);
         expect(repeated.code).to.equal(2);

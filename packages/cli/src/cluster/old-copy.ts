@@ -2,65 +2,58 @@ import { existsSync } from 'node:fs';
 import { lstat, mkdir, readdir, readFile, readlink, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { LocalFileError } from '../client/local-file-error.js';
-import { InvalidArgumentError, type RaftError, StoreRefusedError } from '@lolraft/raft-core';
+import { InvalidArgumentError, type RaftError, type RaftHost, StoreRefusedError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import type { Logger } from 'pino';
-import { LostSeat } from './lost-seat.js';
+import { checkSeatIsLost } from './lost-seat.js';
 import { readSecrets } from '../serve/security.js';
 import type { Settings } from '../settings/settings.js';
 
 const ASIDE = '.old-copy-';
-/** A file in the old copy, from before the move until the node has its votes again. A later start resumes from it. */
+/** A file in the old copy, from before the move until the node has its seats again. A later start resumes from it. */
 const PLAN = 'REPLACING';
 
 interface Plan {
   /** The addresses of the other members. */
   readonly join: readonly string[];
-  /** The groups in which the node is to vote again. */
-  readonly votesIn: readonly string[];
 }
 
 /**
- * Replaces a data directory that is an old copy, as an administrator would: moves it aside, has the cluster forget it,
- * and lets the node join with an empty one. If that could lose data (see `LostSeat.check`), it changes nothing and
- * logs why.
- *
+ * Replaces a data directory that is an old copy: moves it aside, so that the node joins with an empty one, and is
+ * renewed. If that could lose data (see `checkSeatIsLost`), it changes nothing and logs why.
  * @param failure Why the node has stopped.
- * @param signal Fires when the node stops. Until then, the node keeps requesting its promotion.
  * @returns The settings to restart with; undefined if an administrator must intervene.
  */
 export async function replaceOldCopy<S extends Settings>(
   settings: S,
   failure: RaftError,
   log: Logger,
-  signal: AbortSignal,
 ): Promise<S | undefined> {
-  if (!(failure instanceof StoreRefusedError && failure.isOldCopy === true)) return undefined;
+  if (!(failure instanceof StoreRefusedError && failure.isOldCopy === true) || settings.autoRenew === false)
+    return undefined;
   const { id, members, join, dataDir } = settings;
   const endpoints = join ?? members.filter((member) => member.id !== id).map(({ address }) => address);
   let undo: (() => Promise<void>) | undefined;
   try {
     const directory = await targetOf(dataDir);
     await checkOneDisk(directory);
-    const seats = seatsOf(settings, endpoints, log, signal);
-    const plan = await makePlan(seats, directory);
+    const { tls } = readSecrets(settings);
+    const others = await Promise.all(settings.groups.map((group) => checkSeatIsLost({ id, group, endpoints, tls })));
+    const plan: Plan = { join: [...new Set(others.flat())] };
     const aside = freeName(directory);
     undo = () => rm(path.join(directory, PLAN), { force: true });
     await writeFile(path.join(directory, PLAN), JSON.stringify(plan), { flush: true });
     await syncDirectory(directory);
     await dropPlans(directory);
-    // Move before changing the cluster, because this fails if the directory is a mount point.
     await rename(directory, aside);
     undo = () => rename(aside, directory);
     // A symbolic link needs its target.
     await mkdir(directory, { mode: 0o700 });
     await syncDirectory(path.dirname(directory));
-    await Promise.all(seats.map((seat) => seat.renew()));
     log.warn(
       { dataDir, aside },
       'the data directory was an old copy: it is moved aside, and the node joins with an empty one',
     );
-    void regainVotes(seats, plan, aside, log);
     return joining(settings, plan);
   } catch (error) {
     log.warn({ err: error }, 'the data directory is an old copy, and the node cannot replace it by itself');
@@ -74,7 +67,7 @@ export async function replaceOldCopy<S extends Settings>(
  * @returns The settings to start with.
  * @throws {LocalFileError}
  */
-export async function resumeReplacement<S extends Settings>(settings: S, log: Logger, signal: AbortSignal): Promise<S> {
+export async function resumeReplacement<S extends Settings>(settings: S, log: Logger): Promise<S> {
   if (settings.storage === 'memory') return settings;
   // If the path cannot be resolved, opening the storage reports the error.
   const directory = await targetOf(settings.dataDir).catch(() => undefined);
@@ -91,26 +84,11 @@ export async function resumeReplacement<S extends Settings>(settings: S, log: Lo
   } catch (error) {
     throw new LocalFileError(`${aside} cannot be moved back to ${directory}`, error);
   }
-  void regainVotes(seatsOf(settings, plan.join, log, signal), plan, aside, log);
   return joining(settings, plan);
 }
 
-function seatsOf(settings: Settings, endpoints: readonly string[], log: Logger, signal: AbortSignal): LostSeat[] {
-  const { tls } = readSecrets(settings);
-  return settings.groups.map((group) => new LostSeat({ id: settings.id, group, endpoints, tls, log, signal }));
-}
-
 function joining<S extends Settings>(settings: S, { join }: Plan): S {
-  return { ...settings, join, members: [], clusterId: undefined, initial: 'existing' };
-}
-
-/** @throws {RaftError} if it is not safe to give up the directory. */
-async function makePlan(seats: readonly LostSeat[], directory: string): Promise<Plan> {
-  const earlier = await readPlan(directory);
-  const checks = await Promise.all(seats.map(async (seat) => ({ group: seat.group, ...(await seat.check()) })));
-  // A forgotten seat no longer shows its role. If an administrator began the renewal, assume a voter.
-  const voting = checks.filter(({ group, isVoter }) => isVoter ?? earlier?.votesIn.includes(group) ?? true);
-  return { join: [...new Set(checks.flatMap(({ others }) => others))], votesIn: voting.map(({ group }) => group) };
+  return { ...settings, join, members: [], clusterId: undefined, initial: 'existing', autoRenew: true };
 }
 
 /** Undefined if the folder has no valid plan. */
@@ -118,21 +96,27 @@ async function readPlan(folder: string): Promise<Plan | undefined> {
   const isList = (value: unknown): value is string[] =>
     Array.isArray(value) && value.every((each) => typeof each === 'string');
   try {
-    const { join, votesIn } = JSON.parse(await readFile(path.join(folder, PLAN), 'utf8')) as Record<string, unknown>;
-    return isList(join) && isList(votesIn) ? { join, votesIn } : undefined;
+    const { join } = JSON.parse(await readFile(path.join(folder, PLAN), 'utf8')) as Record<string, unknown>;
+    return isList(join) ? { join } : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Removes the plan once the node has its votes. Never rejects. */
-async function regainVotes(seats: readonly LostSeat[], { votesIn }: Plan, aside: string, log: Logger): Promise<void> {
-  try {
-    const finished = await Promise.all(seats.map((seat) => seat.finish(votesIn.includes(seat.group))));
-    if (finished.every(Boolean)) await rm(path.join(aside, PLAN), { force: true });
-  } catch (error) {
-    log.warn({ err: error, aside }, 'the replacement of the old copy is not finished: the next start goes on with it');
-  }
+/** Removes the plan once every group knows the new directory. From then on, the usual settings start the node. */
+export function finishReplacement(host: RaftHost, { dataDir }: Settings, log: Logger): void {
+  const check = (): void => {
+    const isBound = host.status().every(({ membership }) => membership.members.some((m) => m.store === host.storeId));
+    if (!isBound) return;
+    stopListening();
+    targetOf(dataDir)
+      .then(dropPlans)
+      .catch((err: unknown) =>
+        log.warn({ err }, 'the replacement of the old copy is not finished: the next start goes on with it'),
+      );
+  };
+  const stopListening = host.events.on('configuration', check);
+  check();
 }
 
 /** Resolves all symbolic links, even if the directory does not exist. */

@@ -8,7 +8,7 @@ import type { Logger } from 'pino';
 import { checkSettings } from '../settings/check-settings.js';
 import { type Options, mergeWithFile, readConfig } from '../settings/config-file.js';
 import type { NodeApp } from './node-app.js';
-import { replaceOldCopy, resumeReplacement } from '../cluster/old-copy.js';
+import { finishReplacement, replaceOldCopy, resumeReplacement } from '../cluster/old-copy.js';
 import { markRemoved } from '../cluster/removed-mark.js';
 import { checkFiles } from './security.js';
 import { serve } from './serve.js';
@@ -31,13 +31,19 @@ export function readSettings<Own extends object>(
   return checkSettings(app, mergeWithFile(file, { values, environment }));
 }
 
-function runOnce<Own extends object>(app: NodeApp<Own>, settings: Settings & Own, log: Logger): Promise<End> {
+function runOnce<Own extends object>(
+  app: NodeApp<Own>,
+  settings: Settings & Own,
+  isReplacing: boolean,
+  log: Logger,
+): Promise<End> {
   return supervise({
     log,
     start: (signal) => serve(app, settings, log, signal),
     onStarted: ({ host }) => {
       const { address, clusterId: cluster } = host;
       log.info({ address, cluster, dataDir: settings.dataDir, pid: process.pid }, 'ready');
+      if (isReplacing) finishReplacement(host, settings, log);
     },
     shutdownTimeout: settings.shutdownTimeout,
     cutShort: EXIT.cutShort,
@@ -53,21 +59,19 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
     log.info('SIGHUP: certificates and access file are read anew, if configured');
   };
   process.on('SIGHUP', onHangUp);
-  const stopped = new AbortController();
   let end: End;
   try {
-    for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log, stopped.signal); ; ) {
-      end = await runOnce(app, current, log);
+    for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log); ; ) {
+      end = await runOnce(app, current, current !== settings, log);
       if (end.type === 'signal') break;
       // Replicas of placed groups can be replaced only by the app that places them.
       if (app.directory?.(current) !== undefined) break;
-      current = await replaceOldCopy(current, end.error, log, stopped.signal);
+      current = await replaceOldCopy(current, end.error, log);
       if (current === undefined) break;
     }
   } catch (error) {
     return handleStartFailure(app.name, error, log);
   } finally {
-    stopped.abort();
     process.off('SIGHUP', onHangUp);
     restoreLevel();
   }

@@ -81,7 +81,7 @@ describe('a node whose directory was put back from an old copy', function () {
   });
 
   /** Starts a node with its usual flags, and a preload that kills it at a step of the replacement. */
-  async function dieInReplacement({ id }: ProcessNode, after: 'move' | 'renewal'): Promise<void> {
+  async function dieInReplacement({ id }: ProcessNode, after: 'move' | 'store'): Promise<void> {
     const { cluster } = processes;
     const [node, ...args] = cluster.commandOf(id);
     const preload = new URL(`../support/die-in-replacement.js?after=${after}`, import.meta.url).href;
@@ -100,14 +100,13 @@ describe('a node whose directory was put back from an old copy', function () {
     symlinkSync(path.join(disk, 'data'), link);
 
     await dieInReplacement(victim, 'move');
-    await dieInReplacement(victim, 'renewal');
-    // The renewal ends with its leader.
-    await until(async () => (await seat())?.role === 'learner', 'the replacement has begun');
+    await dieInReplacement(victim, 'store');
     const leader = await processes.leader();
     await cluster.kill(leader.id);
     await cluster.launch(leader.id);
     await cluster.launch(victim.id);
-    await until(async () => (await seat())?.role === 'voter', 'it votes again', 30_000);
+    const votes = () => seat().then((each) => each?.role === 'voter' && each.store !== before);
+    await until(votes, 'it votes again', 30_000);
     expect((await seat())?.store).to.not.be.oneOf([undefined, before]);
     await until(() => !existsSync(path.join(disk, 'data.old-copy-1', 'REPLACING')), 'the replacement is finished');
     expect(readdirSync(disk)).to.have.members(['data', 'data.old-copy-1']);

@@ -1,5 +1,5 @@
 // A preload that kills the node while it replaces an old copy: `?after=move` as soon as the copy is aside, and
-// `?after=renewal` when it has begun to make its new store.
+// `?after=store` when it has begun to make its new store.
 import fs from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 
