@@ -17,3 +17,10 @@ export {
   type StopObstacle,
   stopObstacle,
 } from './diagnosis/quorum.js';
+export { isRemoteFailure } from './calls/remote-failure.js';
+export * from './recovery/admin-methods.js';
+export { findHosts, type HostSearch } from './recovery/find-hosts.js';
+export * from './recovery/host-state.js';
+export * from './recovery/losses.js';
+export * from './recovery/recover-groups.js';
+export { groupRecoveryService } from './recovery/recovery-service.js';

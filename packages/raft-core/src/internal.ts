@@ -17,6 +17,8 @@ export {
 } from './node/bootstrap/init-service.js';
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { eraOf, ERAS_SINCE, positionAt } from './model/era.js';
+export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored } from './node/bootstrap/restore.js';
 export {
   hostOfReplica,

@@ -25,6 +25,7 @@ import { KVS_VALUES } from './lists/apps/kvs-values.js';
 import { LOCK_CLIENT } from './lists/apps/lock-client.js';
 import { LOCK_RUN } from './lists/apps/lock-run.js';
 import { LOCK_SERVICE } from './lists/apps/lock-service.js';
+import { RECOVERY } from './lists/consensus/recovery.js';
 import { MEMBERSHIP } from './lists/consensus/membership.js';
 import { METRICS } from './lists/adapters/metrics.js';
 import { MEMORY, ROCKSDB, STORAGE_PORT } from './lists/adapters/storage.js';
@@ -60,6 +61,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...REST,
   ...FORWARDING,
   ...MEMBERSHIP,
+  ...RECOVERY,
   ...AGREEMENT,
   ...REQUESTS,
   ...SNAPSHOTS,

@@ -6,12 +6,13 @@ import {
   type ValidationInfo,
   type RaftApp,
   requireClusterVersion,
+  type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
-import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { errorMessage, positionAt, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { encodeQueryResponse } from './codec/query-response-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
@@ -27,6 +28,7 @@ import { encodeState } from './snapshot/encode-state.js';
 import { decided } from './state/acquire.js';
 import { runQuery, sessionInfo } from './state/query.js';
 import { execute } from './state/machine.js';
+import { applyRecovery, isRecoveryCommand, recoveryCommand } from './state/recovery.js';
 import { Store } from './state/store.js';
 
 export interface LockAppOptions {
@@ -66,10 +68,21 @@ export class LockApp implements RaftApp {
   /** @throws {UnknownEntryError} if this build cannot decode a command. Skipping it would make replicas diverge. */
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return commands.map(({ index, term, payload }) => {
-      const { result, events } = execute(this.#store, readCommand(payload, index), { index, term });
-      if (events.length > 0) this.#onEvents(index, events);
+      // Tokens must also be above those of entries that a recovery has lost.
+      const position = { index: positionAt(index, term), term };
+      if (isRecoveryCommand(payload)) {
+        this.#onEvents(position.index, applyRecovery(this.#store, position));
+        return new Uint8Array();
+      }
+      const { result, events } = execute(this.#store, readCommand(payload, index), position);
+      if (events.length > 0) this.#onEvents(position.index, events);
       return encodeResult(result);
     });
+  }
+
+  /** @internal */
+  commandAfterRestore(term = 0): RestoreCommand {
+    return recoveryCommand(term);
   }
 
   /** @throws {ProtocolError | UnknownEntryError} if the bytes are not a valid query. */
@@ -97,7 +110,7 @@ export class LockApp implements RaftApp {
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read(), this.#slices());
-    this.#onEvents(snapshot?.index ?? 0, [{ type: 'reset' }]);
+    this.#onEvents(positionAt(snapshot?.index ?? 0, snapshot?.term ?? 0), [{ type: 'reset' }]);
   }
 
   /** @throws {RaftError} if this node, or a member with an older build, could not decode the command. */

@@ -12,6 +12,7 @@ import {
   type VersionRange,
 } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
+import { groupRecoveryService } from '@lolraft/raft-client/internal';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
@@ -124,7 +125,7 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
       groups: { main: { app: this.app(directory ?? '') } },
       consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },
       storage: directory === undefined ? defaults.storage : await this.#open(directory),
-      services: (host) => [new MetricsService(host).mounted],
+      services: (host) => [new MetricsService(host).mounted, groupRecoveryService(host)],
       snapshots: directory === undefined ? new MemorySnapshots() : new FsSnapshots(path.join(directory, 'snapshots')),
     };
     return RaftHost.start(options, this.build);

@@ -17,6 +17,7 @@ import { type BackupSpool, isBootstrapRecord } from '@lolraft/raft-core/internal
 import { fileSpool, type SpoolOptions } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
+import { groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
@@ -121,7 +122,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         return [
           ...(app.services?.(starting) ?? []),
           monitoring.countMetrics(starting, [...expiry.metrics, ...(app.metrics?.() ?? [])]),
-          ...(placed ? [identityService(starting)] : []),
+          placed ? identityService(starting) : groupRecoveryService(starting),
         ];
       },
     });

@@ -58,7 +58,7 @@ import {
   onReadIndexRequest,
   releaseReads,
 } from './reads/reads.js';
-import { stopIfRemoved, rejectIfRemovedByRecovery, rejectIfRemoved, onMemberRemoved } from './membership/removal.js';
+import { stopIfRemoved, rejectIfRemoved, onMemberRemoved } from './membership/removal.js';
 import {
   onAppendReply,
   onHeartbeatReply,
@@ -67,6 +67,8 @@ import {
   onPeerUp,
   sentToAll,
 } from './replication/replication.js';
+import { beginEra } from './recovery/forced-recovery.js';
+import { rejectOtherEra } from './recovery/other-eras.js';
 import { isImpostor, seatOf, takeSeat } from './identity/seats.js';
 import { scheduleStartupElection } from './election/restart.js';
 import { onExportChanged, onSnapshotReply } from './snapshots/snapshot-offers.js';
@@ -353,6 +355,9 @@ export class Consensus {
       case 'secondCluster':
         stopPermanently(s, 'secondCluster');
         return;
+      case 'beginEra':
+        beginEra(s, input);
+        return;
       case 'originalRunning':
         stopPermanently(s, 'copy');
         return;
@@ -491,8 +496,8 @@ export class Consensus {
       else if (m.outdated === true) reportMutualRefusal(s, from);
       return;
     }
+    if (rejectOtherEra(s, from, store, m)) return;
     if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from, store)) return;
-    if (s.leadership === undefined && rejectIfRemovedByRecovery(s, from, store, m)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
       // A deposed leader may lack entries that its successors have committed.
       if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);

@@ -104,6 +104,8 @@ export type Input =
   | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt, outside this group, that it has bootstrapped a second cluster beside an older one. */
   | { readonly type: 'secondCluster'; readonly now: number }
+  /** @internal Unsafe: a step of a forced recovery, from `planFence` or `planRecovery`. */
+  | { readonly type: 'beginEra'; readonly now: number; readonly term: number; readonly entries?: EntryBatch }
   /** A peer has found another process that runs with this node's store. */
   | { readonly type: 'originalRunning'; readonly now: number }
   | { readonly type: 'peerDown'; readonly now: number; readonly peer: NodeId }

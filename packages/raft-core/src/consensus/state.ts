@@ -66,7 +66,7 @@ export interface Identity {
   /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
   readonly initialMembers?: readonly NodeId[] | undefined;
   /** See `RaftApp.commandAfterRestore`. */
-  readonly commandAfterRestore?: (() => RestoreCommand) | undefined;
+  readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
   /** See `Clock.date`. Default: 0. */
   readonly date?: () => number;
   /** See `HostOptions.autoRenew`. */

@@ -158,8 +158,9 @@ export interface RaftApp {
    * Called at the first leader of a group that was restored from a backup, or made by a forced recovery. Returns a
    * command that is applied before every new one, and is not validated. With it, the app can skip numbers that the lost
    * cluster may have given out. If that leader fails, the next one may be asked; only one command is applied.
+   * @param term The term of that leader.
    */
-  commandAfterRestore?(): RestoreCommand;
+  commandAfterRestore?(term?: number): RestoreCommand;
 
   /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
   attachToHost?(host: AppHost): void;

@@ -1,6 +1,6 @@
 import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, waitFor } from '@lolraft/raft-core';
 import { hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
-import { isRemoteFailure } from '../client/remote-failure.js';
+import { isRemoteFailure } from '@lolraft/raft-client/internal';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
 import type { ServiceView } from '../survey/service-view.js';

@@ -1,4 +1,12 @@
-import { AppError, type Member, membersOf, type NodeId, nodeId } from '@lolraft/raft-core';
+import {
+  assessReplicas,
+  checkDeclared,
+  hasData,
+  replicasWithData,
+  type Survivor,
+  undeclared,
+} from '@lolraft/raft-client/internal';
+import { AppError, membersOf, type NodeId, nodeId } from '@lolraft/raft-core';
 import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import { REFUSED } from '../directory/change-map.js';
 import { DIRECTORY } from '../directory/directory-app.js';
@@ -12,21 +20,17 @@ import {
   type ShardMap,
 } from '../directory/shard-map.js';
 import { isExcludedBy } from './generations.js';
-import type { HostState, ReplicaState } from './recovery-service.js';
+import type { HostState } from './recovery-service.js';
 
 export function refuse(why: string): never {
   throw new AppError(REFUSED, why);
-}
-
-export interface Survivor extends ReplicaState {
-  readonly host: HostState;
 }
 
 export interface GroupLoss {
   readonly id: string;
   readonly hasMajority: boolean;
   /** The replica with the newest log. Undefined if none has survived. */
-  readonly newest: Survivor | undefined;
+  readonly newest: Survivor<HostState> | undefined;
   /** All member ids that it is known to have, or to have had. */
   readonly members: readonly NodeId[];
 }
@@ -46,7 +50,6 @@ export interface Losses {
 
 /** @throws {AppError} if the hosts contradict the declaration, or some of them are not accounted for. */
 export function assessLosses(responding: readonly HostState[], lost: readonly string[]): Losses {
-  const responds = (id: string): boolean => responding.some((host) => host.id === id);
   const mapId = commonMapId(responding, lost);
   const mapsOf = (states: readonly HostState[]): ShardMap[] =>
     states.flatMap((host) => host.maps).filter(({ id }) => id === mapId);
@@ -71,13 +74,7 @@ export function assessLosses(responding: readonly HostState[], lost: readonly st
   const ids = new Set([DIRECTORY, ...Object.keys(map.groups), ...present.map(({ group }) => group)]);
   const groups = [...ids].map((id) => assessGroup(id, hosts, lost, map));
   const used = groups.flatMap((loss) => possibleHosts(loss, map, hosts));
-  const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
-  if (silent.length > 0)
-    refuse(`no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`);
-  for (const id of lost) {
-    const witness = responds(id) ? undefined : hosts.find(({ peers }) => peers.includes(id));
-    if (witness !== undefined) refuse(`${id} is not lost: it is connected to ${witness.id}`);
-  }
+  checkDeclared(responding, used, lost, hosts);
   return { hosts, lost, excluded, map, groups };
 }
 
@@ -97,14 +94,8 @@ function laterHosts(hosts: readonly HostState[], map: ShardMap): readonly string
   return newest !== undefined && newest.epoch > map.epoch ? newest.ids : [];
 }
 
-function hasData({ lastIndex, failure }: ReplicaState): boolean {
-  return lastIndex > 0 && failure !== 'REMOVED';
-}
-
 function commonMapId(hosts: readonly HostState[], lost: readonly string[]): string | undefined {
-  const survivors = hosts.filter((host) => !lost.includes(host.id));
-  if (survivors.length === 0) refuse(`only ${hosts.map(({ id }) => id).join(', ')} respond, and are declared lost`);
-  const id = survivors.find(({ mapId }) => mapId !== undefined)?.mapId;
+  const id = undeclared(hosts, lost).find(({ mapId }) => mapId !== undefined)?.mapId;
   const others = hosts.filter(({ mapId = id }) => mapId !== id).map((host) => host.id);
   if (others.length > 0)
     refuse(
@@ -117,49 +108,13 @@ function commonMapId(hosts: readonly HostState[], lost: readonly string[]): stri
 function assessGroup(id: string, hosts: readonly HostState[], lost: readonly string[], map: ShardMap): GroupLoss {
   const replaced =
     map.lostMembers !== undefined && Object.hasOwn(map.lostMembers, id) ? (map.lostMembers[id] ?? []) : [];
-  const all = hosts.flatMap((host) =>
-    host.replicas
-      .filter((replica) => replica.group === id && hasData(replica) && !replaced.includes(replica.id))
-      .map((each) => ({ ...each, host })),
-  );
-  const working = all.filter(({ failure }) => failure === undefined);
-  const [newest] = working.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
-  if (newest !== undefined && working.some((each) => hasReplaced(each, newest)))
-    refuse(`an earlier recovery has replaced group ${id} on ${newest.host.id}: stop that host, and declare it lost`);
-  const { voters = [], outgoing = [] } = newest?.configuration ?? {};
-  const isAlive = ({ id: member, store }: Member): boolean =>
-    working.some((each) => each.id === member && (store ?? each.host.store) === each.host.store);
-  const isMajority = (half: readonly Member[]): boolean => 2 * half.filter(isAlive).length > half.length;
-  const hasMajority = isMajority(voters) && (outgoing.length === 0 || isMajority(outgoing));
-  if (!hasMajority) {
-    const declared = all.find(({ host }) => lost.includes(host.id));
-    if (declared !== undefined)
-      refuse(
-        `${declared.host.id} is not lost: it responds, and has data of group ${id}. ` +
-          'Repeat the recovery without declaring it',
-      );
-    const stopped = all.find(({ failure }) => failure !== undefined);
-    if (stopped !== undefined && (newest === undefined || isNewer(stopped, newest)))
-      refuse(
-        `the newest replica of group ${id} has stopped on ${stopped.host.id} (${stopped.failure ?? ''}): ` +
-          'repair that host and restart it, or stop it and declare it lost too',
-      );
-  }
+  const all = replicasWithData(hosts, id).filter((each) => !replaced.includes(each.id));
+  const { hasMajority, newest } = assessReplicas(id, all, lost);
   const record = groupOf(map, id);
   const recorded =
     record === undefined ? [] : hostsOf(record).map((host) => replicaId(nodeId(host), replicaNumberOf(record, host)));
   const members = [...recorded, ...all.map((each) => each.id), ...(record === undefined ? lost.map(nodeId) : [])];
   return { id, hasMajority, newest, members };
-}
-
-/** A group that was recovered without a survivor may have lower terms than its old members, which never knew it. */
-function hasReplaced(successor: ReplicaState, { id, configuration }: ReplicaState): boolean {
-  const known = [...membersOf(configuration).map((member) => member.id), ...(configuration.removed ?? [])];
-  return successor.configuration.removed?.includes(id) === true && !known.includes(successor.id);
-}
-
-function isNewer(a: ReplicaState, b: ReplicaState): boolean {
-  return (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
 }
 
 /** The new groups of splits that have no majority yet, but will have one: most of their initial members run. */

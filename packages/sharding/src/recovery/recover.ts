@@ -1,4 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
+import { findHosts, type HostSearch, RECOVERY_REFUSED } from '@lolraft/raft-client/internal';
 import {
   AppError,
   type Clock,
@@ -21,7 +22,6 @@ import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
 import { type Assignment, assignRanges } from './assign-ranges.js';
-import { findHosts } from './find-hosts.js';
 import { nextGeneration } from './generations.js';
 import { assessLosses, type GroupLoss, type Losses, refuse, startingGroups } from './losses.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
@@ -78,6 +78,10 @@ export async function recover(
   const stopListening = onAbort(signal, () => void close());
   try {
     return await new Recovery({ client, groups, endpoints, timeout, clock }, options).run();
+  } catch (error) {
+    // Callers of `ShardAdmin` know one code for all refusals.
+    if (error instanceof AppError && error.appCode === RECOVERY_REFUSED) refuse(error.message);
+    throw error;
   } finally {
     stopListening();
     await close();
@@ -153,12 +157,19 @@ class Recovery {
   async #assess(): Promise<Losses> {
     const { client, groups, endpoints, timeout, clock } = this.#deps;
     const query = directoryCodec.query.encode({});
+    const search: HostSearch<HostState> = {
+      inspect: (address, within) => callRecovery(client, address, 'Inspect', null, within),
+      addressesOf: ({ addresses, maps }) => [
+        ...addresses,
+        ...maps.flatMap(({ hosts }) => Object.values(hosts).map((each) => each.address)),
+      ],
+    };
     const silent = new Set<string>();
     // Only this inspection waits for dead hosts, so each later one sees all hosts at about the same time.
-    await findHosts(client, endpoints, silent);
+    await findHosts(search, endpoints, silent);
     const deadline = clock.now() + timeout;
     for (let before: ShardMap[] = []; ; ) {
-      const found = await findHosts(client, endpoints, silent);
+      const found = await findHosts(search, endpoints, silent);
       const hosts = found.map((host) => ({ ...host, maps: [...host.maps, ...before] }));
       const losses = assessLosses(hosts, this.#options.hosts);
       if (!directoryOf(losses).hasMajority) return losses;

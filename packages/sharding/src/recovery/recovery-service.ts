@@ -1,6 +1,12 @@
-import type { RaftClient } from '@lolraft/raft-client';
 import {
-  type Configuration,
+  type AdminCaller,
+  adminCaller,
+  adminMethod,
+  type InspectedHost,
+  type InspectedReplica,
+  inspectHost,
+} from '@lolraft/raft-client/internal';
+import {
   groupId,
   GroupRemovedError,
   type GroupOptions,
@@ -9,9 +15,7 @@ import {
   type RaftApp,
   type RaftHost,
   UnavailableError,
-  type UnaryMethod,
 } from '@lolraft/raft-core';
-import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
@@ -24,11 +28,7 @@ import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
 
-/** A host's local state. Reading it needs no majority. */
-export interface HostState {
-  readonly id: string;
-  readonly address: string;
-  readonly store: string;
+export interface HostState extends InspectedHost {
   readonly zone: string | undefined;
   /** The map id in the host's note. */
   readonly mapId: string | undefined;
@@ -37,23 +37,12 @@ export interface HostState {
   readonly addresses: readonly string[];
   /** The last map that the host has seen, and the map in its replica of the directory. */
   readonly maps: readonly ShardMap[];
-  /** The hosts that are connected to it. */
-  readonly peers: readonly string[];
   readonly replicas: readonly ReplicaState[];
   /** The groups of which it stores a replica that does not run. */
   readonly stopped: readonly string[];
 }
 
-export interface ReplicaState {
-  readonly group: string;
-  readonly id: NodeId;
-  readonly term: number;
-  readonly lastTerm: number;
-  /** Also 0 if the replica has only its bootstrap backup, which says nothing about the group's current state. */
-  readonly lastIndex: number;
-  readonly configuration: Configuration;
-  /** The code of the error with which it has stopped. */
-  readonly failure: string | undefined;
+export interface ReplicaState extends InspectedReplica {
   /** The last move that it has applied. */
   readonly lastMove: number;
 }
@@ -95,30 +84,22 @@ export interface RecoveryDeps {
   readonly directoryApp: () => Pick<RaftApp, 'query'> | undefined;
 }
 
-const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value ?? null));
-const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
-
 /** The host side of a recovery, which `recover` drives. */
 export function recoveryService(deps: RecoveryDeps): MountedService {
-  const method = <T>(respond: (request: T) => unknown): UnaryMethod => ({
-    kind: 'unary',
-    role: 'admin',
-    handle: async (request) => encode(await respond(decode(request) as T)),
-  });
   return {
     name: SERVICE,
     methods: {
-      Inspect: method(() => inspect(deps)),
-      Force: method((request: ForceRequest) => force(deps, request)),
-      EnterGeneration: method((generation: number) => deps.running().note.enterGeneration(generation)),
-      Learn: method(async (map: ShardMap) => {
+      Inspect: adminMethod(() => inspect(deps)),
+      Force: adminMethod((request: ForceRequest) => force(deps, request)),
+      EnterGeneration: adminMethod((generation: number) => deps.running().note.enterGeneration(generation)),
+      Learn: adminMethod(async (map: ShardMap) => {
         const { directory, agent, note } = deps.running();
         await agent.stopIfExcluded(map.generation);
         directory.learn(map);
         // The recovery may have put a replica on a new host. Without a note, no later one would exclude that host.
         if (!note.hasSeenMap && note.generations.inspectedFor.length > 0) await note.record(map);
       }),
-      CompareMaps: method(async (claim: MapClaim) => {
+      CompareMaps: adminMethod(async (claim: MapClaim) => {
         await deps.onClaim(claim);
         const { note, directory } = deps.running();
         // A host that has restarted has only its note, until it reaches the directory.
@@ -127,23 +108,14 @@ export function recoveryService(deps: RecoveryDeps): MountedService {
         const isCurrent = !directory.isReplaced(directory.known);
         return { id, epoch, lostMembers: isCurrent ? lostMembers : undefined, generation: note.generation };
       }),
-      RestoreCommand: method((group: string) =>
+      RestoreCommand: adminMethod((group: string) =>
         Buffer.from(deps.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
       ),
     },
   };
 }
 
-export async function callRecovery<M extends keyof Methods>(
-  client: Pick<RaftClient, 'call'>,
-  address: string,
-  method: M,
-  request: Parameters<Methods[M]>[0],
-  timeout: number,
-): Promise<ReturnType<Methods[M]>> {
-  const options = { node: address, timeout, idempotent: method !== 'Force' };
-  return decode(await client.call(SERVICE, method, encode(request), options)) as ReturnType<Methods[M]>;
-}
+export const callRecovery: AdminCaller<Methods> = adminCaller(SERVICE, ['Force']);
 
 async function inspect({ running, zone, shardApp, directoryApp }: RecoveryDeps): Promise<HostState> {
   const { host, directory, note } = running();
@@ -152,27 +124,13 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoveryDeps):
   const { mapId, knownHosts, generations, addresses } = note;
   const noted = { mapId, knownHosts, generations, addresses };
   const stopped = host.listGroups().flatMap(({ id }) => (host.groups.has(id) ? [] : [id]));
-  const groups = [...host.groups.values()];
-  const working = groups.filter(({ failure }) => failure === undefined);
-  const peers = working.flatMap(({ connectedPeers }) => connectedPeers.map(hostOfReplica));
-  const replicas = groups.map((replica): ReplicaState => {
-    const { id: group, failure, log, configuration } = replica;
-    const { term } = replica.status();
-    const end = replica.isBlank ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
-    const lastMove = shardApp(group)?.holdings.standing().last ?? 0;
-    return {
-      group,
-      id: replicaId(host.id, replica.replica),
-      term,
-      ...end,
-      configuration,
-      failure: failure?.code,
-      lastMove,
-    };
-  });
+  const state = inspectHost(host);
+  const replicas = state.replicas.map((each) => ({
+    ...each,
+    lastMove: shardApp(each.group)?.holdings.standing().last ?? 0,
+  }));
   const maps = applied === undefined ? [directory.known] : [directory.known, applied];
-  const { id, address, storeId: store } = host;
-  return { id, address, store, zone, ...noted, maps, peers: [...new Set(peers)], replicas, stopped };
+  return { ...state, zone, ...noted, maps, replicas, stopped };
 }
 
 async function force(deps: RecoveryDeps, { group, from, term, removed, command }: ForceRequest): Promise<void> {
@@ -180,7 +138,7 @@ async function force(deps: RecoveryDeps, { group, from, term, removed, command }
   const end = 'replica' in from ? await createEmpty(deps, group, from.replica) : from;
   const commands = [Buffer.from(command, 'base64')];
   const recovery = { ...end, term, removed, commands, clusterVersion: RECOVERY_SINCE };
-  await host.recoverGroup(group, recovery, () => deps.groupOptions(group));
+  await host.recoverGroup(group, recovery);
 }
 
 /** The replica gets a member id that the lost group has never had. */

@@ -1,5 +1,5 @@
 import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
-import { isRemoteFailure } from '../client/remote-failure.js';
+import { isRemoteFailure } from '@lolraft/raft-client/internal';
 import type { GroupClients } from '../client/group-clients.js';
 import { fetchReport } from '../directory/map-service.js';
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';

@@ -51,7 +51,7 @@ export function expireSessions(step: Step, { term, sessions: candidates }: Expir
  * Removes the stakes of all these sessions before granting anything, so that no grant goes to a session that the same
  * command ends.
  */
-function endSessions(step: Step, sessions: readonly Session[], how: SessionEnding): void {
+export function endSessions(step: Step, sessions: readonly Session[], how: SessionEnding): void {
   const { store, events } = step;
   const objects = new Set<string>();
   for (const session of sessions) {

@@ -51,8 +51,8 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
   const { into, newSnapshots } = options;
   if (call.namedGroup !== undefined || options.host !== undefined || options.allowEmpty !== undefined)
     throw new InvalidArgumentError(
-      'a data directory is recovered with all its groups. --group, --host and --allow-empty are for a service with ' +
-        'shards that runs: give them without a directory',
+      'a data directory is recovered with all its groups. --group, --host and --allow-empty are for a cluster ' +
+        'that runs: give them without a directory',
     );
   if (into === undefined) throw new InvalidArgumentError('name the new data directory with --into');
   const members = options.members === undefined ? undefined : parseMembers(options.members);

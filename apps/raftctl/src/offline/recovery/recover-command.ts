@@ -2,8 +2,8 @@ import { Command } from 'commander';
 import { type Calls, lazy } from '../../command.js';
 
 const HELP = `
-Without a directory, for a service with shards: each group that has lost its majority goes on from its newest replica,
-and so does the directory. The other shards go on serving. Name each lost host with --host. All other hosts must run.
+Without a directory: each group that has lost its majority goes on from its newest replica, while the survivors run.
+Name each lost host with --host, also one that runs again with an empty disk. All other hosts must run.
 --group limits it to one group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
 
 With a directory:
@@ -18,17 +18,16 @@ other members first: an undamaged directory has more.
 export function recoverCommand(calls: Calls): Command {
   const offline = calls.offline(lazy(async () => (await import('./recover-cluster.js')).recoverCluster));
   const online = calls.online(
-    lazy(async () => (await import('../../online/shards/recover-shards.js')).recoverShards),
+    lazy(async () => (await import('../../online/recover-hosts.js')).recoverHosts),
     { showsNodes: true },
   );
   return new Command('recover')
-    .description('unsafe: go on after the loss of a majority, from one data directory or from the surviving shards')
+    .description('unsafe: go on after the loss of a majority, from the survivors or from one data directory')
     .argument('[dir]', 'data directory of a surviving member; the member must be stopped')
-    .option(
-      '--host <id>',
-      'with shards: a host that is lost for good; repeat it for each',
-      (id, ids: string[] | undefined) => [...(ids ?? []), id],
-    )
+    .option('--host <id>', 'a host that is lost for good; repeat it for each', (id, ids: string[] | undefined) => [
+      ...(ids ?? []),
+      id,
+    ])
     .option('--allow-empty', 'with shards: serve keys again of which no replica has survived, without their data')
     .option('--into <dir>', 'new data directory to create')
     .option(

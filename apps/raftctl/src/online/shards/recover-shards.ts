@@ -1,38 +1,12 @@
-import { commaList, EXIT, table } from '@lolraft/cli';
-import { InvalidArgumentError } from '@lolraft/raft-core';
-import { describeRange, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
+import { EXIT, table } from '@lolraft/cli';
+import { describeRange, type RecoveredGroup, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
-import { confirmDataLoss } from '../../offline/confirm-data-loss.js';
 
-const OFFLINE_FLAGS = ['into', 'members', 'snapshots', 'newSnapshots', 'damaged'] as const;
-
-interface RecoverShardsFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[number], unknown>> {
-  readonly host?: readonly string[];
-  readonly allowEmpty?: true;
-  readonly yesIKnow?: true;
-}
-
-const warning = (hosts: readonly string[]): string[] => [
-  '!! UNSAFE: this is only for data directories that are lost for ' +
-    `good${hosts.length > 0 ? `: those of ${hosts.join(', ')}` : ''}.`,
-  '!! Each group that has lost its majority goes on from its newest surviving replica. Acknowledged writes that this',
-  '!! replica lacks are LOST. Writes in its log that were never acknowledged BECOME committed.',
-  '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
-];
-
-/** Prompts for confirmation, then recovers the groups of a running service that have lost their majority. */
-export async function recoverShards(call: OnlineCall<RecoverShardsFlags>): Promise<number> {
-  const { options, terminal, connection, namedGroup: group, namedTimeout: timeout } = call;
-  const hosts = (options.host ?? []).flatMap(commaList);
-  if (OFFLINE_FLAGS.some((flag) => options[flag] !== undefined))
-    throw new InvalidArgumentError('give either a data directory and --into, or --host for each lost host of shards');
-  if (!(await confirmDataLoss(call, warning(hosts)))) {
-    terminal.note('raftctl: nothing was changed');
-    return EXIT.failed;
-  }
+/** Recovers the groups of a service with shards that have lost their majority. */
+export async function recoverShards(call: OnlineCall, hosts: readonly string[], allowEmpty: boolean): Promise<number> {
+  const { terminal, connection, namedGroup: group, namedTimeout: timeout } = call;
   await using admin = new ShardAdmin(forwarded(connection));
-  const allowEmpty = options.allowEmpty === true;
   const result = await admin.recover({ hosts, group, allowEmpty, timeout });
   call.show(
     () => linesOf(result, hosts, allowEmpty),
@@ -54,13 +28,9 @@ function linesOf(
   lost: readonly string[],
   allowEmpty: boolean,
 ): string[] {
-  const rows = recovered.map(({ group, host, lastIndex }) => [
-    ...[group, host],
-    lastIndex === 0 ? 'no replica has survived' : `writes after entry ${lastIndex}`,
-  ]);
   const state = allowEmpty ? 'served again' : 'not served';
   return [
-    rows.length === 0 ? 'no group was recovered' : table([['GROUP', 'GOES ON AT', 'MAY BE LOST'], ...rows]),
+    lossTable(recovered),
     ...unavailable.map(
       ({ group, hasSurvivor }) => `UNAVAILABLE: ${group} has ${hasSurvivor ? 'no majority' : 'no surviving replica'}`,
     ),
@@ -77,6 +47,16 @@ function linesOf(
     ...(map === undefined || map.policy?.automatic === true
       ? []
       : ['The service does not repair itself: run "raftctl shards resume", or "raftctl renew" for each emptied host.']),
-    ...(rows.length === 0 ? [] : ['Each recovered group has one replica. "raftctl shards apply" adds the others now.']),
+    ...(recovered.length === 0
+      ? []
+      : ['Each recovered group has one replica. "raftctl shards apply" adds the others now.']),
   ];
+}
+
+export function lossTable(recovered: readonly RecoveredGroup[]): string {
+  const rows = recovered.map(({ group, host, lastIndex }) => [
+    ...[group, host],
+    lastIndex === 0 ? 'no replica has survived' : `writes after entry ${lastIndex}`,
+  ]);
+  return rows.length === 0 ? 'no group was recovered' : table([['GROUP', 'GOES ON AT', 'MAY BE LOST'], ...rows]);
 }

@@ -17,7 +17,7 @@ const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload:
  */
 export function firstEntries(s: ConsensusState): Proposal[] {
   const record = recordToAppend(s);
-  const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.() : undefined;
+  const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.(s.term) : undefined;
   if (first === undefined) return record === undefined ? [NOOP] : [configurationEntry(record), NOOP];
   const { payload, clusterVersion } = first;
   const base = record ?? s.configuration;

@@ -1,11 +1,9 @@
 import { type Configuration, findMember } from '../../model/configuration.js';
 import { InvalidArgumentError, RemovedError } from '../../model/errors.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
-import type { ConsensusMessage } from '../../model/messages.js';
 import { generationOf, removalOf } from '../../model/removals.js';
 import { isNumbered } from '../../model/replica-ids.js';
 import { ownSeat } from '../identity/seats.js';
-import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import type { ConsensusState, Leadership } from '../state.js';
 
 /** The generation of the committed removal of this id or store. Undefined if there is none. */
@@ -46,21 +44,6 @@ export function rejectIfRemoved(s: ConsensusState, l: Leadership, from: NodeId, 
   if (!notifyIfRemoved(s, from, store)) return false;
   l.told.add(from);
   return true;
-}
-
-/**
- * The members that a recovery has removed may be a majority of their old configuration, and may not know the leader.
- * So every member notifies them and ignores their messages. Returns whether the sender is one of them.
- */
-export function rejectIfRemovedByRecovery(
-  s: ConsensusState,
-  from: NodeId,
-  store: StoreId,
-  m: ConsensusMessage,
-): boolean {
-  // A candidate may have learnt the new term, but its log ends before the gap. Lost members may have had later terms.
-  const term = m.type === 'preVoteRequest' || m.type === 'voteRequest' ? m.lastTerm : m.term;
-  return s.term - term >= RESTORE_TERM_GAP / 2 && notifyIfRemoved(s, from, store);
 }
 
 /**

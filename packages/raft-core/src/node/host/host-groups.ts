@@ -20,7 +20,6 @@ import type { StoredGroup, StoredState } from '../../ports/storage.js';
 import type { PeerIdentity } from '../../ports/transport.js';
 import { StoredChecks } from '../comparison/check-entry.js';
 import type { DiskWriter } from '../disk/disk-writer.js';
-import { type ForcedRecovery, recoveryWrite } from '../disk/forced-recovery.js';
 import { bootstrapConfiguration, isBootstrapRecord } from '../bootstrap/bootstrap.js';
 import { RaftGroup } from '../group/group.js';
 import { GroupDriver } from '../group/group-driver.js';
@@ -310,21 +309,11 @@ export class HostGroups {
     });
   }
 
-  /** @param newOptions Called once the group has stopped. */
-  recover(name: string, address: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
-    const id = groupId(name);
-    return this.#serialize(id, async () => {
-      const { options, storage, disk } = this.#deps;
-      const driver = this.drivers.get(id);
-      if (driver === undefined) throw new GroupNotFoundError(id);
-      const write = recoveryWrite(id, address, driver.consensus.state, recovery);
-      await this.#unload(driver);
-      try {
-        await disk.exclusively(() => storage.write([write]));
-      } finally {
-        await this.#run(id, options.checkGroup(id, newOptions()), {});
-      }
-    });
+  /** @throws {GroupNotFoundError} */
+  driverOf(name: string): GroupDriver {
+    const driver = this.drivers.get(groupId(name));
+    if (driver === undefined) throw new GroupNotFoundError(groupId(name));
+    return driver;
   }
 
   remove(name: string, call: GroupCallOptions): Promise<void> {

@@ -22,7 +22,13 @@ import { Forwarder } from '../calls/forwarder.js';
 import { FoundMembers } from './found-members.js';
 import type { RaftGroup } from '../group/group.js';
 import { checkAddresses } from '../bootstrap/group-bootstrap.js';
-import type { ForcedRecovery } from '../disk/forced-recovery.js';
+import {
+  type FencedSurvivor,
+  type ForcedRecovery,
+  type Inspected,
+  planRecovery,
+} from '../../consensus/recovery/forced-recovery.js';
+import { enterEra, fence } from '../group/enter-era.js';
 import { HostGroups, type GroupCallOptions, type HostedGroup } from './host-groups.js';
 import {
   checkedOptions,
@@ -536,13 +542,21 @@ export class RaftHost {
   }
 
   /**
-   * @internal Unsafe: makes this replica the only member of a group that has permanently lost its majority. Its entire
-   * log becomes committed. This takes a single write, so a crash leaves the replica either unchanged or recovered.
-   * @param newOptions Returns the options with which the group restarts.
+   * @internal Unsafe: makes this replica the only voter of a group that has permanently lost its majority. Its entire
+   * log becomes committed. The group keeps running.
+   * @throws {GroupNotFoundError | UnavailableError | InvalidArgumentError}
+   */
+  async recoverGroup(id: string, recovery: ForcedRecovery): Promise<void> {
+    const driver = this.#groups.driverOf(id);
+    await enterEra(driver, planRecovery(driver.consensus.state, this.address, recovery));
+  }
+
+  /**
+   * @internal Prepares this replica to stay a member when another one is recovered. From now on, it ignores the others.
    * @throws {GroupNotFoundError | UnavailableError}
    */
-  recoverGroup(id: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
-    return this.#groups.recover(id, this.address, recovery, newOptions);
+  async fenceGroup(id: string, inspected: Inspected): Promise<FencedSurvivor> {
+    return await fence(this.#groups.driverOf(id), inspected);
   }
 
   /**

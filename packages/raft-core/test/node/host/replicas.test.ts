@@ -8,7 +8,7 @@ import { memberId, replicaId } from '../../../src/model/replica-ids.js';
 import { checkEnvelopeGroup } from '../../../src/model/replica-names.js';
 import type { RaftGroup } from '../../../src/node/group/group.js';
 import type { RaftHost } from '../../../src/node/host/host.js';
-import { RECOVERY_TERMS } from '../../../src/sessions/session-id.js';
+import { RECOVERY_TERMS } from '../../../src/model/era.js';
 import { Net, storeOf } from '../../support/net.js';
 import { ListApp, type NodeSettings, SnapshotCluster, watch } from '../../support/snapshot-cluster.js';
 
@@ -333,7 +333,7 @@ describe('a group that is recovered while its host runs', () => {
   async function recover(cluster: Hosts): Promise<void> {
     const { lastIndex, lastTerm, term } = cluster.x('a').status();
     const recovery = { lastIndex, lastTerm, term, removed: [], clusterVersion: 5, commands: [] };
-    await cluster.end(cluster.host('a').recoverGroup(X, recovery, () => ({ app: cluster.newApp('a') })));
+    await cluster.end(cluster.host('a').recoverGroup(X, recovery));
     await cluster.until('a leads', () => cluster.x('a').status().role === 'leader');
   }
 
@@ -348,25 +348,6 @@ describe('a group that is recovered while its host runs', () => {
     const { session, index } = await cluster.end(cluster.x('a').session('open', 0));
     expect(lost).to.include(index).and.not.to.include(session);
     await cluster.close();
-  });
-
-  it('stops a lost member that comes back, also if it reaches only a follower', () => {
-    const net = new Net(['a', 'b', 'c', 'd']);
-    net.elect('a');
-    net.advance(300);
-    net.cut(['d'], ['a', 'b', 'c']);
-    const changes = [{ type: 'remove', id: id('d') }] as const;
-    net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
-    net.advance(300);
-    const isDismissed = (from: string, term: number): boolean => {
-      const message = { type: 'heartbeat', term, commit: 0, round: 1 } as const;
-      const effects = net.step('b', { type: 'message', now: net.now, from: id(from), store: storeOf(from), message });
-      return JSON.stringify(effects).includes('memberRemoved');
-    };
-    expect(isDismissed('d', 1), 'without a recovery, only the leader dismisses it').to.equal(false);
-    expect(isDismissed('a', RECOVERY_TERMS)).to.equal(false);
-    net.settle();
-    expect(isDismissed('d', 1)).to.equal(true);
   });
 });
 

@@ -15,13 +15,6 @@ const CHANGES: readonly Mutant[] = [
   core("a-new-store-stops-at-the-removal-of-its-predecessor", 'rule 11', 'membership/removal', "return wasMember && generation", "return generation"),
   core("a-delayed-notification-stops-a-returned-member", 'rule 11', 'membership/removal', "generation >= generationOf(s.configuration, node, store)", "generation >= 0"),
   core(
-    'a-follower-does-not-stop-a-lost-member',
-    'rule 11',
-    'membership/removal',
-    's.term - term >= RESTORE_TERM_GAP / 2',
-    's.term - term >= Infinity',
-  ),
-  core(
     'the-version-goes-up-without-an-absent-member',
     'rule 20',
     'membership/builds',

@@ -8,16 +8,16 @@ export const SESSIONS: readonly Mutant[] = [
   core(
     'a-recovered-group-gives-a-session-id-out-again',
     'rule 15',
-    'sessions/session-id',
-    'return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * IDS_PER_RECOVERY;',
-    'return index + (Math.floor(term / RECOVERY_TERMS) % RECOVERIES) * 0;',
+    'model/era',
+    'return index + (eraOf(term) % ERAS) * POSITIONS_PER_ERA;',
+    'return index + (eraOf(term) % ERAS) * 0;',
   ),
   core(
     'the-sessions-of-a-recovered-group-are-unreadable',
     'rule 15',
-    'sessions/session-id',
-    'return session % IDS_PER_RECOVERY;',
-    'return session;',
+    'model/era',
+    'return position % POSITIONS_PER_ERA;',
+    'return position;',
   ),
   core(
     'the-response-with-the-lowest-number-goes-first',

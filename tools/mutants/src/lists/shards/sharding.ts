@@ -238,14 +238,14 @@ export const SHARDING: readonly Mutant[] = [
     "error instanceof RaftError && error.outcome === 'not_applied' && ELSEWHERE.has(error.code)",
     'error instanceof RaftError && ELSEWHERE.has(error.code)',
   ),
-  sharding(
+  client(
     'a-recovery-takes-the-oldest-survivor',
     'a recovery keeps the newest log',
     'recovery/losses',
     'b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex',
     'a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex',
   ),
-  sharding(
+  client(
     'a-recovery-ignores-a-silent-host',
     'a recovery keeps the newest log',
     'recovery/losses',

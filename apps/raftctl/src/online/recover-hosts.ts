@@ -1,0 +1,68 @@
+import { commaList, EXIT } from '@lolraft/cli';
+import { type GroupRecovery, planGroupRecoveries, recoverGroup, recoversGroups } from '@lolraft/raft-client/internal';
+import { DEFAULT_GROUP, InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import type { RecoveredGroup } from '@lolraft/sharding';
+import type { OnlineCall } from '../command.js';
+import { confirmDataLoss } from '../offline/confirm-data-loss.js';
+import { lossTable, recoverShards } from './shards/recover-shards.js';
+
+const OFFLINE_FLAGS = ['into', 'members', 'snapshots', 'newSnapshots', 'damaged'] as const;
+/** Milliseconds for each step. */
+const TIMEOUT = 60_000;
+
+interface RecoverFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[number], unknown>> {
+  readonly host?: readonly string[];
+  readonly allowEmpty?: true;
+  readonly yesIKnow?: true;
+}
+
+const warning = (hosts: readonly string[]): string[] => [
+  '!! UNSAFE: this is only for data directories that are lost for ' +
+    `good${hosts.length > 0 ? `: those of ${hosts.join(', ')}` : ''}.`,
+  '!! If those hosts are only stopped or cut off, restart or reconnect them instead: then nothing is lost.',
+  '!! Each group that has lost its majority goes on from its newest surviving replica. Acknowledged writes that this',
+  '!! replica lacks are LOST. Writes in its log that were never acknowledged BECOME committed.',
+  '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
+];
+
+/** Prompts for confirmation, then recovers the groups of a running cluster that have lost their majority. */
+export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<number> {
+  const { options, terminal, client, endpoints, namedGroup, namedTimeout = TIMEOUT } = call;
+  const hosts = (options.host ?? []).flatMap(commaList);
+  if (OFFLINE_FLAGS.some((flag) => options[flag] !== undefined))
+    throw new InvalidArgumentError('give either a data directory and --into, or --host for each lost host');
+  const plan = (): Promise<GroupRecovery[]> => planGroupRecoveries(client, endpoints, hosts, namedGroup);
+  const groups = (await recoversGroups(client, endpoints)) ? await plan() : undefined;
+  const preview = groups === undefined || options.yesIKnow === true ? [] : [lossTable(groups.map(resultOf))];
+  if (!(await confirmDataLoss(call, [...warning(hosts), ...preview]))) {
+    terminal.note('raftctl: nothing was changed');
+    return EXIT.failed;
+  }
+  if (groups === undefined) return recoverShards(call, hosts, options.allowEmpty === true);
+  const recovered = groups.map(resultOf);
+  // A host may have returned while the prompt was open.
+  if (options.yesIKnow !== true && JSON.stringify((await plan()).map(resultOf)) !== JSON.stringify(recovered))
+    throw new UnavailableError('the cluster has changed meanwhile: run the command again', 'not_applied');
+  for (const group of groups) await recoverGroup(client, group, namedTimeout);
+  const next = groups.flatMap(addCommands);
+  call.show(
+    () => [
+      lossTable(recovered),
+      'Take a new backup. Start each lost member with an empty directory, with TLS also with a new certificate. Then:',
+      ...next.map((command) => `  ${command}`),
+    ],
+    () => ({ recovered, next }),
+  );
+  return EXIT.ok;
+}
+
+function resultOf({ newest: { group, host, lastIndex } }: GroupRecovery): RecoveredGroup {
+  return { group, host: host.id, lastIndex };
+}
+
+function addCommands({ newest: { group, host }, removed }: GroupRecovery): string[] {
+  const flags = `${group === DEFAULT_GROUP ? '' : ` --group ${group}`} --endpoints ${host.address}`;
+  return removed.map(
+    ({ id, address, isVoter }) => `raftctl add ${id} ${address}${isVoter ? '' : ' --learner'}${flags}`,
+  );
+}

@@ -1,0 +1,40 @@
+import type { Configuration, NodeId, RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
+
+/** A host's local state. Reading it needs no majority. */
+export interface InspectedHost {
+  readonly id: string;
+  readonly address: string;
+  readonly store: string;
+  /** Older builds do not report it. */
+  readonly cluster?: string;
+  /** The hosts that are connected to it. */
+  readonly peers: readonly string[];
+  readonly replicas: readonly InspectedReplica[];
+}
+
+export interface InspectedReplica {
+  readonly group: string;
+  readonly id: NodeId;
+  readonly term: number;
+  readonly lastTerm: number;
+  /** Also 0 if the replica has only its bootstrap backup, which says nothing about the group's current state. */
+  readonly lastIndex: number;
+  readonly configuration: Configuration;
+  /** The code of the error with which it has stopped. */
+  readonly failure: string | undefined;
+}
+
+export function inspectHost(host: RaftHost): InspectedHost {
+  const groups = [...host.groups.values()];
+  const working = groups.filter(({ failure }) => failure === undefined);
+  const peers = new Set(working.flatMap(({ connectedPeers }) => connectedPeers.map(hostOfReplica)));
+  const replicas = groups.map((replica): InspectedReplica => {
+    const { id: group, failure, log, configuration } = replica;
+    const { term } = replica.status();
+    const end = replica.isBlank ? { lastTerm: 0, lastIndex: 0 } : { lastTerm: log.lastTerm, lastIndex: log.lastIndex };
+    return { group, id: replicaId(host.id, replica.replica), term, ...end, configuration, failure: failure?.code };
+  });
+  const { id, address, storeId: store, clusterId: cluster } = host;
+  return { id, address, store, cluster, peers: [...peers], replicas };
+}

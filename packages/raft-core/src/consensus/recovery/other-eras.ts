@@ -1,0 +1,31 @@
+import { eraOf } from '../../model/era.js';
+import type { NodeId, StoreId } from '../../model/ids.js';
+import type { ConsensusMessage } from '../../model/messages.js';
+import { onStoreRefused } from '../identity/identity.js';
+import { seatOf } from '../identity/seats.js';
+import { onMemberRemoved } from '../membership/removal.js';
+import type { ConsensusState } from '../state.js';
+
+/**
+ * Rule 26. The members that a recovery has left behind may be a majority of their configuration, and may have changed
+ * it since. So the era decides, and not the id.
+ * @returns Whether the message is of another era, and must have no further effect.
+ */
+export function rejectOtherEra(s: ConsensusState, from: NodeId, store: StoreId, m: ConsensusMessage): boolean {
+  const era = eraOf(s.term);
+  if (eraOf(m.term) > era) return s.seated && rejectLaterEra(s, from, store, m);
+  const isCandidate = m.type === 'preVoteRequest' || m.type === 'voteRequest';
+  // An empty node is of no era yet. Another candidate is of the era in which its log ends.
+  if (isCandidate ? m.standing === 'none' || eraOf(m.lastTerm) >= era : eraOf(m.term) === era) return false;
+  const isRecovered = s.seated && eraOf(s.log.termAt(s.commitIndex) ?? 0) === era;
+  if (isRecovered && seatOf(s, from, store) === 'none') s.send(from, { type: 'memberRemoved', term: s.term });
+  return true;
+}
+
+/** A node with a seat never adopts such a term: its next election would pass for one of the recovered group. */
+function rejectLaterEra(s: ConsensusState, from: NodeId, store: StoreId, m: ConsensusMessage): boolean {
+  if (m.type === 'memberRemoved') onMemberRemoved(s, Infinity);
+  if (m.type === 'storeRefused') onStoreRefused(s, from, store, m);
+  // Rule 22 rejects a sender that does not know this store, without adopting its term.
+  return !('seat' in m && m.seat === 'none');
+}

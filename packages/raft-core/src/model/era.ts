@@ -1,0 +1,24 @@
+/** An era has this many terms. Each forced recovery begins a new era. Elections and restores never get that far. */
+export const RECOVERY_TERMS = 2 ** 40;
+const POSITIONS_PER_ERA = 2 ** 44;
+/** The era wraps here, so that positions remain safe integers. */
+const ERAS = 256;
+/** The cluster version since which all builds keep eras apart (rule 26). */
+export const ERAS_SINCE = 7;
+
+export function eraOf(term: number): number {
+  return Math.floor(term / RECOVERY_TERMS);
+}
+
+/**
+ * A number for an entry that no other entry gets: its index, until the group is recovered. A recovered group uses the
+ * indexes of lost entries again, so the positions skip ahead.
+ */
+export function positionAt(index: number, term: number): number {
+  return index + (eraOf(term) % ERAS) * POSITIONS_PER_ERA;
+}
+
+/** The entry at a position has this index, or a higher one. */
+export function leastIndexOf(position: number): number {
+  return position % POSITIONS_PER_ERA;
+}
