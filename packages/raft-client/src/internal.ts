@@ -24,3 +24,4 @@ export * from './recovery/host-state.js';
 export * from './recovery/losses.js';
 export * from './recovery/recover-groups.js';
 export { groupRecoveryService } from './recovery/recovery-service.js';
+export * from './diagnosis/remedy.js';

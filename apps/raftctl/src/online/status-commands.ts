@@ -78,8 +78,8 @@ async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Statu
 }
 
 function problemToJson(problem: Problem): object {
-  const { kind, text, detail, advice } = problem;
-  return { kind, failing: failsStatus(problem), text, detail, advice };
+  const { kind, text, detail, advice, command } = problem;
+  return { kind, failing: failsStatus(problem), text, detail, advice, command };
 }
 
 async function status(call: OnlineCall): Promise<number> {

@@ -267,6 +267,18 @@ describe('a status survey', () => {
     expect(isHealthy(found.answers)).to.equal(false);
   });
 
+  it('advises a restart before a recovery, and no start of a node that waits', async () => {
+    const alone = groupStatus(await survey(client({ 'ws://n2:1': status('n2') }), ['ws://n2:1']));
+    expect(statusWarnings(alone)[0]).to.match(/restart or reconnect n1\. Only .* "raftctl recover --host n1"/);
+    expect(statusWarnings(alone)[1]).to.match(/^n1 is down: start it/);
+    const waits = new UnavailableError('n3 has no cluster yet [NOT_INITIALIZED]', 'not_applied');
+    const nodes: StatusClient = {
+      status: (at, options) => (at === 'ws://n3:1' ? Promise.reject(waits) : client(ALL).status(at, options)),
+    };
+    const { problems } = groupStatus(await survey(nodes, ['ws://n1:1']));
+    expect(problems.at(-1)).to.include({ kind: 'waiting', command: 'raftctl renew n3' });
+  });
+
   it('shows a problem once if a node also sends it as a setting', async () => {
     const problems = ['a', 'b'].map((name) => ({ name, text: name }));
     const n2 = status('n2', { problems, settings: [{ name: 'notes', value: 'a; b' }] });

@@ -3,6 +3,7 @@ import {
   diagnose,
   divergenceProblem,
   isRefusal,
+  isWaiting,
   lagOf,
   type Member,
   type MemberRow,
@@ -61,7 +62,7 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
   return {
     id,
     address,
-    state: stateOf(member),
+    state: isWaiting(member.error?.message) ? 'waiting' : stateOf(member),
     role: role === 'voter' || current === 'leader' ? current : role,
     lag: lagOf(member, best),
     applied: status?.appliedIndex,

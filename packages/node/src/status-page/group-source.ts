@@ -7,7 +7,7 @@ import {
   type RaftHost,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { type StatusSource, survey, unknownOf } from '@lolraft/raft-client/internal';
+import { byCommand, byHand, type StatusSource, survey, unknownOf } from '@lolraft/raft-client/internal';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { groupReport } from './group-report.js';
 
@@ -22,9 +22,9 @@ const MAX_GROUPS = 64;
 const TOO_MANY = unknownOf(
   'notSurveyed',
   `only the first ${MAX_GROUPS} groups of this node are checked`,
-  'run "raftctl status --group NAME" for the others',
+  byCommand('raftctl status --group NAME', 'for the others, run'),
 );
-const NO_GROUP = unknownOf('notMember', 'this node runs no group', 'open the page of a member');
+const NO_GROUP = unknownOf('notMember', 'this node runs no group', byHand('open the page of a member'));
 
 /** What a `StatusPage` shows of a host without shards: the survey of `raftctl status`, for each of its groups. */
 export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusSource {

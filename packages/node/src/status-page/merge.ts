@@ -33,8 +33,8 @@ export function mergeProblems(problems: readonly Problem[]): Problem[] {
   const distinct = [...new Map(problems.map((problem) => [problem.text, problem])).values()];
   const ofNodes = distinct.filter(({ node }) => node !== undefined);
   const merged = groupBy(ofNodes, ({ node = '', text }) => text.slice(node.length)).flatMap(([rest, same]) =>
-    same.slice(0, 1).map(({ kind, severity, advice }) => {
-      return { kind, severity, text: nodeList(same) + rest, detail: mergeDetails(same), advice };
+    same.slice(0, 1).map(({ kind, severity, advice, command }) => {
+      return { kind, severity, text: nodeList(same) + rest, detail: mergeDetails(same), advice, command };
     }),
   );
   return [...distinct.filter(({ node }) => node === undefined), ...merged];

@@ -1,5 +1,5 @@
 import { type Clock, waitFor } from '@lolraft/raft-core';
-import type { ClusterReport, StatusSource } from '@lolraft/raft-client/internal';
+import { byCommand, type ClusterReport, type StatusSource } from '@lolraft/raft-client/internal';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** Milliseconds: between surveys, for which requests wait for a survey, and after which a result is not shown. */
@@ -54,9 +54,9 @@ export class SharedSurvey implements Disposable {
       return await this.#source(this.#end.signal);
     } catch (error) {
       const text = 'this node cannot survey the cluster';
-      const advice = 'open the page of another node, or run "raftctl status"';
+      const remedy = byCommand('raftctl status', 'open the page of another node, or run');
       return {
-        problems: [{ kind: 'notSurveyed', severity: 'unknown', text, detail: errorMessage(error), advice }],
+        problems: [{ kind: 'notSurveyed', severity: 'unknown', text, detail: errorMessage(error), ...remedy }],
         summary: [],
         members: [],
       };

@@ -1,5 +1,7 @@
 import { checkOptionNames, InvalidArgumentError, type RaftHost, REQUIRED, systemClock } from '@lolraft/raft-core';
 import {
+  byCommand,
+  byHand,
   type ClusterReport,
   type MemberRow,
   noteProblem,
@@ -29,13 +31,16 @@ export interface StatusPageOptions {
 const NOT_STARTED = unknownOf(
   'notSurveyed',
   'this node is starting, or waits for its cluster',
-  'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs ' +
-    '"raftctl init", once. If this node has lost its data, read docs/runbooks/damaged-directory.md',
+  byCommand(
+    'raftctl init',
+    'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs',
+    ', once. If this node has lost its data, read docs/runbooks/damaged-directory.md',
+  ),
 );
 const OVERDUE = unknownOf(
   'notSurveyed',
   'not all nodes have responded yet',
-  'wait a few seconds. A node that hangs is then shown as down',
+  byHand('wait a few seconds. A node that hangs is then shown as down'),
 );
 
 /**

@@ -120,6 +120,7 @@ describe('the problems of a group', () => {
         text: 'n1, n2, n10: the store is full, and refuses puts',
         detail: '1 of 1 MiB',
         advice: 'delete keys',
+        command: undefined,
       },
     ]);
   });

@@ -6,14 +6,16 @@ import {
   hasMajority,
   isLoading,
   leaderOf,
+  mayRun,
   type Member,
   membersOf,
   stateOf,
   type SurveyedNode,
 } from './members.js';
 import { CONNECTION_ADVICE, groupFlag, hostProblems, oldCopyProblem, replicaProblems } from './node-problems.js';
-import { errorOf, type Problem, problemLine } from './problem.js';
-import type { Backlog, Findings } from './quorum.js';
+import { errorOf, isWaiting, type Problem, problemLine, unknownOf, warningOf } from './problem.js';
+import { type Backlog, type Findings, spareVoters } from './quorum.js';
+import { byCommand, byHand, majorityRemedy } from './remedy.js';
 import { bestOf, type NodeResponse, statusesOf } from './survey.js';
 
 interface Diagnosis extends Findings {
@@ -24,7 +26,7 @@ interface Diagnosis extends Findings {
   readonly leader: string | undefined;
 }
 
-const NO_LEADER = errorOf('noLeader', 'no leader is known', `an election takes seconds; ${CONNECTION_ADVICE}`);
+const NO_LEADER = errorOf('noLeader', 'no leader is known', byHand(`an election takes seconds; ${CONNECTION_ADVICE}`));
 
 /**
  * Finds the problems of one group.
@@ -44,9 +46,12 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const ofNodes = (find: (node: SurveyedNode) => Problem[]): Problem[] =>
     nodes.flatMap((node) => find(node).map((problem) => ({ ...problem, endpoint: node.endpoint })));
   const inGroup = (problem: Problem): Problem => ({ ...problem, text: problem.text + suffix });
-  const ofHosts = ofNodes(hostProblems).map((problem) => (problem.kind === 'noReplica' ? inGroup(problem) : problem));
+  const ofHosts = (hasLeader: boolean): Problem[] =>
+    ofNodes((node) => hostProblems(node, best, hasLeader)).map((problem) =>
+      problem.kind === 'noReplica' ? inGroup(problem) : problem,
+    );
   if (best === undefined)
-    return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts], quorums: [], backlogs: [] };
+    return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts(false)], quorums: [], backlogs: [] };
 
   // A leader notices the loss of its majority only after an election timeout. A node may lack the right to read the
   // leader's status, so it relies on the followers.
@@ -55,7 +60,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const ofGroup = [
     ...(own === undefined ? clusterProblems(statuses) : []),
     ...(best === original ? [secondHistoryProblem(best)] : []),
-    ...availabilityProblems(own, members, leader),
+    ...availabilityProblems(own, members, leader, groupFlag(best)),
     ...ofNodes((node) =>
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
@@ -69,7 +74,14 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     isConfirmed: best.membership.committed,
   };
   const backlogs = members.flatMap((member) => backlogOf(member, best));
-  return { best, members, leader, problems: [...ofGroup.map(inGroup), ...ofHosts], quorums: [quorum], backlogs };
+  return {
+    best,
+    members,
+    leader,
+    problems: [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined)],
+    quorums: [quorum],
+    backlogs,
+  };
 }
 
 function backlogOf(member: Member, { commitIndex: target }: NodeStatus): Backlog[] {
@@ -93,15 +105,16 @@ function clusterProblems(statuses: readonly NodeStatus[]): Problem[] {
   for (const { id, clusterId } of statuses) clusters.set(clusterId, [...(clusters.get(clusterId) ?? []), id]);
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
   const note = `the nodes belong to different clusters: ${named.join('; ')}`;
-  return clusters.size > 1 ? [errorOf('severalClusters', note, undefined, { note })] : [];
+  return clusters.size > 1 ? [errorOf('severalClusters', note, byHand('check the endpoints'), { note })] : [];
 }
 
 function secondHistoryProblem({ id }: NodeStatus): Problem {
   const problem = errorOf(
     'secondHistory',
     `${id} has its original data, and other voters have started anew with other data directories`,
-    `remove nothing, and read "More than one" in ${DAMAGED}. ` +
-      'The new directories lack the original data, even if their term is higher',
+    byHand(
+      `remove nothing, and read ${DAMAGED}. The new directories lack the original data, even if their term is higher`,
+    ),
   );
   return { ...problem, note: problemLine(problem) };
 }
@@ -110,31 +123,34 @@ function availabilityProblems(
   own: NodeStatus | undefined,
   members: readonly Member[],
   leader: string | undefined,
+  flags: string,
 ): Problem[] {
   if (own !== undefined && !members.some(({ id }) => id === own.id)) {
     const advice =
       `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
-      `there. Only a new node needs "raftctl add ${own.id} ADDRESS${groupFlag(own)}"`;
-    return [{ kind: 'notMember', severity: 'unknown', text: `${own.id} is not a member`, advice }];
+      'there. Only a new node needs';
+    return [
+      unknownOf('notMember', `${own.id} is not a member`, byCommand(`raftctl add ${own.id} ADDRESS${flags}`, advice)),
+    ];
   }
   if (leader !== undefined) return [];
-  return [hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members)];
+  return [hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags)];
 }
 
-function majorityProblem(self: string | undefined, members: readonly Member[]): Problem {
-  const unable = members.filter((member) => member.obstacle !== undefined || stateOf(member) === 'refused');
-  const runbook = 'read docs/runbooks/losing-a-majority.md';
-  const [detail, advice] =
+function majorityProblem(self: string | undefined, members: readonly Member[], flags: string): Problem {
+  const missing = members.filter((member) => member.role !== 'learner' && !mayRun(member));
+  const idsOf = (selects: (member: Member) => boolean): string[] => missing.filter(selects).map(({ id }) => id);
+  const withoutData = idsOf(({ obstacle, error }) => obstacle === 'otherDirectory' || isWaiting(error?.message));
+  const down = idsOf((member) => stateOf(member) === 'down' && !withoutData.includes(member.id));
+  const unable = idsOf(({ id }) => !down.includes(id));
+  const detail =
     unable.length === 0
-      ? [
-          `either the cluster is unavailable, or this ${self === undefined ? 'machine' : 'node'} is cut off from it`,
-          `start the other nodes, or repair the network. If they are lost, ${runbook}`,
-        ]
-      : [
-          `these nodes respond, but cannot vote: ${unable.map(({ id }) => id).join(', ')}`,
-          `solve the problems below. If at least half of the voters have lost their data, ${runbook}`,
-        ];
-  return errorOf('noMajority', `${self ?? 'this command'} reaches no majority`, advice, { detail });
+      ? `either the cluster is unavailable, or this ${self === undefined ? 'machine' : 'node'} is cut off from it`
+      : `these nodes respond, but cannot vote: ${unable.join(', ')}`;
+  const lost = [...down, ...withoutData];
+  const mayBeLost = lost.length > 0 && spareVoters(members, ({ id }) => !lost.includes(id)) < 0;
+  const remedy = mayBeLost ? majorityRemedy(down, withoutData, flags) : byHand('solve the problems of the nodes');
+  return errorOf('noMajority', `${self ?? 'this command'} reaches no majority`, remedy, { detail });
 }
 
 /**
@@ -147,14 +163,12 @@ function learnerProblems(leader: NodeStatus): Problem[] {
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
   if (!lacksVote || joint || catchingUp.length > 0) return [];
-  const tolerated = Math.floor((voters - 1) / 2);
-  return learners.map(({ id }) => ({
-    kind: 'learner',
-    severity: 'warning',
-    text: `${id} is a learner, and does not vote`,
-    detail: `voters: ${voters} of ${members.length} members, of which ${tolerated === 0 ? 'none' : tolerated} may fail`,
-    advice:
-      `if its renewal was interrupted, run "raftctl renew ${id} --voter${groupFlag(leader)}". ` +
-      `Otherwise run "raftctl promote ${id}${groupFlag(leader)}", or add another voter`,
-  }));
+  return learners.map(({ id }) =>
+    warningOf(
+      'learner',
+      `${id} is a learner, and does not vote`,
+      byCommand(`raftctl promote ${id}${groupFlag(leader)}`, 'if it should, run'),
+      { detail: `voters: ${voters} of ${members.length} members` },
+    ),
+  );
 }

@@ -4,7 +4,16 @@ import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import { spareVoters } from './quorum.js';
 import { type NodeResponse, statusesOf } from './survey.js';
 
-export type MemberState = 'up' | 'down' | 'stopped' | 'refused' | 'disconnected' | 'differs' | 'disk full' | 'unknown';
+export type MemberState =
+  | 'up'
+  | 'down'
+  | 'waiting'
+  | 'stopped'
+  | 'refused'
+  | 'disconnected'
+  | 'differs'
+  | 'disk full'
+  | 'unknown';
 
 /** Why a node that responds cannot act as the member. It must not count towards a majority. */
 export type Obstacle = 'otherNode' | 'otherCluster' | 'otherDirectory' | 'oldCopy' | 'disconnected';

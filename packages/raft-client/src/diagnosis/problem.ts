@@ -1,6 +1,7 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { withAdvice } from './advice.js';
 import { parseQuotaNote, quotaState } from './quota-note.js';
+import { asStated, byCommand, byHand, type Remedy } from './remedy.js';
 
 /** Every kind of problem, by whether a cluster that has it is unhealthy. One with the severity `error` always is. */
 const KINDS = {
@@ -8,7 +9,7 @@ const KINDS = {
     ...(['noLeader', 'noMajority', 'severalClusters', 'down', 'handshake', 'statusRefused', 'noReplica'] as const),
     ...(['stopped', 'oldCopy', 'diverged', 'snapshotUnreadable', 'snapshotBlocks', 'secondHistory'] as const),
     ...(['otherNode', 'otherCluster', 'otherDirectory', 'disconnected', 'notFollowing', 'lag', 'loading'] as const),
-    ...(['diskFull', 'diskHangs', 'applyStalled', 'loadStalled', 'notMember', 'notSurveyed'] as const),
+    ...(['diskFull', 'diskHangs', 'applyStalled', 'loadStalled', 'notMember', 'notSurveyed', 'waiting'] as const),
     // Found by sharding.
     ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
   ],
@@ -24,7 +25,7 @@ export type ProblemKind = (typeof KINDS)[keyof typeof KINDS][number];
 /** `unknown`: the node lacks the information to say that all is well. */
 export type Severity = 'error' | 'warning' | 'unknown';
 
-export interface Problem {
+export interface Problem extends Remedy {
   readonly kind: ProblemKind;
   readonly severity: Severity;
   readonly text: string;
@@ -34,8 +35,6 @@ export interface Problem {
   readonly impairs?: string;
   /** Such as the error of a connection. */
   readonly detail?: string | undefined;
-  /** What to do. Absent if `text` says it. */
-  readonly advice?: string | undefined;
   /** The endpoint whose response shows the problem. */
   readonly endpoint?: string | undefined;
   /** Its wording in the tables of the command lines. It may quote keys and errors of the app. */
@@ -53,7 +52,7 @@ export function failsStatus({ kind, severity }: Problem): boolean {
 
 /** For a command line. */
 export function problemLine({ note, text, detail, advice }: Problem): string {
-  return note ?? `${text}${detail === undefined ? '' : ` (${detail})`}${advice === undefined ? '' : `: ${advice}`}`;
+  return note ?? `${text}${detail === undefined ? '' : ` (${detail})`}${advice === '' ? '' : `: ${advice}`}`;
 }
 
 /** For the page, whose readers need no token. */
@@ -61,20 +60,20 @@ export function withoutNote(problem: Problem): Problem {
   return { ...problem, note: undefined };
 }
 
-export function errorOf(kind: ProblemKind, text: string, advice: string | undefined, more?: Partial<Problem>): Problem {
-  return { kind, severity: 'error', text, advice, ...more };
+export function errorOf(kind: ProblemKind, text: string, remedy: Remedy, more?: Partial<Problem>): Problem {
+  return { kind, severity: 'error', text, ...remedy, ...more };
 }
 
-export function warningOf(...[kind, text, advice, more]: Parameters<typeof errorOf>): Problem {
-  return errorOf(kind, text, advice, { severity: 'warning', ...more });
+export function warningOf(...[kind, text, remedy, more]: Parameters<typeof errorOf>): Problem {
+  return errorOf(kind, text, remedy, { severity: 'warning', ...more });
 }
 
-export function unknownOf(...[kind, text, advice, more]: Parameters<typeof errorOf>): Problem {
-  return errorOf(kind, text, advice, { severity: 'unknown', ...more });
+export function unknownOf(...[kind, text, remedy, more]: Parameters<typeof errorOf>): Problem {
+  return errorOf(kind, text, remedy, { severity: 'unknown', ...more });
 }
 
 export function diskFullProblem(node: string): Problem {
-  const advice = 'free space on its volume, or enlarge the volume. The node then continues by itself';
+  const advice = byHand('free space on its volume, or enlarge the volume. The node then continues by itself');
   return errorOf('diskFull', `the disk of ${node} is full`, advice, { impairs: node });
 }
 
@@ -83,28 +82,51 @@ export function diskHangs({ disk }: NodeStatus): boolean {
 }
 
 export function diskHangsProblem(node: string): Problem {
-  const advice = 'check its volume, and what else uses it';
+  const advice = byHand('check its volume, and what else uses it');
   return errorOf('diskHangs', `the disk of ${node} hangs`, advice, { impairs: node });
 }
 
+/** Whether the error of a request is from a node that runs with an empty directory. It has no code of its own. */
+export function isWaiting(message: string | undefined): boolean {
+  return /NOT_INITIALIZED|waits to be initialized/.test(message ?? '');
+}
+
+export function waitingProblem(node: string, remedy: Remedy): Problem {
+  return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
+}
+
+/** @param isAvailable Whether the cluster has a majority, which a renewal needs. */
+export function renewalRemedy(node: string, isAvailable: boolean, flags = ''): Remedy {
+  const restart = 'start it with its original directory. If that is lost,';
+  return isAvailable
+    ? byCommand(`raftctl renew ${node}${flags}`, `${restart} and the node is not renewed by itself, run`)
+    : byHand(`${restart} remove nothing, and restore the majority first`);
+}
+
 export function loadingProblem(node: string): Problem {
-  return warningOf('loading', `${node} is loading a snapshot`, 'wait until it has caught up', { impairs: node });
+  return warningOf('loading', `${node} is loading a snapshot`, byHand('wait until it has caught up'), {
+    impairs: node,
+  });
 }
 
 export function divergenceProblem(node: string, detail: string): Problem {
-  const advice = 'run the same deterministic code on all nodes, and read docs/comparison.md';
+  const advice = byHand('run the same deterministic code on all nodes, and read docs/comparison.md');
   return errorOf('diverged', `replicas differ on ${node}`, advice, { detail: withAdvice(detail) });
 }
 
 export function lagProblem(node: string): Problem {
-  const advice = 'if its lag does not shrink, check its disk, processor and network';
+  const advice = byHand('if its lag does not shrink, check its disk, processor and network');
   return warningOf('lag', `${node} is far behind the leader`, advice, { impairs: node });
 }
 
 /** A failed check of a node. */
 export function noteProblem(node: string, note: string): Problem {
   const quota = parseQuotaNote(note);
-  if (quota === undefined) return warningOf('check', `${node}: ${note}`, undefined, { node, note });
+  if (quota === undefined) return warningOf('check', `${node}: ${note}`, asStated(note), { node, note });
   const { isFull, size: detail, advice } = quota;
-  return (isFull ? errorOf : warningOf)('quota', `${node}: ${quotaState(isFull)}`, advice, { node, note, detail });
+  return (isFull ? errorOf : warningOf)('quota', `${node}: ${quotaState(isFull)}`, byHand(advice), {
+    node,
+    note,
+    detail,
+  });
 }

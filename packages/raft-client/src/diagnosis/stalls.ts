@@ -2,6 +2,7 @@ import { systemClock, waitFor } from '@lolraft/raft-core/client/internal';
 import { errorOf, lagProblem, type Problem, warningOf } from './problem.js';
 import type { Progress } from './progress.js';
 import { type Backlog, type Findings, worksDespite } from './quorum.js';
+import { byHand } from './remedy.js';
 
 /** Milliseconds. The same as the default limit of `/readyz`. */
 const MAX_STALL = 5_000;
@@ -31,9 +32,10 @@ export function stallProblems(progress: Progress, { backlogs = [] }: Partial<Fin
 
 function stallProblem(node: string, isLoading: boolean): Problem {
   const advice = 'read its log. Check whether its app or its disk hangs, and whether it reaches the other nodes';
-  if (!isLoading) return errorOf('applyStalled', `${node} does not apply new entries`, advice, { impairs: node });
+  if (!isLoading)
+    return errorOf('applyStalled', `${node} does not apply new entries`, byHand(advice), { impairs: node });
   const text = `${node} does not finish loading a snapshot`;
-  return warningOf('loadStalled', text, `wait if the snapshot is very large. Otherwise ${advice}`);
+  return warningOf('loadStalled', text, byHand(`wait if the snapshot is very large. Otherwise ${advice}`));
 }
 
 /**

@@ -1,5 +1,6 @@
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import {
+  isWaiting,
   type ClusterReport,
   type MemberRow,
   type MoveRow,
@@ -67,7 +68,7 @@ function reportOf(view: ServiceView, stalled: Stalled | undefined, keys: KeyForm
     ...findings,
     problems: diagnoseOnHost(findings.problems, health),
     summary: [
-      ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
+      ['Hosts up', `${health.hosts.filter(({ problem }) => problem === undefined).length} of ${members.length}`],
       ['Shards available', `${shards.filter(({ state }) => state !== 'unavailable').length} of ${shards.length}`],
       ['Directory leader', health.groups.find(({ id }) => id === map.directory)?.leader ?? 'none known'],
       ['Moves', String(moves.length)],
@@ -94,7 +95,7 @@ function viewForPage(map: ShardMap, reports: Reports): ServiceView {
 function hostRow(view: ServiceView, { groups }: ServiceHealth, { id, quota, isDiskFull }: HostHealth): MemberRow {
   const { address = '', zone, isLeaving } = view.map.hosts[id] ?? {};
   const report = view.host(id);
-  if (report === undefined) return { id, address, zone, state: 'down' };
+  if (report === undefined) return { id, address, zone, state: isWaiting(view.hostProblem(id)) ? 'waiting' : 'down' };
   const lags = report.replicas.flatMap(({ group, appliedIndex, failure }) => {
     const leader = view.leader(group);
     return leader === undefined || failure !== undefined ? [] : leader.appliedIndex - appliedIndex;

@@ -1,9 +1,17 @@
 import {
+  asStated,
+  byCommand,
+  byHand,
   diskFullProblem,
   divergenceProblem,
   errorOf,
+  isWaiting,
+  majorityRemedy,
   noteProblem,
   type Problem,
+  type Remedy,
+  renewalRemedy,
+  waitingProblem,
   warningOf,
   withAdvice,
   withoutNote,
@@ -44,7 +52,7 @@ function unservedProblems(health: ServiceHealth): Problem[] {
     .map((shard) => `the keys from ${describeRange(shard)} are not served: ${whyUnserved(health, shard.group)}`)
     .join('\n');
   const text = `${count} unavailable: ${namesText(groups)}`;
-  return [errorOf('unserved', text, outageAdvice(health, groups), { detail, note })];
+  return [errorOf('unserved', text, byHand(outageAdvice(health, groups)), { detail, note })];
 }
 
 function replicationProblems(health: ServiceHealth): Problem[] {
@@ -55,9 +63,10 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
   const { id, problem, isExcluded, isDiskFull, quota, divergence, failedChecks = [] } = host;
+  if (isWaiting(problem)) return [waitingProblem(id, renewalRemedy(id, !isDirectoryDown(health)))];
   if (problem !== undefined) {
     const detail = withAdvice(problem);
-    const [advice, note] = isExcluded ? [undefined, detail] : [downAdvice(health, id)];
+    const [advice, note] = isExcluded ? [asStated(detail), detail] : [downAdvice(health, id)];
     return [errorOf('down', `${id} is down`, advice, { detail, note })];
   }
   const problems = isDiskFull ? [diskFullProblem(id)] : [];
@@ -76,7 +85,7 @@ function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
       severity: isFull ? 'error' : 'warning',
       text: isFull ? `the quota of ${id} is full` : `${id} has used ${Math.floor((100 * used) / limit)}% of its quota`,
       detail: `${quotaText(quota)}; writes that do not fit are refused`,
-      advice: 'delete keys, raise the quota, or add a host',
+      ...byHand('delete keys, raise the quota, or add a host'),
     });
   return problems;
 }
@@ -93,8 +102,10 @@ function outageAdvice(health: ServiceHealth, ids: readonly (string | undefined)[
 }
 
 /** A plan needs the directory. */
-function withPlan(health: ServiceHealth, advice: string): string {
-  return isDirectoryDown(health) ? advice : `${advice}. "raftctl shards plan" shows the repairs that are possible`;
+function withPlan(health: ServiceHealth, advice: string): Remedy {
+  return isDirectoryDown(health)
+    ? byHand(advice)
+    : byCommand('raftctl shards apply', `${advice}. To make the repairs that are possible, run`);
 }
 
 export function isDirectoryDown({ map, groups }: ServiceHealth): boolean {
@@ -104,14 +115,14 @@ export function isDirectoryDown({ map, groups }: ServiceHealth): boolean {
 function directoryProblems(health: ServiceHealth): Problem[] {
   if (!isDirectoryDown(health)) return [];
   const note = 'the directory is unavailable: the map may be old, and cannot change';
-  return [errorOf('directoryDown', note, outageAdvice(health, [health.map.directory]), { note })];
+  return [errorOf('directoryDown', note, byHand(outageAdvice(health, [health.map.directory])), { note })];
 }
 
 /** What to do about a host that is down. */
-function downAdvice(health: ServiceHealth, id: string): string {
+function downAdvice(health: ServiceHealth, id: string): Remedy {
   const start = health.map.hosts[id]?.isLost === true ? 'start it with an empty directory' : 'start it';
-  if (isDirectoryDown(health)) return start;
-  return `${start}, or ${needsNewHost(health, id) ? 'add a host and then run ' : ''}"raftctl remove ${id}"`;
+  if (isDirectoryDown(health)) return byHand(start);
+  return byCommand(`raftctl remove ${id}`, `${start}, or${needsNewHost(health, id) ? ' add a host and then run' : ''}`);
 }
 
 /** Whether the host has a replica that its group needs, and that no other running host could take. */
@@ -135,7 +146,7 @@ function missingProblems(health: ServiceHealth): Problem[] {
   const advice = withPlan(health, 'if that lasts, read the log of that host, and check its network and certificate');
   return [...missing].map(([line, ids]) => {
     const note = `no working replica of ${namesText(ids)} ${withAdvice(line)}`;
-    return warningOf('replicaMissing', note, advice, { note });
+    return warningOf('replicaMissing', note, advice);
   });
 }
 
@@ -153,7 +164,7 @@ function haltedProblems({ groups }: ServiceHealth): Problem[] {
   const halted = groups.filter(({ isHalted }) => isHalted).map(({ id }) => id);
   if (halted.length === 0) return [];
   const text = `a recovery has halted ${namesText(halted)}, and has not ended`;
-  return [errorOf('halted', text, `run "raftctl recover" again (read ${RUNBOOK})`)];
+  return [errorOf('halted', text, byCommand('raftctl recover', 'run', ` again (read ${RUNBOOK})`))];
 }
 
 /** A group without keys is new, or about to be removed. */
@@ -170,8 +181,8 @@ function shortageProblems(health: ServiceHealth): Problem[] {
   const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
   const advice =
     usable < map.replicas
-      ? `only ${usable} hosts can have one. Add a host, or run "raftctl shards policy replicas=${usable}"`
-      : '"raftctl shards apply" adds the others';
+      ? byCommand(`raftctl shards policy replicas=${usable}`, `only ${usable} hosts can have one. Add a host, or run`)
+      : byCommand('raftctl shards apply', '', ' adds the others');
   const text = `fewer than ${map.replicas} replicas of ${namesText(short.map(({ id }) => id))}`;
   return [warningOf('tooFewReplicas', text, advice)];
 }
@@ -186,14 +197,8 @@ function majorityProblems(health: ServiceHealth): Problem[] {
   const down = downHosts(health).filter((id) => missing.some(({ host }) => host === id));
   const withoutData = missing.filter(({ problem }) => Object.values(NO_DATA).includes(problem));
   const wiped = [...new Set(withoutData.map(({ host }) => host))];
-  const steps = [
-    ...(down.length === 0 ? [] : [`start ${down.join(', ')}`]),
-    ...(wiped.length === 0 ? [] : [`restart ${wiped.join(', ')} with the former data, if it still exists`]),
-  ];
-  if (steps.length === 0) return [];
-  const command = `raftctl recover ${[...down, ...wiped].map((id) => `--host ${id}`).join(' ')}`;
-  const subject = wiped.length === 0 ? 'hosts that are' : 'data that is';
-  const advice = `${steps.join(', and ')}. Only for ${subject} lost for good: "${command}" (unsafe: read ${RUNBOOK})`;
+  if (down.length + wiped.length === 0) return [];
+  const advice = majorityRemedy(down, wiped);
   return [errorOf('noMajority', `no majority of ${namesText(lost.map(({ id }) => id))}`, advice)];
 }
 

@@ -1,6 +1,8 @@
 // All that a survey shows of a sharded service, for the command lines and the page.
 import {
   type Backlog,
+  byCommand,
+  byHand,
   diskHangsProblem,
   type Findings,
   lagProblem,
@@ -99,7 +101,7 @@ export function unconvertedProblem(map: ShardMap, first: MembershipStatus | unde
   return warningOf(
     'conversion',
     `the conversion to shards waits for ${ids.join(', ')}`,
-    'restart each with shards, or remove it',
+    byHand('restart each with shards, or remove it'),
   );
 }
 
@@ -115,12 +117,14 @@ function drainProblems(view: ServiceView, health: ServiceHealth): Problem[] {
     );
     if (staying.length === 0) return [];
     const text = `${id} is drained, but no other host can take ${namesText(staying)}`;
-    return [warningOf('drainBlocked', text, `add a host, or keep this one: "raftctl shards undrain ${id}"`)];
+    return [
+      warningOf('drainBlocked', text, byCommand(`raftctl shards undrain ${id}`, 'add a host, or keep this one:')),
+    ];
   });
 }
 
 function stallProblems(moves: readonly string[]): Problem[] {
   if (moves.length === 0) return [];
   const text = `no progress in ${namesText(moves)} for over ${MAX_MOVE_STALL / 1_000} seconds`;
-  return [warningOf('moveStalled', text, 'read the log of the directory leader')];
+  return [warningOf('moveStalled', text, byHand('read the log of the directory leader'))];
 }

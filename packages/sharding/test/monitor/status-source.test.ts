@@ -181,13 +181,13 @@ describe('the status page of a sharded service', () => {
       JSON.stringify(await reportOf(mapOf(hosts), { down }));
     expect(await textOf(3, ['h3']))
       .to.contain('add a host and then')
-      .and.contain('shards plan');
+      .and.contain('shards apply');
     expect(await textOf(4, ['h3']))
       .to.contain('raftctl remove h3')
       .and.not.contain('add a host');
     const map = changed(mapOf(4), { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] });
     const report = await reportOf(finished(map), { down: ['h2', 'h3'] });
-    expect(JSON.stringify(report)).to.contain('under-replicated').and.not.contain('shards plan');
+    expect(JSON.stringify(report)).to.contain('under-replicated').and.not.contain('shards apply');
   });
 
   it('warns of a drained host only if it cannot be emptied', async () => {

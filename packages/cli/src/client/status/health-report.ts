@@ -26,7 +26,7 @@ export async function healthReport<S extends ServiceStatus>(survey: () => Promis
 export function statusWarnings({ problems, shards }: ServiceStatus): string[] {
   return problems
     .filter((problem) => shards?.findings?.problems.includes(problem) !== true)
-    .filter(({ note, advice = '' }) => note?.includes(advice) !== true)
+    .filter(({ note, advice }) => note?.includes(advice) !== true)
     .map((problem) =>
       problemLine(problem.note === undefined ? problem : { ...withoutNote(problem), detail: undefined }),
     );

@@ -2,6 +2,7 @@ import {
   diagnose,
   failsStatus,
   isRefusal,
+  isWaiting,
   type NodeResponse,
   type Problem,
   type Survey,
@@ -61,7 +62,8 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
     ];
-    return [...known, isRefusal(response.error) ? 'refused' : 'unreachable', '', '', '', '', '', ''];
+    const absence = isWaiting(response.error.message) ? 'waiting' : 'unreachable';
+    return [...known, isRefusal(response.error) ? 'refused' : absence, '', '', '', '', '', ''];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
     response.status;
