@@ -1,6 +1,6 @@
 import { AppError, type CodedApp, CorruptionError, jsonCodec, type StoredSnapshot, typedApp } from '@lolraft/raft-core';
 import type { MapChange, MapChanged } from './changes.js';
-import { type ChangedMap, changeMap, REFUSED } from './change-map.js';
+import { BUSY, type ChangedMap, changeMap, REFUSED } from './change-map.js';
 import { checkChange } from './check-change.js';
 import { EMPTY_MAP, type ShardMap } from './shard-map.js';
 
@@ -17,9 +17,11 @@ export const directoryCodec = jsonCodec<MapChange, MapChanged, MapQuery, ShardMa
 /**
  * The state machine of the directory, whose state is the shard map.
  * @param initialMap The map of a new directory. It must be the same on each replica.
+ * @param isNewService Whether this host is going to write the initial policy.
  */
 export function directoryApp(
   initialMap: ShardMap = EMPTY_MAP,
+  isNewService = (): boolean => false,
 ): CodedApp<MapChange, MapChanged, MapQuery, ShardMap | undefined> {
   let map = initialMap;
   return typedApp(
@@ -38,7 +40,12 @@ export function directoryApp(
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };
       },
       roleOfCommand: () => 'admin',
-      validate: (change, { clusterVersion }) => checkChange(change, clusterVersion),
+      validate: (change, { clusterVersion }) => {
+        checkChange(change, clusterVersion);
+        // The initial policy has no effect after another one, so an earlier change would reset all other settings.
+        if (change.type === 'configure' && change.unlessSet !== true && map.policy === undefined && isNewService())
+          throw new AppError(BUSY, 'the map of shards has no initial policy yet', { retryable: true });
+      },
     },
     directoryCodec,
   );

@@ -107,8 +107,10 @@ export class ShardRuntime implements AsyncDisposable {
     warnOfUnknownOptions('ShardRuntime', options, SHARD_RUNTIME_OPTIONS);
     this.#options = options;
     checkPolicy(options.policy ?? {});
+    // A host that is starting has not read its note yet.
+    const isNewService = (): boolean => this.#running?.note.isNewService ?? true;
     this.storedGroups = (group) => {
-      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
+      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp(undefined, isNewService)) };
       const app = new ShardApp(options.app(group), {
         begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
       });
