@@ -1,4 +1,4 @@
-import { AbortedError, ClosedError } from '@lolraft/raft-core';
+import { AbortedError, ClosedError, DeadlineExceededError, StorageFullError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type FakeCluster, payload, SILENCE, text } from './support/fake-cluster.js';
@@ -90,6 +90,19 @@ describe('deadlines', () => {
     await clock.advance(600);
     expect(late).to.equal(true);
     expect(write.value && text(write.value.value)).to.equal('a answers x');
+  });
+
+  it('name a refusal, even if later attempts have timed out', async () => {
+    const { clock, cluster, client } = start();
+    const a = cluster.node('a');
+    const errors = [new StorageFullError('the disk is full')];
+    a.script = (request) =>
+      request.type === 'status'
+        ? a.play(request)
+        : Promise.reject(errors.pop() ?? new DeadlineExceededError('unknown'));
+    const write = watch(client.write(payload('x'), { timeout: 5_000, idempotent: true }));
+    await clock.advance(5_010);
+    expect(write.error?.message).to.include('the disk is full');
   });
 
   it('ignore late results', async () => {

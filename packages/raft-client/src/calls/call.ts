@@ -9,6 +9,7 @@ import type {
 } from '@lolraft/raft-core';
 import { AbortedError, AppError, InternalError, mayHaveEffect, RaftError } from '@lolraft/raft-core/client/internal';
 import { Attempt, type AttemptOwner } from './attempt.js';
+import { isLeaderRefusal } from './retry.js';
 import type { Link } from '../connections/link.js';
 import type { Session } from '../sessions/session.js';
 import type { LeaderRequest } from '../leader/stand-in.js';
@@ -167,7 +168,8 @@ export class Call implements AttemptOwner {
   /** Records a failed attempt. Another may follow. */
   failed(error: RaftError): void {
     this.failures++;
-    this.lastError = error;
+    // A refusal, as for a full disk, explains the timeouts that follow it.
+    if (error.code !== 'DEADLINE_EXCEEDED' || !isLeaderRefusal(this.lastError)) this.lastError = error;
     if (error.outcome === 'unknown') this.#mayBeApplied = true;
   }
 

@@ -35,6 +35,10 @@ const NODE_FAILURES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'INTERNAL',
 ]);
 
+export function isLeaderRefusal(error: RaftError | undefined): boolean {
+  return error !== undefined && RETRY_AT_SAME_NODE.has(error.code);
+}
+
 export function isNodeFailure(error: RaftError): boolean {
   return NODE_FAILURES.has(error.code);
 }
