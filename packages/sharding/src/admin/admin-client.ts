@@ -139,7 +139,7 @@ export class AdminClient {
       const map = await this.#mapOrNone();
       if (await holds(map)) return map;
       if (this.clock.now() >= deadline)
-        throw new DeadlineExceededError(outcome, `not within ${timeout} ms: ${what}; ${hint}`);
+        throw new DeadlineExceededError(outcome, `after ${timeout / 1_000} s, still waiting until ${what}; ${hint}`);
       await waitFor(this.clock, POLL_MS, signal);
       signal?.throwIfAborted();
     }

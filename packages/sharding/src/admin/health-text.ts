@@ -54,8 +54,8 @@ export function serviceLines(
 
 function groupCells(group: GroupHealth | undefined, isServed: boolean): string[] {
   if (group === undefined) return [];
-  const { leader = '-', live, wanted, bytes, state } = group;
-  return [leader, `${live.length}/${wanted}`, sizeText(bytes), isServed ? state : 'unavailable'];
+  const { leader = '-', live, wanted, bytes, state, isUnmeasured = false } = group;
+  return [leader, `${live.length}/${wanted}`, isUnmeasured ? '-' : sizeText(bytes), isServed ? state : 'unavailable'];
 }
 
 function hostCells(host: HostHealth | undefined): string[] {

@@ -51,7 +51,7 @@ export async function renewHost(host: string, deps: RenewalDeps): Promise<boolea
       if (end.signal.aborted)
         throw new DeadlineExceededError(
           'unknown',
-          `not within ${timeout} ms: ${describe(view, host, groups, failures)}`,
+          `not finished after ${timeout / 1_000} s: ${describe(view, host, groups, failures)}`,
         );
       const repairable = groups.filter((id) => view.isAvailable(id) && !hasStoppedWithData(view, id, host));
       if (repairable.length > 0) repairableAt = clock.now();

@@ -1,4 +1,5 @@
 import { failsStatus, type Findings } from '@lolraft/raft-client/internal';
+import { waitFor } from '@lolraft/raft-core';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { addressesOf } from '../client/host-maps.js';
@@ -15,13 +16,25 @@ interface ShardsStatus {
   readonly findings: Findings;
 }
 
+/** Milliseconds. Longer than a transfer of leadership usually takes. */
+const TRANSFER_WAIT = 300;
+
+/** Hosts report at different moments. So during a transfer, a complete group may seem to have no leader. */
+async function settledView(client: AdminClient): ReturnType<AdminClient['viewIfSharded']> {
+  const view = await client.viewIfSharded();
+  const groups = view === undefined ? [] : healthOf(view).groups;
+  if (!groups.some(({ state, missing }) => state === 'unavailable' && missing.length === 0)) return view;
+  await waitFor(client.clock, TRANSFER_WAIT);
+  return client.viewIfSharded();
+}
+
 /** @internal What the `status` of a command line shows of all shards. Undefined if the service has none. */
 export async function shardsStatus(
   options: DirectoryClientOptions & { readonly group: string },
   table: (rows: string[][]) => string,
 ): Promise<ShardsStatus | undefined> {
   const client = new AdminClient(forwarded(options));
-  const view = await client.viewIfSharded().finally(() => client.close());
+  const view = await settledView(client).finally(() => client.close());
   if (view === undefined) return undefined;
   const health = healthOf(view);
   const findings = findingsOf(view, health, view.stalled);

@@ -127,7 +127,7 @@ function shardRows({ map, groups, unserved }: ServiceHealth, keys: KeyFormat): S
       leader: health?.leader,
       hosts: groupOf(map, group)?.hosts.join(', ') ?? '',
       replicas: health && `${health.live.length} of ${health.wanted}`,
-      size: health === undefined || health.live.length === 0 ? undefined : sizeText(health.bytes),
+      size: health === undefined || health.isUnmeasured === true ? undefined : sizeText(health.bytes),
     };
   });
   return WORST_FIRST.flatMap((wanted) => rows.filter(({ state }) => state === wanted));

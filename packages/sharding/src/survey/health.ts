@@ -39,6 +39,8 @@ export interface GroupHealth {
   /** How many working voters it should have. */
   readonly wanted: number;
   readonly bytes: number;
+  /** True if no replica has reported a size. `bytes` is then 0. */
+  readonly isUnmeasured?: boolean;
   /** Whether it waits for the end of a recovery. */
   readonly isHalted: boolean;
 }
@@ -115,7 +117,18 @@ function groupHealth(view: ServiceView, id: string, replicas: number): GroupHeal
   const isComplete = live.length >= wanted && !view.isChanging(id);
   const state = view.isAvailable(id) ? (isComplete ? 'healthy' : 'under-replicated') : 'unavailable';
   const isHalted = view.leader(id)?.standing?.halted !== undefined;
-  return { id, state, isHalted, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
+  const isUnmeasured = hosts.every((host) => view.replica(id, host)?.bytes === undefined);
+  return {
+    id,
+    state,
+    isHalted,
+    leader: leader && hostOfReplica(leader),
+    live,
+    missing,
+    wanted,
+    bytes: view.bytes(id),
+    isUnmeasured,
+  };
 }
 
 /** A group's log decides which keys it serves. The map and the reports differ in age, so keys may have moved. */

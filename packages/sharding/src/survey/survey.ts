@@ -54,5 +54,7 @@ async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'c
   );
   const statuses = found.flat();
   const isDiskFull = statuses.some(({ disk }) => disk?.state === 'full');
-  return { id, store: statuses[0]?.storeId, isDiskFull, replicas: statuses.map(replicaReport) };
+  // Such a host knows only the size of its snapshot, if it has one.
+  const replicas = statuses.map(replicaReport).map((each) => (each.bytes === 0 ? { ...each, bytes: undefined } : each));
+  return { id, store: statuses[0]?.storeId, isDiskFull, replicas };
 }

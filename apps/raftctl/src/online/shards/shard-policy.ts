@@ -16,6 +16,12 @@ function duration(text: string, name: string): number {
   return value;
 }
 
+function durationText(ms: number): string {
+  const units = Object.entries({ h: 3_600_000, m: 60_000, s: 1_000 });
+  const [unit, size] = units.find(([, each]) => ms > 0 && ms % each === 0) ?? ['ms', 1];
+  return `${ms / size}${unit}`;
+}
+
 function parse(text: string): [string, number | boolean] {
   const [, name, value] = /^(\w+)=(.*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined)
@@ -31,7 +37,10 @@ export async function policy(admin: ShardAdmin, call: OnlineCall, texts: readonl
   const current = await admin.founded(timeoutOf(call));
   const map = texts.length === 0 ? current : await admin.configure(wanted, timeoutOf(call));
   const all = { replicas: map.replicas, ...DEFAULT_POLICY, ...map.policy };
-  const rows = Object.entries(all).map(([name, value]) => [name, `${String(value)}${TIMES.has(name) ? 'ms' : ''}`]);
+  const rows = Object.entries(all).map(([name, value]) => [
+    name,
+    TIMES.has(name) ? durationText(Number(value)) : String(value),
+  ]);
   call.show(
     () => table(rows),
     () => all,

@@ -8,6 +8,7 @@ import {
   ShardAdmin,
   type ShardMap,
   shardsOf,
+  shardsStatus,
   UnfinishedPlanError,
 } from '@lolraft/sharding';
 import { forwarded } from '@lolraft/raft-core/internal';
@@ -33,13 +34,15 @@ async function mapOrReason(admin: ShardAdmin, { namedGroup }: OnlineCall): Promi
 
 async function ls(admin: ShardAdmin, call: OnlineCall): Promise<number> {
   // Hosts report their health only for the default directory group.
-  const health = call.namedGroup === undefined ? await admin.healthIfSharded() : undefined;
+  const status = call.namedGroup === undefined ? await shardsStatus(call.connection, table) : undefined;
+  const health = status?.health;
   const { map = await mapOrReason(admin, call), ...state } = health ?? {};
   call.show(
-    () => (map.epoch === 0 ? ['this service has no shards yet'] : serviceLines(map, health, table)),
+    () => (map.epoch === 0 ? ['this service has no shards yet'] : (status?.lines ?? mapLines(map))),
     () => (health === undefined ? map : { ...map, health: state }),
   );
-  return (health?.unserved.length ?? 0) > 0 ? EXIT.failed : EXIT.ok;
+  // Scripts list the shards during a repair, and rely on this exit code.
+  return status?.findings.problems.some(({ kind }) => kind === 'unserved') === true ? EXIT.failed : EXIT.ok;
 }
 
 const leaderLine = ({ group, from, to }: PlannedLeader): string => `${to} leads ${group} in place of ${from}`;
