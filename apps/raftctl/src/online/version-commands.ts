@@ -3,6 +3,7 @@ import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } f
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { absentAdvice } from './absent-member.js';
+import { noteHeldBack } from './held-back.js';
 import { hasShards, noteOneGroup } from './shards/has-shards.js';
 import { surveyNodes } from './nodes.js';
 
@@ -103,7 +104,11 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
     const { raiseGroups } = await import('./shards/raise-groups.js');
     return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
   }
-  const { best, highest } = await survey(call);
+  const { best, members, highest } = await survey(call);
+  const heldBackBy = noteHeldBack(
+    call,
+    members.map(({ id, versions }) => ({ id, max: versions?.max })),
+  );
   const version = wanted ?? highest;
   const advice = adviceOnAbsent(call, best);
   if (version === undefined)
@@ -119,7 +124,7 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
   });
   call.show(
     () => `the cluster has version ${version}, since the configuration of index ${index}`,
-    () => ({ clusterVersion: version, index }),
+    () => ({ clusterVersion: version, index, heldBackBy }),
   );
   return EXIT.ok;
 }

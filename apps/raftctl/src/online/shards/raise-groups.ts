@@ -5,6 +5,7 @@ import { hostOfReplica, forwarded } from '@lolraft/raft-core/internal';
 import { DIRECTORY, ShardClient } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';
 import { absentAdvice } from '../absent-member.js';
+import { noteHeldBack } from '../held-back.js';
 
 /** How long to retry a group that is busy with another change (unless `--timeout` is set), and how often. In ms. */
 const BUSY = { timeout: 60_000, pause: 250 };
@@ -26,6 +27,7 @@ export async function raiseGroups(
     statuses.set(group, await shards.inGroup(group, (client) => client.status()));
   });
   const members = [...statuses].flatMap(([group, status]) => supportOf(group, status));
+  const heldBackBy = noteHeldBack(call, members);
   const version = wanted ?? Math.min(...members.map(({ max }) => max ?? Infinity));
   const due = new Set([...statuses].flatMap(([group, { clusterVersion }]) => (clusterVersion < version ? group : [])));
   const behind = members.find(({ group, max = 0 }) => due.has(group) && max < version);
@@ -48,7 +50,7 @@ export async function raiseGroups(
   );
   call.show(
     () => `every group has at least version ${version}; raised now: ${raised.length}`,
-    () => ({ clusterVersion: version, raised }),
+    () => ({ clusterVersion: version, raised, heldBackBy }),
   );
   return EXIT.ok;
 }

@@ -1,0 +1,18 @@
+import { BUILD_VERSIONS, hostOfReplica } from '@lolraft/raft-core/internal';
+import type { Call } from '../command.js';
+
+/** Notes and returns the nodes that allow no higher cluster version, although another node or this build has one. */
+export function noteHeldBack(
+  { json, terminal }: Call,
+  members: readonly { readonly id: string; readonly max: number | undefined }[],
+): string[] {
+  const known = [...new Set(members.flatMap(({ max }) => max ?? []))];
+  const [lowest, highest] = [Math.min(...known), Math.max(BUILD_VERSIONS.max, ...known)];
+  const behind = members.filter(({ max = highest }) => max < highest);
+  const ids = [...new Set(behind.map(({ id }) => hostOfReplica(id)))].sort();
+  if (ids.length > 0 && !json)
+    terminal.note(
+      `raftctl: held back at version ${lowest} by ${ids.join(', ')}: for ${highest}, upgrade each and run this again`,
+    );
+  return ids;
+}
