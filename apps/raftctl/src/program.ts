@@ -8,6 +8,23 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
   version: string;
 };
 
+/** In the order of `--help`. All other commands are listed apart. */
+const EVERYDAY = [
+  'status',
+  'can-stop',
+  'members',
+  'init',
+  'add',
+  'remove',
+  'apply',
+  'snapshot',
+  'cert',
+  'token',
+  'cluster-version',
+  'shards',
+  'metrics',
+];
+
 const HELP = `
 Options may come before or after the command. Instead of --endpoints, you can set RAFTCTL_ENDPOINTS=ws://host:port,... One node is
 enough: raftctl finds the others.
@@ -15,7 +32,8 @@ enough: raftctl finds the others.
 Exit codes: 0 done; 1 failed, the last line on standard error says why; 2 wrong usage.
 
 Examples:
-  raftctl members
+  raftctl status
+  raftctl can-stop n2 --wait
   raftctl add n4 ws://10.0.0.4:7001
   raftctl plan cluster.json
   raftctl metrics --watch lol_raft_write
@@ -64,7 +82,11 @@ export async function runProgram(
 ): Promise<number | undefined> {
   const calls = new Calls(context);
   const program = newProgram();
-  for (const command of commandsOf(calls)) program.addCommand(command);
+  const commands = commandsOf(calls);
+  const everyday = EVERYDAY.flatMap((name) => commands.filter((command) => command.name() === name));
+  for (const command of everyday) program.addCommand(command.helpGroup('Everyday commands:'));
+  program.commandsGroup('Rare commands:').helpCommand(true);
+  for (const command of commands) if (!everyday.includes(command)) program.addCommand(command);
   prepare(program, program, context.terminal);
   try {
     if (!hasAllCommands && !isCalled(program, args)) return undefined;

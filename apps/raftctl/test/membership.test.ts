@@ -112,7 +112,7 @@ describe('the steps of a plan', () => {
     expect(steps('replace n2 n4 a:4')).to.deep.equal([
       'n4 joins as a learner, at a:4',
       'wait until n4 has caught up',
-      'n2 is removed, for ever',
+      'n2 is removed',
       'joint: a majority of n1, n2 and n3 and a majority of n1, n3 and n4 decide',
       'n1, n3 and n4 decide alone',
     ]);

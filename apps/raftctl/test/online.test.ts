@@ -214,7 +214,7 @@ describe('commands against a cluster', function () {
       expect(await roles()).to.deep.equal({ n1: 'voter', n2: 'voter', n3: 'voter', n4: 'voter' });
     });
 
-    it('add a learner, promote it, demote it, and remove it, for ever', async () => {
+    it('add a learner, promote it, demote it, and remove it', async () => {
       await cluster.join('n4');
       await succeeds('add', 'n4', 'mem:n4', '--learner');
       expect(await roles()).to.include({ n4: 'learner' });
@@ -234,7 +234,7 @@ describe('commands against a cluster', function () {
       const no = testTerminal(['']);
       const { code, err } = await cluster.ctl(['remove', 'n4'], no);
       expect(code).to.equal(1);
-      expect(err).to.match(/^cluster [0-9a-f]{32}, led by n\d:\n {2}n4 is removed, for ever\n/);
+      expect(err).to.match(/^cluster [0-9a-f]{32}, led by n\d:\n {2}n4 is removed\n/);
       expect(err).to.match(/ {2}voters that may fail: 1 before, 1 after\nraftctl: nothing was changed$/);
       expect(no.asked).to.deep.equal(['go on? [y/N] ']);
       const both = testTerminal(['n']);

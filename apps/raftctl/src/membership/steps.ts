@@ -56,7 +56,7 @@ function differences(before: Configuration, after: Configuration): string[] {
   }
   const stays = new Set(ids(staying));
   const gone = membersOf(before).filter(({ id }) => !stays.has(id));
-  if (gone.length > 0) lines.push(`${list(ids(gone))} ${gone.length === 1 ? 'is' : 'are'} removed, for ever`);
+  if (gone.length > 0) lines.push(`${list(ids(gone))} ${gone.length === 1 ? 'is' : 'are'} removed`);
   return lines;
 }
 
