@@ -631,6 +631,7 @@ describe('commands against a cluster', function () {
     const refused = await cluster.ctl(['cluster-version', 'raise', '2', '--yes']);
     expect(refused.code).to.equal(1);
     expect(refused.err).to.match(/the build of n2 knows version 1/);
+    expect((await cluster.ctl(['cluster-version', 'raise'])).err).to.include('held back at version 1 by n1, n2, n3');
     expect(await succeeds('cluster-version', 'raise', '1')).to.match(/has version 1/);
     expect((await cluster.ctl(['cluster-version', 'raise', '2'])).err).to.match(
       /confirmed: on a terminal, or by --yes/,
@@ -664,6 +665,7 @@ describe('commands against a cluster', function () {
       const { code } = await cluster.ctl(args);
       expect(code, args.join(' ')).to.equal(2);
     }
+    expect((await cluster.ctl(['--help'])).out).to.match(/Everyday commands:\n +status [^]*Rare commands:[^]* trust /);
     for (const args of [['--help'], ['--version'], ['add', '--help'], ['help', 'plan']]) {
       const { code, out } = await cluster.ctl(args);
       expect(code, args.join(' ')).to.equal(0);

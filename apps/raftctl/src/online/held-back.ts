@@ -1,4 +1,5 @@
-import { BUILD_VERSIONS, hostOfReplica } from '@lolraft/raft-core/internal';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 
 /** Notes and returns the nodes that allow no higher cluster version, although another node or this build has one. */
@@ -7,7 +8,7 @@ export function noteHeldBack(
   members: readonly { readonly id: string; readonly max: number | undefined }[],
 ): string[] {
   const known = [...new Set(members.flatMap(({ max }) => max ?? []))];
-  const [lowest, highest] = [Math.min(...known), Math.max(BUILD_VERSIONS.max, ...known)];
+  const [lowest, highest] = [Math.min(...known), Math.max(CLUSTER_VERSION_MAX, ...known)];
   const behind = members.filter(({ max = highest }) => max < highest);
   const ids = [...new Set(behind.map(({ id }) => hostOfReplica(id)))].sort();
   if (ids.length > 0 && !json)

@@ -11,6 +11,7 @@ const TONES: Readonly<Record<State, string>> = {
   unknown: 'unknown',
   'under-replicated': 'warning',
   unavailable: 'error',
+  waiting: 'error',
   down: 'error',
   stopped: 'error',
   refused: 'error',
