@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeCommit } from './commit.mjs';
 import { appFolders, projectFolders, root } from './projects.mjs';
 
 /** Runs TypeScript 7, and returns its exit code. The package `typescript` is version 6, for tools that use its API. */
@@ -20,6 +21,7 @@ export function tsc(...args) {
  */
 export function build(folders = []) {
   const status = tsc('-b', ...folders);
+  writeCommit();
   const apps = appFolders().filter((app) => folders.length === 0 || folders.includes(app));
   if (status !== 0 || apps.length === 0) return status;
   const bundler = path.join(root, 'tools/bootstrap/programs/bundle.mjs');

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { appProgram } from '@lolraft/cli';
+import { FULL_VERSION } from '@lolraft/raft-core/internal';
 import { healthCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { bulkCommands } from './cli/bulk-commands.js';
@@ -10,10 +10,6 @@ import { leaseCommand } from './cli/lease-commands.js';
 import { statusCommand } from './cli/status-command.js';
 import { txnCommand } from './cli/txn-command.js';
 import { watchCommand } from './cli/watch-command.js';
-
-const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
-  version: string;
-};
 
 const HELP = `
 Exit codes of the client commands: 0 done; 1 failed; 2 wrong usage; 3 the key does not exist, or was not as expected.
@@ -34,7 +30,7 @@ Examples:
 /** The program without its commands. */
 export function newProgram(): Command {
   const description = 'A replicated key-value server: its nodes and its command line.';
-  return appProgram({ name: 'kvs', description, version: manifest.version, help: HELP });
+  return appProgram({ name: 'kvs', description, version: FULL_VERSION, help: HELP });
 }
 
 /** The client commands. They load no server code. */

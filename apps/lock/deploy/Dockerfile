@@ -5,6 +5,8 @@
 FROM node:22-bookworm-slim AS build
 WORKDIR /src
 COPY . .
+# The context has no .git. For --version, pass --build-arg LOL_COMMIT=$(git rev-parse HEAD).
+ARG LOL_COMMIT
 RUN npm ci --no-audit --no-fund && npx tsc -b apps/lock apps/raftctl \
     && node tools/packaging/bundle.mjs /app lock raftctl
 

@@ -1,15 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { appProgram } from '@lolraft/cli';
+import { FULL_VERSION } from '@lolraft/raft-core/internal';
 import { healthCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { adminCommands } from './cli/admin-commands.js';
 import { electCommand } from './cli/elect-command.js';
 import { inspectCommands } from './cli/inspect-commands.js';
 import { runCommand } from './cli/run-command.js';
-
-const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
-  version: string;
-};
 
 const HELP = `
 Exit codes of the client commands: 0 done; 1 failed; 2 wrong usage; 3 the answer is no. For run and elect, see their help.
@@ -29,7 +25,7 @@ Examples:
 /** The program without its commands. */
 export function newProgram(): Command {
   const description = 'A replicated lock service: its nodes and its command line.';
-  return appProgram({ name: 'lock', description, version: manifest.version, help: HELP });
+  return appProgram({ name: 'lock', description, version: FULL_VERSION, help: HELP });
 }
 
 /** The commands that only call a cluster, and so need no server code. */

@@ -1,12 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { addConnectionOptions, EXIT, isCalled, type Terminal } from '@lolraft/cli';
+import { FULL_VERSION } from '@lolraft/raft-core/internal';
 import { Command, CommanderError } from 'commander';
 import { Calls } from './command.js';
 import type { Context } from './context.js';
-
-const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
-  version: string;
-};
 
 /** In the order of `--help`. All other commands are listed apart. */
 const EVERYDAY = [
@@ -47,7 +43,7 @@ Examples:
 function newProgram(): Command {
   const program = new Command('raftctl')
     .description('Administers a cluster of lol, whatever service it runs, and looks into data directories.')
-    .version(manifest.version)
+    .version(FULL_VERSION)
     .option('--json', 'print JSON')
     .addHelpText('after', HELP)
     .configureHelp({ showGlobalOptions: true })

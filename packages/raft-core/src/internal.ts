@@ -63,3 +63,5 @@ export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
 export { kindOfTag } from './ports/snapshot-names.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export type { Reason } from './model/reason.js';
+export { COMMIT } from './model/commit.js';
+export { FULL_VERSION } from './model/versions.js';

@@ -1,5 +1,5 @@
-import type { NodeStatus, RaftGroup, RaftHost } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { BUILD, type NodeStatus, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
+import { COMMIT, hostOfReplica } from '@lolraft/raft-core/internal';
 import { MEMBER_ROLES, REPLICATION_STATES, ROLES, SNAPSHOT_ACTIVITIES } from './definition/label-values.js';
 import { METRICS } from './definition/metrics.js';
 import type { GaugeDefinition } from './definition/metric.js';
@@ -91,6 +91,7 @@ function readTraffic(samples: Samples, host: RaftHost, peers: ReadonlySet<string
 /** Adds the values that are read from the host's state instead of counted from events. */
 export function read(samples: Samples, host: RaftHost, groups: readonly RaftGroup[], peers: ReadonlySet<string>): void {
   samples.add(METRICS.nodeInfo, [host.id, host.clusterId], 1);
+  samples.add(METRICS.buildInfo, [BUILD, COMMIT || 'unknown'], 1);
   samples.add(METRICS.groups, [], groups.length);
   samples.add(METRICS.storageFull, [], host.diskFull);
   const statuses: NodeStatus[] = [];

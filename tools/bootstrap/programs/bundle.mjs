@@ -16,6 +16,7 @@ import {
 import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { COMMIT_FILE, writeCommit } from '../commit.mjs';
 import { root } from '../projects.mjs';
 import start from './start.cjs';
 
@@ -124,7 +125,7 @@ const MARK = 'dist/tsconfig.tsbuildinfo';
 function recordInputs(local, name, inputs) {
   const moduleFiles = [...OWN, ...inputs.map((input) => path.join(root, input))];
   const projects = new Set(inputs.flatMap((input) => /^(packages|apps)\/[^/]+/.exec(input)?.[0] ?? []));
-  const marks = [...OWN, INSTALLED, ...[...projects].map((project) => path.join(root, project, MARK))];
+  const marks = [...OWN, INSTALLED, COMMIT_FILE, ...[...projects].map((project) => path.join(root, project, MARK))];
   for (const [kind, files] of Object.entries({ marks, modules: moduleFiles }))
     writeFileSync(path.join(local, `${name}.${kind}.json`), JSON.stringify(stateOf(files, local)));
 }
@@ -216,6 +217,7 @@ function isFresh(app) {
 
 /** Bundles the CLIs of the apps in these folders, unless their bundles are up to date. */
 export async function bundlePrograms(apps) {
+  writeCommit();
   const old = apps.filter((app) => !isFresh(app));
   if (old.length === 0) return;
   // Imported lazily: an installation may lack esbuild.

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import ts from 'typescript';
+import { COMMIT_FILE } from '../commit.mjs';
 import { publishedFolders, root } from '../projects.mjs';
 import { publishedText } from '../published-form.mjs';
 
@@ -19,6 +20,7 @@ describe('the build', () => {
       expect(sources).to.not.deep.equal([]);
       for (const fileName of sources) {
         const built = path.join(folder, 'dist', path.relative(folder, fileName).replace(/ts$/, 'js'));
+        if (built === COMMIT_FILE) continue;
         const { outputText } = ts.transpileModule(readFileSync(fileName, 'utf8'), { fileName, compilerOptions });
         expect(publishedText(built, readFileSync(built, 'utf8')), built).to.equal(publishedText(built, outputText));
       }

@@ -118,16 +118,16 @@ describe('a command', function () {
     };
     const released = await version();
 
-    change('dist/program/client.cjs', '.version(manifest.version)', ".version('bundled')");
+    change('dist/program/client.cjs', '.version(FULL_VERSION)', ".version('bundled')");
     expect(await version()).to.equal('bundled');
 
     // In the compiler's order: the modules, then the build info.
-    change('dist/src/program.js', '.version(manifest.version)', ".version('compiled')");
+    change('dist/src/program.js', '.version(FULL_VERSION)', ".version('compiled')");
     change('dist/tsconfig.tsbuildinfo', '"version"', '"version" ');
     expect(await version()).to.equal('compiled');
 
     // Newer build info alone may only mean that a test was compiled.
-    change('dist/src/program.js', ".version('compiled')", '.version(manifest.version)');
+    change('dist/src/program.js', ".version('compiled')", '.version(FULL_VERSION)');
     expect(await version()).to.equal('bundled');
 
     rmSync(at('dist/program'), { recursive: true });

@@ -79,7 +79,7 @@ describe('a first install', function () {
     const command = (name: string): string => path.join(where, 'node_modules/.bin', name);
     for (const name of [...COMMANDS, 'lol-sim']) {
       const { stdout } = await run(command(name), ['--version'], { env });
-      expect(stdout, name).to.match(/^\d+\.\d+\.\d+\n$/);
+      expect(stdout, name).to.match(/^\d+\.\d+\.\d+(\+[0-9a-f]{8})?\n$/);
     }
     const [port, http] = await freePorts(2);
     const settings = ['--id', 'n1', '--members', `n1=ws://127.0.0.1:${port}`, '--listen', `127.0.0.1:${port}`];

@@ -273,6 +273,6 @@ describe('the client commands', function () {
       expect(help).to.include(word);
     }
     expect(await outputOf(['range', '--help'])).to.include('--prefix');
-    expect(await outputOf(['--version'])).to.match(/^\d+\.\d+\.\d+\n$/);
+    expect(await outputOf(['--version'])).to.match(/^\d+\.\d+\.\d+(\+[0-9a-f]{8})?\n$/);
   });
 });

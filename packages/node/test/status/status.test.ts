@@ -75,7 +75,13 @@ describe('the HTML of the status page', () => {
     const row = { from: '""', state: 'healthy', leader: 'n1', hosts: 'n1', replicas: '1 of 1', size: '0 B' } as const;
     const shards = Array.from({ length: 1_000 }, (_, i): ShardRow => ({ ...row, group: `g${i}` }));
     const problems = shards.map(
-      (_, i): Problem => ({ kind: 'check', advice: '', command: undefined, severity: i === 500 ? 'error' : 'warning', text: `p${i}` }),
+      (_, i): Problem => ({
+        kind: 'check',
+        advice: '',
+        command: undefined,
+        severity: i === 500 ? 'error' : 'warning',
+        text: `p${i}`,
+      }),
     );
     const render = (page: number): string =>
       renderPage({

@@ -1,3 +1,4 @@
+import { COMMIT } from './commit.js';
 import { ClusterVersionError, UnknownEntryError } from './errors.js';
 
 /** An inclusive range of cluster versions. */
@@ -21,6 +22,8 @@ export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLU
 
 /** The package version, for display. */
 export const BUILD = '0.1.0';
+/** With the commit as SemVer's build metadata, such as `1.2.3+0a1b2c3d`. */
+export const FULL_VERSION: string = COMMIT === '' ? BUILD : `${BUILD}+${COMMIT}`;
 
 /** Whether the range includes `clusterVersion`. */
 export function supports({ min, max }: VersionRange, clusterVersion: number): boolean {

@@ -7,6 +7,11 @@ export const HOST_METRICS = {
     help: 'Always 1. The labels name the node and its cluster.',
     labels: ['node', 'cluster'],
   }),
+  buildInfo: gauge({
+    name: 'lol_raft_build_info',
+    help: 'Always 1. The labels name the build of lol.',
+    labels: ['version', 'commit'],
+  }),
   groups: gauge({ name: 'lol_raft_groups', help: 'Groups of the host, including failed ones.' }),
   connectionsRefused: counter({
     name: 'lol_raft_connections_refused_total',

@@ -15,7 +15,7 @@ import type {
   SnapshotStatus,
 } from '../../model/service.js';
 import type { Beats } from '../host/host-liveness.js';
-import { BUILD, type VersionRange } from '../../model/versions.js';
+import { FULL_VERSION, type VersionRange } from '../../model/versions.js';
 
 function replicationOf(progress: Progress, beats: Beats | undefined, now: number): PeerStatus['replication'] {
   const { offer } = progress;
@@ -150,7 +150,7 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     phi: state.role === 'leader' || state.leader === undefined ? undefined : phiOf(state, state.leader, sources),
     failure: failure?.message,
     peers,
-    build: { version: BUILD, versions: state.build },
+    build: { version: FULL_VERSION, versions: state.build },
     uptime: Math.max(0, now - state.startedAt),
     pending: { ...pending, uncommittedBytes: state.uncommitted.bytes },
     disk: diskOf(state, diskFull, now),
