@@ -279,6 +279,12 @@ describe('a status survey', () => {
     expect(problems.at(-1)).to.include({ kind: 'waiting', command: 'raftctl renew n3' });
   });
 
+  it('is not healthy while a learner is meant to vote', async () => {
+    const members = MEMBERS.map((each) => (each.role === 'learner' ? { ...each, promoting: true as const } : each));
+    const n1 = status('n1', { role: 'leader', membership: { ...status('n1').membership, members } });
+    expect(isHealthy((await survey(client({ ...ALL, 'ws://n1:1': n1 }), ['ws://n1:1'])).answers)).to.equal(false);
+  });
+
   it('shows a problem once if a node also sends it as a setting', async () => {
     const problems = ['a', 'b'].map((name) => ({ name, text: name }));
     const n2 = status('n2', { problems, settings: [{ name: 'notes', value: 'a; b' }] });

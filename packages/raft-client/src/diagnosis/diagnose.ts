@@ -154,15 +154,20 @@ function majorityProblem(self: string | undefined, members: readonly Member[], f
 }
 
 /**
- * A cluster does not store whether a learner is deliberate, or left by an unfinished change. So a learner is a problem
- * only if its vote is evidently missing: beside an even number of voters, or beside one voter of three or more members.
+ * Older clusters do not store whether a learner is meant to vote. So another learner gets a warning if its vote is
+ * evidently missing: beside an even number of voters, or beside one voter of three or more members.
  */
 function learnerProblems(leader: NodeStatus): Problem[] {
   const { members, joint, catchingUp } = leader.membership;
   const learners = members.filter(({ role }) => role === 'learner');
+  const intended = learners.filter(
+    ({ id, promoting }) => promoting === true || catchingUp.some((each) => each.id === id),
+  );
+  const wait = byHand('keep it running: the leader promotes it when it has caught up');
+  if (intended.length > 0) return intended.map(({ id }) => warningOf('promoting', `${id} does not vote yet`, wait));
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
-  if (!lacksVote || joint || catchingUp.length > 0) return [];
+  if (!lacksVote || joint) return [];
   return learners.map(({ id }) =>
     warningOf(
       'learner',

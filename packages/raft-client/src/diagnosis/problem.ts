@@ -9,7 +9,16 @@ const KINDS = {
     ...(['noLeader', 'noMajority', 'severalClusters', 'down', 'handshake', 'statusRefused', 'noReplica'] as const),
     ...(['stopped', 'oldCopy', 'diverged', 'snapshotUnreadable', 'snapshotBlocks', 'secondHistory'] as const),
     ...(['otherNode', 'otherCluster', 'otherDirectory', 'disconnected', 'notFollowing', 'lag', 'loading'] as const),
-    ...(['diskFull', 'diskHangs', 'applyStalled', 'loadStalled', 'notMember', 'notSurveyed', 'waiting'] as const),
+    ...([
+      'diskFull',
+      'diskHangs',
+      'applyStalled',
+      'loadStalled',
+      'notMember',
+      'notSurveyed',
+      'waiting',
+      'promoting',
+    ] as const),
     // Found by sharding.
     ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
   ],

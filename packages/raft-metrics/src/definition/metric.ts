@@ -13,7 +13,9 @@ export type LabelName =
   | 'code'
   | 'outcome'
   | 'node'
-  | 'cluster';
+  | 'cluster'
+  | 'version'
+  | 'commit';
 
 /** The unit of a metric's values. `seconds` and `bytes` are also suffixes of the name. The others are counts. */
 export type Unit = 'seconds' | 'bytes' | 'entries' | 'messages' | undefined;

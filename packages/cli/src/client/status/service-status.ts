@@ -49,7 +49,8 @@ export async function serviceStatus<S extends ShardsStatus>(
   const { problems = [], quorums = [], backlogs = [] } = shards.findings ?? {};
   // The problems of the hosts explain those of one group, and have the advice that fits shards.
   const isExplained = shards.addresses.length === 0 || shards.problems.length > 0;
-  const ofGroup = isExplained ? [] : diagnose(nodes.answers).problems.filter(failsStatus);
+  // Its warnings may be about a replica that is only moving.
+  const ofGroup = isExplained ? [] : diagnose(nodes.answers).problems.filter(({ severity }) => severity === 'error');
   const isHealthy = shards.problems.length === 0 && ofGroup.length === 0;
   return { nodes, shards, problems: [...problems, ...ofGroup], quorums, backlogs, isHealthy };
 }
