@@ -64,7 +64,8 @@ describe('the process raftctl', function () {
     expect(code).to.equal(0);
     expect(JSON.parse(out)).to.have.nested.property('members[1].role', 'learner');
     const status = await raftctl({ RAFTCTL_ENDPOINTS: address }, 'status');
-    expect([status.code, status.err]).to.deep.equal([1, '']);
+    expect(status.code).to.equal(1);
+    expect(status.err).to.match(/^raftctl: n2 is down: start it.*\n$/);
     expect(status.out).to.match(/n2 +ws:\/\/127\.0\.0\.1:1 .*unreachable/);
     const gone = await raftctl({ RAFTCTL_ENDPOINTS: address }, 'remove', 'n2');
     expect(gone.code, gone.err).to.equal(0);

@@ -13,6 +13,7 @@ export {
   type Backlog,
   type Findings,
   mayFail,
+  mayFailText,
   type Quorum,
   type StopObstacle,
   stopObstacle,

@@ -2,13 +2,14 @@ import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 
-/** Notes and returns the nodes that allow no higher cluster version, although another node or this build has one. */
+/** Notes and returns the nodes that lack the wanted cluster version: by default the highest of any node or this build. */
 export function noteHeldBack(
   { json, terminal }: Call,
   members: readonly { readonly id: string; readonly max: number | undefined }[],
+  wanted: number | undefined,
 ): string[] {
   const known = [...new Set(members.flatMap(({ max }) => max ?? []))];
-  const [lowest, highest] = [Math.min(...known), Math.max(CLUSTER_VERSION_MAX, ...known)];
+  const [lowest, highest] = [Math.min(...known), wanted ?? Math.max(CLUSTER_VERSION_MAX, ...known)];
   const behind = members.filter(({ max = highest }) => max < highest);
   const ids = [...new Set(behind.map(({ id }) => hostOfReplica(id)))].sort();
   if (ids.length > 0 && !json)

@@ -108,6 +108,7 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
   const heldBackBy = noteHeldBack(
     call,
     members.map(({ id, versions }) => ({ id, max: versions?.max })),
+    wanted,
   );
   const version = wanted ?? highest;
   const advice = adviceOnAbsent(call, best);

@@ -62,6 +62,10 @@ export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): numb
   return spare.length === 0 ? 0 : Math.max(0, Math.min(...spare));
 }
 
+export function mayFailText(count: number): string {
+  return `${count === 0 ? 'no' : count} more ${count === 1 ? 'node' : 'nodes'} may fail`;
+}
+
 export interface StopObstacle {
   readonly reason: string;
   /** Whether only a change of members can end it. */

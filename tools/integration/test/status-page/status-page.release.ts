@@ -69,7 +69,7 @@ describe('the status page in a browser', function () {
     const leader = /Leader<\/dt><dd>(\w+)/.exec(await serves(nodes.url('n1'), HEALTHY))?.[1] ?? '';
     const [viewer = '', victim = ''] = nodes.ids.filter((id) => id !== leader);
     const page = await browser.open(nodes.url(viewer));
-    await shows(page, /Healthy/, /3 of 3/);
+    await shows(page, /Healthy/, /1 more node may fail/, /3 of 3/);
 
     await nodes.kill(victim);
     await nodes.run('kvs', viewer, 'put', 'secret', 'secret'.repeat(15_500));
@@ -112,7 +112,13 @@ describe('the status page in a browser', function () {
     await shows(page, /Healthy/, /<img src=x>/, /"<\/code><img src=y>\\x00\\xff"/);
     expect(await page.locator('img').count()).to.equal(0);
     await nodes.kill('n3');
-    await shows(page, /n3 is down/, /3 groups are under-replicated/, /Shards available\s+2 of 2/);
+    await shows(
+      page,
+      /n3 is down/,
+      /no more nodes may fail/,
+      /3 groups are under-replicated/,
+      /Shards available\s+2 of 2/,
+    );
     nodes.node('n2').process?.pause();
     await shows(page, /n2 is down/, /2 shards are unavailable/, /raftctl recover --host n2 --host n3/);
     const width = await page.locator('html').evaluate((root: { readonly scrollWidth: number }) => root.scrollWidth);

@@ -27,7 +27,7 @@ export async function raiseGroups(
     statuses.set(group, await shards.inGroup(group, (client) => client.status()));
   });
   const members = [...statuses].flatMap(([group, status]) => supportOf(group, status));
-  const heldBackBy = noteHeldBack(call, members);
+  const heldBackBy = noteHeldBack(call, members, wanted);
   const version = wanted ?? Math.min(...members.map(({ max }) => max ?? Infinity));
   const due = new Set([...statuses].flatMap(([group, { clusterVersion }]) => (clusterVersion < version ? group : [])));
   const behind = members.find(({ group, max = 0 }) => due.has(group) && max < version);

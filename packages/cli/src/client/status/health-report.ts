@@ -1,4 +1,11 @@
-import { failsStatus, followBacklogs, mayFail, problemLine, withoutNote } from '@lolraft/raft-client/internal';
+import {
+  failsStatus,
+  followBacklogs,
+  mayFail,
+  mayFailText,
+  problemLine,
+  withoutNote,
+} from '@lolraft/raft-client/internal';
 import type { ServiceStatus } from './service-status.js';
 
 /** @internal */
@@ -18,8 +25,7 @@ export async function healthReport<S extends ServiceStatus>(survey: () => Promis
   const found = await followBacklogs(survey);
   const isHealthy = !found.problems.some(failsStatus);
   const count = mayFail(found);
-  const nodes = count === 1 ? '1 more node' : `${count === 0 ? 'no' : count} more nodes`;
-  return { ...found, isHealthy, mayFail: count, summary: `${isHealthy ? '' : 'not '}healthy: ${nodes} may fail` };
+  return { ...found, isHealthy, mayFail: count, summary: `${isHealthy ? '' : 'not '}healthy: ${mayFailText(count)}` };
 }
 
 /** @internal The problems and advice that the tables lack, for standard error: scripts search those for "leader". */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type ClusterReport, mayFail, type Problem, type Severity } from '@lolraft/raft-client/internal';
+import { type ClusterReport, mayFail, mayFailText, type Problem, type Severity } from '@lolraft/raft-client/internal';
 import { type Chart, POINT_MS, POINTS } from '../activity.js';
 import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
@@ -49,9 +49,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   const headline = headlineOf(problems);
   const pages = Math.max(...[members, shards, moves].map(pageCount));
   const page = Math.min(wanted, pages);
-  const facts = [...toleranceFacts(report), ...summary].map(
-    ([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`,
-  );
+  const facts = summary.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
   const overview = [facts.length > 0 && html`<dl>${facts}</dl>`, notes.slice(0, MAX_PROBLEMS).map(noteOf)];
   return html`<!doctype html>
 <html lang="en">
@@ -75,7 +73,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
     <small id="reason"></small>
   </div>
   <div id="paused" class="banner unknown"><h1>Updating&hellip;</h1></div>
-  <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1></div>
+  <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1>${tolerance(report)}</div>
   <section id="problems">${problemList(problems)}</section>
   <section id="summary">${overview}</section>
   <section id="members">${memberTable(rowsOf(members, page), node)}</section>
@@ -89,10 +87,9 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 </html>`.markup;
 }
 
-function toleranceFacts({ quorums, problems }: ClusterReport): ClusterReport['summary'] {
-  if (quorums === undefined) return [];
-  const isUnknown = problems.some(({ severity }) => severity === 'unknown');
-  return [['More nodes that may fail', isUnknown ? 'unknown' : String(mayFail({ quorums, problems }))]];
+function tolerance({ quorums, problems }: ClusterReport): Content {
+  if (quorums === undefined || problems.some(({ severity }) => severity === 'unknown')) return undefined;
+  return html`<p>${mayFailText(mayFail({ quorums, problems }))}</p>`;
 }
 
 function headlineOf(problems: readonly Problem[]): string {
