@@ -69,7 +69,7 @@ async function lose<T>(cluster: ProcessCluster, write: () => Promise<T>): Promis
   return result;
 }
 
-describe('raftctl recover --host without shards', function () {
+describe('raftctl recover --host', function () {
   this.timeout(180_000);
 
   for (const [name, ...flags] of [...NAMES.map((each) => [each] as const), ['kvs', '--groups', 'main,other'] as const])
@@ -120,6 +120,24 @@ describe('raftctl recover --host without shards', function () {
     expect(cluster.log('n2')).to.include('REMOVED');
     await client.put('key', 'later');
   });
+
+  for (const flags of [[], ['--shards']])
+    it(`ends a watch that is open at the survivor of ${['kvs', ...flags].join(' ')}`, async () => {
+      await using cluster = await startCluster('kvs', ...flags);
+      await succeeds(cluster, 'transfer', 'n1');
+      await using client = new KvsClient({ ...connection(cluster), endpoints: [cluster.node('n1').address] });
+      const { revision } = await client.put('key', 'kept');
+      const watched: unknown[] = [];
+      let end: unknown;
+      void (async () => {
+        for await (const event of client.watch({ key: 'key' })) watched.push(event);
+      })().catch((error: unknown) => (end = error));
+      await until(async () => (await client.put('key', 'next')).revision > revision && watched.length > 0, 'an event');
+      for (const id of ['n2', 'n3']) await cluster.kill(id);
+      await succeeds(cluster, ...RECOVER);
+      await client.put('key', 'new');
+      await until(() => end !== undefined, 'the watch ends');
+    });
 
   it('reuses no token of lock, and revives no hold', async () => {
     await using cluster = await startCluster('lock');
