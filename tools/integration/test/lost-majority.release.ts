@@ -121,7 +121,7 @@ describe('raftctl recover --host', function () {
     await client.put('key', 'later');
   });
 
-  for (const flags of [[], ['--shards']])
+  for (const flags of [[], ['--shards', '1']])
     it(`ends a watch that is open at the survivor of ${['kvs', ...flags].join(' ')}`, async () => {
       await using cluster = await startCluster('kvs', ...flags);
       await succeeds(cluster, 'transfer', 'n1');

@@ -8,8 +8,6 @@ import { memberId, replicaId } from '../../../src/model/replica-ids.js';
 import { checkEnvelopeGroup } from '../../../src/model/replica-names.js';
 import type { RaftGroup } from '../../../src/node/group/group.js';
 import type { RaftHost } from '../../../src/node/host/host.js';
-import { RECOVERY_TERMS } from '../../../src/model/era.js';
-import { Net, storeOf } from '../../support/net.js';
 import { ListApp, type NodeSettings, SnapshotCluster, watch } from '../../support/snapshot-cluster.js';
 
 const X = groupId('x');
