@@ -103,7 +103,8 @@ function learnerOf({ log, configuration, identity }: Readonly<ConsensusState>, s
   // Among a minority, the newest log may end with a deposed leader's entries (Raft, figure 8).
   if (commitIndex >= log.baseIndex && log.termAt(commitIndex) !== commitTerm)
     throw new InvalidArgumentError(
-      `${identity.node} lacks entry ${commitIndex}, which ${id} has committed: stop ${identity.node}, and declare it lost too`,
+      `${identity.node} lacks entry ${commitIndex}, which ${id} has committed: ` +
+        `stop ${identity.node}, and declare it lost too`,
     );
   return { ...member, ...(isVoter(configuration, id) && { promoting: true }) };
 }
