@@ -102,13 +102,13 @@ export function checkedTransport(
     checkAddress: (address) => transport.checkAddress?.(address),
     connect: async (address, options) => {
       const connection = await transport.connect(address, options);
-      try {
-        const problem = await problemOf(
-          connection,
-          { ...options, ...(credential !== undefined && { credential }) },
-          address,
-        );
+      const check = async (each: ClientConnection, call = options): Promise<undefined> => {
+        const problem = await problemOf(each, { ...call, ...(credential !== undefined && { credential }) }, address);
         if (problem !== undefined) throw new IdentityMismatchError(`${address} ${problem}`);
+      };
+      connection.onReplacement?.((next, signal) => check(next, { signal }));
+      try {
+        await check(connection);
         return connection;
       } catch (error) {
         await connection.close();

@@ -169,3 +169,11 @@ groups:
         annotations:
           summary: Ranges or groups have been moving for an hour
           description: That is normal only while much data moves. `raftctl shards ls` shows the changes, and the log of the directory's leader why one fails.
+      - alert: LolRaftCredentialExpires
+        expr: min by (job, kind, name) (lol_credential_expiry_timestamp_seconds) - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.kind }} {{ $labels.name }} expires within 14 days, or has expired
+          description: Connections end with their certificates. `raftctl status` prints the command that renews it. See docs/security.md.

@@ -23,6 +23,7 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from '@lolraft/transport-kit';
+import { connectRenewing, Renewals } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
 import { CLIENT_CODEC } from './stream-codec.js';
@@ -43,6 +44,7 @@ export class GrpcClientTransport implements ClientTransport {
   readonly #timings: TransportTimings;
   readonly #settings: GrpcSettings;
   #tls: DialTls;
+  readonly #renewals: Renewals;
   readonly #flusher = new FlushScheduler();
 
   /** @throws {InvalidArgumentError} if an option is invalid. */
@@ -53,6 +55,7 @@ export class GrpcClientTransport implements ClientTransport {
     this.#timings = resolveTimings(options.timings);
     this.#settings = resolveSettings(options);
     this.#tls = dialTls(options.tls);
+    this.#renewals = new Renewals(options.tls);
   }
 
   checkAddress(address: string): void {
@@ -60,11 +63,12 @@ export class GrpcClientTransport implements ClientTransport {
   }
 
   /**
-   * Uses these certificates for new connections. Open connections are unaffected.
+   * Uses these certificates from now on. Open connections change to them without failing a call.
    * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);
+    this.#renewals.reload(tls);
   }
 
   /**
@@ -74,7 +78,11 @@ export class GrpcClientTransport implements ClientTransport {
    * @throws {ProtocolError} if the server is not a compatible node.
    * @throws {AbortedError} if `signal` fires first.
    */
-  async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+  connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), signal);
+  }
+
+  async #dial(address: string, signal: AbortSignal | undefined): Promise<PipelinedClient> {
     const destination = parseAddress(address);
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     const { closeTimeout, handshakeTimeout } = this.#timings;

@@ -56,6 +56,7 @@ import { exposureOf } from './security/exposure.js';
 import { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
 import type { NodeName } from './security/node-name.js';
 import { RefusalLog } from './security/refusal-log.js';
+import { Renewals } from './security/renewals.js';
 import { nodeNameOf, peerProblem, type TlsOptions } from './security/tls.js';
 import { FlushScheduler } from './connection/flush-scheduler.js';
 
@@ -119,6 +120,7 @@ export class FrameTransport implements Transport {
   readonly #scheduler = new ClientScheduler();
   readonly #gate: Gate;
   #tls: TlsOptions | undefined;
+  readonly #renewals: Renewals;
   #nodes: NodeName;
   readonly #clients = new Set<ServedClient>();
   /** The `ended` promise of each open connection or dial. */
@@ -151,6 +153,7 @@ export class FrameTransport implements Transport {
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
     this.#carrier = carrier(this.#limits, this.#timings);
+    this.#renewals = new Renewals(options.tls);
     const frames = frameLimitsOf(this.#limits);
     this.#connectionOptions = { framing: () => fragmentedFraming(frames), closeTimeout: this.#timings.closeTimeout };
     // No peer can know a port that the system has yet to choose.
@@ -256,8 +259,8 @@ export class FrameTransport implements Transport {
   }
 
   /**
-   * Replaces the certificates or the access policy without a restart. Open connections remain, and their later calls
-   * are checked against the new policy. New handshakes use the new certificates.
+   * Replaces the certificates or the access policy without a restart. Later calls on open connections are checked
+   * against the new policy. Connections to peers are replaced by ones with the new certificates.
    * @throws {InvalidArgumentError} if an option is invalid, or TLS would be switched on or off. Nothing changes then.
    */
   reload(options: ReloadOptions): void {
@@ -275,6 +278,7 @@ export class FrameTransport implements Transport {
       this.#carrier.reload(tls);
       this.#listener?.reload(tls);
       this.#tls = tls;
+      this.#renewals.reload(tls);
     }
     applyPolicy?.();
   }
@@ -325,6 +329,7 @@ export class FrameTransport implements Transport {
       },
       timings: this.#timings,
       now,
+      renewals: this.#renewals,
       dial: (address, hello, events) => this.#dial(address, hello, events),
       session: (peer, connection, outgoing, events) =>
         new PeerSession(peer, connection, outgoing, now(), this.#limits, events),

@@ -26,7 +26,7 @@ export class AnyClientTransport implements ClientTransport {
   }
 
   /**
-   * Uses these certificates for new connections. Open connections are unaffected.
+   * Uses these certificates from now on. Open connections change to them without failing a call.
    * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {

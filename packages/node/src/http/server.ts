@@ -12,6 +12,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { Renewals } from '@lolraft/transport-kit/internal';
 import { listenAddress, localUrl } from './address.js';
 import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
@@ -28,8 +29,11 @@ export interface HttpServerOptions extends ResponderOptions {
   readonly tls?: HttpTls;
   /** The limit on concurrent connections. Further ones are closed at once. Default: 256. */
   readonly maxConnections?: number;
-  /** Receives HTTP/2 connections, which this server does not serve itself. They count towards `maxConnections`. */
-  readonly onHttp2?: (socket: Socket) => void;
+  /**
+   * Receives HTTP/2 connections, which this server does not serve itself. They count towards `maxConnections`.
+   * @param drain With TLS, fires when the client should move to a new connection, for its certificates: send GOAWAY.
+   */
+  readonly onHttp2?: (socket: Socket, drain?: AbortSignal) => void;
   /**
    * Receives WebSocket upgrades, and must end their connections before this server closes.
    * @param head The bytes already read after the request.
@@ -84,6 +88,8 @@ export class HttpServer implements AsyncDisposable {
   readonly #responding = new WeakMap<Duplex, Set<ServerResponse>>();
   /** The memory of the pipelined requests that wait on each connection. */
   readonly #waitingBytes = new WeakMap<Socket, number>();
+  readonly #renewals: Renewals;
+  readonly #drains = new WeakMap<Socket, AbortSignal>();
   #url = '';
   #isLoopback = false;
   #closed: Promise<void> | undefined;
@@ -113,7 +119,13 @@ export class HttpServer implements AsyncDisposable {
             },
             listener,
           );
-    if (onHttp2 !== undefined) divertHttp2(this.#server, onHttp2);
+    if (onHttp2 !== undefined) divertHttp2(this.#server, (socket) => onHttp2(socket, this.#drains.get(socket)));
+    this.#renewals = new Renewals(tls);
+    this.#server.prependListener('secureConnection', (socket: Socket) => {
+      const drain = new AbortController();
+      this.#drains.set(socket, drain.signal);
+      this.#renewals.addSocket(socket, () => drain.abort());
+    });
     if (onWebSocket !== undefined)
       this.#server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
         // Responses to pipelined requests would end up inside the WebSocket.
@@ -175,10 +187,11 @@ export class HttpServer implements AsyncDisposable {
     this.#responder.mount(routes);
   }
 
-  /** Connections that begin from now on see these certificates. @throws {InvalidArgumentError} */
+  /** New connections use these certificates, and open ones are drained. @throws {InvalidArgumentError} */
   renewTls(tls: HttpTls): void {
     if (!('setSecureContext' in this.#server)) throw new InvalidArgumentError('this server does not use TLS');
     this.#server.setSecureContext(secureOptions(tls));
+    this.#renewals.reload(tls);
   }
 
   /** Gives requests in flight a short grace period, then closes all connections. Idempotent. */
@@ -257,7 +270,7 @@ export class HttpServer implements AsyncDisposable {
       readBody: (maxBytes) => readBody(message, maxBytes),
     });
     try {
-      write(message, response, raw);
+      write(message, response, this.#drains.get(socket)?.aborted === true ? { ...raw, isLast: true } : raw);
     } catch (error) {
       write(message, response, this.#responder.failure(error, method));
     }

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { constants } from 'node:crypto';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
@@ -25,6 +26,8 @@ export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): S
     throw new InvalidArgumentError('client certificates require the authority that signs them');
   const options: SecureContextOptions = {
     minVersion: 'TLSv1.2',
+    // A resumed session would keep the certificates of an earlier connection.
+    secureOptions: constants.SSL_OP_NO_TICKET,
     cert: pem(cert),
     key: pem(key),
     ...(ca === undefined ? undefined : { ca: (isList(ca) ? ca : [ca]).map(pem) }),

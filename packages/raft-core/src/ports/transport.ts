@@ -261,6 +261,12 @@ export interface ClientConnection {
    * node is stopped or unreachable. If undefined, only responses count as evidence.
    */
   readonly received?: number;
+  /**
+   * Present if the connection replaces its socket, as it does for new certificates. The replacement may reach another
+   * process, so `prepare` gets it first, and rejects to refuse it. A function that it returns is called at the switch.
+   * @internal
+   */
+  onReplacement?(prepare: (next: ClientConnection, signal: AbortSignal) => Promise<(() => void) | undefined>): void;
   /** Resolves when the connection has ended, for whatever reason. */
   readonly closed: Promise<void>;
   close(): Promise<void>;

@@ -16,18 +16,22 @@ import { decodeItem, decodeResponse, encodeRequest, RELAY_SERVICE } from './mess
 
 type Duplex = NonNullable<ClientConnection['duplex']>;
 
+/** The relay's connection to the host. It lasts as long as the stream that has opened it. */
+interface Upstream {
+  readonly id: number;
+  readonly ended: Promise<unknown>;
+}
+
 /** A connection to a host through another host, the relay. It ends if either of them closes its side. */
 export class RelayedConnection implements ClientConnection {
   readonly closed: Promise<void>;
   readonly duplex?: Duplex;
   readonly #relay: ClientConnection;
-  readonly #id: number;
+  #upstream: Upstream | undefined;
 
-  private constructor(relay: ClientConnection, id: number, end: Promise<unknown>) {
+  private constructor(relay: ClientConnection) {
     this.#relay = relay;
-    this.#id = id;
-    const close = (): Promise<void> => relay.close();
-    this.closed = end.then(close, close);
+    this.closed = relay.closed;
     const duplex = relay.duplex?.bind(relay);
     if (duplex !== undefined) this.duplex = (...call) => this.#duplex(duplex, ...call);
   }
@@ -41,22 +45,20 @@ export class RelayedConnection implements ClientConnection {
     address: string,
     { signal, credential }: { readonly signal: AbortSignal; readonly credential: string | undefined },
   ): Promise<RelayedConnection> {
-    // The signal is for the dial alone, and the stream outlives it.
-    const stopListening = onAbort(signal, () => void relay.close());
-    try {
-      signal.throwIfAborted();
-      const payload = new TextEncoder().encode(address);
-      const request = { type: 'invokeStream', service: RELAY_SERVICE, method: 'Connect', payload } as const;
-      const items = relay.stream(request, credential === undefined ? {} : { credential })[Symbol.asyncIterator]();
-      const first = await items.next();
-      if (first.done === true) throw new UnavailableError(`the relay has lost ${address}`, 'not_applied');
-      return new RelayedConnection(relay, Number(new TextDecoder().decode(bytesOf(first.value))), items.next());
-    } catch (error) {
-      await relay.close();
-      throw error;
-    } finally {
-      stopListening();
-    }
+    const connection = new RelayedConnection(relay);
+    // A new socket may reach another relay, and the stream on the old one ends with its certificates.
+    relay.onReplacement?.(async (next, nextSignal) => {
+      const upstream = await openUpstream(next, address, nextSignal, credential);
+      return () => connection.#use(upstream);
+    });
+    const first = await openUpstream(relay, address, signal, credential);
+    if (connection.#upstream === undefined) connection.#use(first);
+    return connection;
+  }
+
+  #use(upstream: Upstream): void {
+    this.#upstream = upstream;
+    void upstream.ended.then(() => (this.#upstream === upstream ? this.close() : undefined));
   }
 
   async call(request: ServiceRequest, options?: CallOptions): Promise<ServiceResponse> {
@@ -85,7 +87,11 @@ export class RelayedConnection implements ClientConnection {
   }
 
   #wrap(method: string, request: AnyRequest, { credential }: CallOptions = {}): Omit<InvokeRequest, 'type'> {
-    return { service: RELAY_SERVICE, method, payload: encodeRequest({ connection: this.#id, request, credential }) };
+    return {
+      service: RELAY_SERVICE,
+      method,
+      payload: encodeRequest({ connection: this.#upstream?.id ?? 0, request, credential }),
+    };
   }
 
   /** Shows the progress of a large response on a slow link. Undefined if the transport does not count. */
@@ -95,6 +101,31 @@ export class RelayedConnection implements ClientConnection {
 
   close(): Promise<void> {
     return this.#relay.close();
+  }
+}
+
+/** Closes `relay` on failure. */
+async function openUpstream(
+  relay: ClientConnection,
+  address: string,
+  signal: AbortSignal,
+  credential: string | undefined,
+): Promise<Upstream> {
+  // The signal is for the dial alone, and the stream outlives it.
+  const stopListening = onAbort(signal, () => void relay.close());
+  try {
+    signal.throwIfAborted();
+    const payload = new TextEncoder().encode(address);
+    const request = { type: 'invokeStream', service: RELAY_SERVICE, method: 'Connect', payload } as const;
+    const items = relay.stream(request, credential === undefined ? {} : { credential })[Symbol.asyncIterator]();
+    const first = await items.next();
+    if (first.done === true) throw new UnavailableError(`the relay has lost ${address}`, 'not_applied');
+    return { id: Number(new TextDecoder().decode(bytesOf(first.value))), ended: Promise.allSettled([items.next()]) };
+  } catch (error) {
+    await relay.close();
+    throw error;
+  } finally {
+    stopListening();
   }
 }
 

@@ -23,6 +23,7 @@ import {
   type TlsOptions,
   type ConnectionGuard,
 } from '@lolraft/transport-kit';
+import { Renewals } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
@@ -61,7 +62,9 @@ export class GrpcListener implements CarrierListener {
   readonly #listener: SocketServer;
   readonly #tlsServer: TlsServer | undefined;
   readonly #server: Server;
-  readonly #injector: ReturnType<Server['createConnectionInjector']>;
+  /** One for each socket, because grpc-js can drain only all connections of an injector. */
+  readonly #injectors = new Set<ReturnType<Server['createConnectionInjector']>>();
+  readonly #renewals: Renewals;
   readonly #calls: Calls;
   readonly #arriving: ArrivingRequests | undefined;
   readonly #health: Health;
@@ -81,7 +84,7 @@ export class GrpcListener implements CarrierListener {
     this.#arriving = memory && new ArrivingRequests({ memory, now: () => context.now() });
     const interceptors = this.#arriving === undefined ? [] : [this.#arriving.interceptor];
     this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors });
-    this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    this.#renewals = new Renewals(tls);
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
         this.#onConnection(socket);
@@ -192,10 +195,17 @@ export class GrpcListener implements CarrierListener {
     const name = peerOf(socket);
     this.#sockets.set(name, socket);
     socket.on('error', () => undefined);
+    const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    this.#injectors.add(injector);
+    this.#renewals.addSocket(socket, () => {
+      // Sends GOAWAY, and lets calls finish. Peers and pipelined clients have no guard here, and renew by themselves.
+      if (this.#guards.has(socket) && this.#injectors.delete(injector)) injector.destroy();
+    });
     socket.once('close', () => {
+      if (this.#injectors.delete(injector)) injector.destroy();
       if (this.#sockets.get(name) === socket) this.#sockets.delete(name);
     });
-    this.#injector.injectConnection(socket);
+    injector.injectConnection(socket);
   }
 
   /** Admits a connection on its first call. With an access policy, it must also authenticate. */
@@ -228,6 +238,7 @@ export class GrpcListener implements CarrierListener {
 
   reload(tls: TlsOptions): void {
     if (this.#tlsServer !== undefined) reloadServer(this.#tlsServer, tls);
+    this.#renewals.reload(tls);
   }
 
   // Streams
@@ -301,13 +312,10 @@ export class GrpcListener implements CarrierListener {
     this.#calls.close();
     this.#health.close();
     return new Promise((resolve) => {
-      this.#listener.close(() => {
-        this.#injector.destroy();
-        resolve();
-      });
+      this.#listener.close(() => resolve());
       this.#admission.destroyPending();
       for (const channel of this.#handshakeDeadlines.keys()) channel.terminate();
-      this.#injector.drain(this.#context.timings.closeTimeout);
+      for (const injector of this.#injectors) injector.drain(this.#context.timings.closeTimeout);
     });
   }
 

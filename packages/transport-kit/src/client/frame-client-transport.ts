@@ -21,6 +21,8 @@ import {
   type TransportTimings,
 } from '../limits.js';
 import { PipelinedClient } from './pipelined-client.js';
+import { connectRenewing } from './renewing-connection.js';
+import { Renewals } from '../security/renewals.js';
 import { dialTls, type ClientTlsOptions, type DialTls } from '../security/tls.js';
 import { FlushScheduler } from '../connection/flush-scheduler.js';
 
@@ -53,6 +55,7 @@ export class FrameClientTransport implements ClientTransport {
   readonly #limits: TransportLimits;
   readonly #timings: TransportTimings;
   #tls: DialTls;
+  readonly #renewals: Renewals;
   readonly #flusher = new FlushScheduler();
 
   /** @throws {InvalidArgumentError} if an option is invalid. */
@@ -62,6 +65,7 @@ export class FrameClientTransport implements ClientTransport {
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
     this.#tls = dialTls(options.tls);
+    this.#renewals = new Renewals(options.tls);
   }
 
   checkAddress(address: string): void {
@@ -69,11 +73,12 @@ export class FrameClientTransport implements ClientTransport {
   }
 
   /**
-   * Uses these certificates for new connections. Open connections are unaffected.
+   * Uses these certificates from now on. Open connections change to them without failing a call.
    * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);
+    this.#renewals.reload(tls);
   }
 
   /**
@@ -83,7 +88,11 @@ export class FrameClientTransport implements ClientTransport {
    * @throws {UnauthenticatedError} if the node rejects the client's identity.
    * @throws {AbortedError} if `signal` fires first.
    */
-  async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+  connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), signal);
+  }
+
+  async #dial(address: string, signal: AbortSignal | undefined): Promise<PipelinedClient> {
     this.checkAddress(address);
     const { maxFrameBytes } = this.#limits;
     const { closeTimeout, handshakeTimeout } = this.#timings;

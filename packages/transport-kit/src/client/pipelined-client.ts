@@ -30,6 +30,7 @@ import { CallTable } from '../call-table.js';
 import { rejectSoon, UnaryCall, type ClientCall } from './client-call.js';
 import { ClientDuplex, type DuplexDeps } from './client-duplex.js';
 import { ClientStream } from './client-stream.js';
+import type { Channel } from '../connection/channel.js';
 import { CloseCode } from '../connection/close-codes.js';
 import type { Connection, ConnectionOwner } from '../connection/connection.js';
 import { DeadlineScanner } from '../deadline-scanner.js';
@@ -68,6 +69,9 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   /** Duplex calls that are blocked by backpressure. */
   readonly #blocked = new Set<ClientDuplex>();
   #lastId = 0;
+  /** See `handOver`. */
+  #isHeld = false;
+  #isRetired = false;
   /** Set once the connection is closed. Creates the error for new calls. */
   #closedError: (() => RaftError) | undefined;
 
@@ -78,7 +82,29 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     this.closed = connection.ended;
     connection.owner = this;
     connection.accept('server');
-    this.#clock = new AwakeClock(tickPeriod(timings), (now) => connection.tick(now, timings.keepAlive));
+    this.#clock = new AwakeClock(tickPeriod(timings), (now) => {
+      connection.tick(now, timings.keepAlive);
+      if (this.#isRetired && this.#calls.size === 0) void this.close();
+    });
+  }
+
+  /** @internal */
+  get channel(): Channel {
+    return this.#connection.channel;
+  }
+
+  /**
+   * Closes this connection after its last call. The successor sends no call until `barrier` has settled.
+   * @internal
+   */
+  handOver(successor: PipelinedClient, barrier: Promise<void>): void {
+    this.#isRetired = true;
+    successor.#isHeld = true;
+    const release = (): void => {
+      successor.#isHeld = false;
+      successor.#connection.schedule();
+    };
+    barrier.then(release, release);
   }
 
   get received(): number {
@@ -210,6 +236,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   onFlush(): void {
+    if (this.#isHeld) return;
     const messages: ClientMessage[] = [];
     let bytes = this.#connection.pendingBytes();
     const now = performance.now();
@@ -249,6 +276,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   onDrain(): void {
+    if (this.#isHeld) return;
     if (this.#waiting.length > 0 && this.#connection.pendingBytes() <= MAX_ENCODED_BYTES) this.#connection.schedule();
     if (this.#blocked.size === 0 || !this.#hasCapacity()) return;
     const blocked = [...this.#blocked];

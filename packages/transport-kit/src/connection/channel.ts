@@ -8,6 +8,8 @@ export interface ChannelSecurity {
   readonly problem: string;
   /** The presented certificate, trusted or not. */
   readonly certificate: PeerCertificate | undefined;
+  /** When the first certificate of either side expires, or an authority of the remote one. Milliseconds since 1970. */
+  readonly expires?: number;
 }
 
 /** The events of a channel. Of its methods, only `close` and `terminate` may emit them synchronously. */

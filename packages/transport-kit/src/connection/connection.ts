@@ -1,5 +1,6 @@
 import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
+import { endAtExpiry } from '../security/renewals.js';
 import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';
 import type { Framing } from './framing.js';
@@ -76,6 +77,10 @@ export class Connection implements Flushable, ChannelEvents {
     this.#reader = reader;
     this.#closeTimeout = options.closeTimeout;
     channel.attach(this);
+    endAtExpiry(channel, () => {
+      this.fail(CloseCode.GoingAway, 'a certificate of the connection has expired');
+      channel.terminate();
+    });
   }
 
   get remote(): string {

@@ -8,6 +8,7 @@ import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from '../connection/dial.js';
 import { clusterOfRefusal, identityOf, checkHelloReply } from '../connection/handshake.js';
 import type { TransportTimings } from '../limits.js';
+import type { Renewals } from '../security/renewals.js';
 import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
 
@@ -15,6 +16,8 @@ import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-sessio
 export interface LinkContext {
   readonly local: LocalIdentity;
   readonly timings: TransportTimings;
+  /** @internal */
+  readonly renewals?: Renewals;
   /** The time of the `AwakeClock`, in milliseconds. */
   readonly now: () => number;
   /** @throws {InvalidArgumentError} if the address is invalid. */
@@ -57,7 +60,7 @@ function isSameProcess(a: PeerIdentity, b: PeerIdentity | undefined): boolean {
  * on it. So the two nodes can never close both connections, and the peer is reported up once and stays up. Only
  * messages that the smaller id sends during the switch can be dropped, and they are counted.
  *
- * If a process dials while it has an older connection, it has lost that connection, and the new one replaces it. So
+ * If a process dials while it has an older connection, it has lost or renews that one, and the new one replaces it. So
  * does a connection from another process (a restart), once it has passed its `CopyCheck`.
  *
  * If the peer does not respond at its address, its other addresses are dialled. A peer that has dialled us and
@@ -300,6 +303,9 @@ export class PeerLink implements PeerSessionEvents {
   // Choosing the primary connection
 
   #establish(session: PeerSession): void {
+    this.#context.renewals?.add(session.connection.channel, () => {
+      if (session === this.#primary) this.#connect();
+    });
     clearTimeout(this.#retry);
     this.#retry = undefined;
     const current = this.#primary;
@@ -418,6 +424,11 @@ export class PeerLink implements PeerSessionEvents {
     this.#primary = undefined;
     if (this.#useStandby()) return;
     if (code === CloseCode.Superseded && this.#dial?.greeted === true) return;
+    if (code === CloseCode.Replaced && this.#dial?.greeted === true) {
+      // The peer has accepted our renewal, and its reply is on the way.
+      this.#goDown(reason);
+      return;
+    }
     if (this.#context.now() - session.since >= this.#context.timings.reconnect.cap) this.#backoff.reset();
     if (code === CloseCode.Replaced || code === CloseCode.Refused || code === CloseCode.Copy) {
       // Another process uses our id, or the peer refuses us. Back off, to avoid a reconnect loop.

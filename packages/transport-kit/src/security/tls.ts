@@ -5,6 +5,7 @@ import { InvalidArgumentError, errorMessage, warnOfUnknownOptions } from '@lolra
 import {
   createSecureContext,
   TLSSocket,
+  type DetailedPeerCertificate,
   type PeerCertificate,
   type SecureContext,
   type SecureContextOptions,
@@ -68,10 +69,11 @@ const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value 
 const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined =>
   ca === undefined ? undefined : (Array.isArray(ca) ? (ca as readonly Pem[]) : [ca as Pem]).map(pem);
 
+export const pemText = (texts: Pem | readonly Pem[] = []): string => [texts].flat().map(pem).join('\n');
+
 /** The certificates in PEM texts. Skips a malformed one: TLS accepts a file with such a later entry. */
 export function certificatesIn(texts: Pem | readonly Pem[] = []): X509Certificate[] {
-  const text = [texts].flat().map(pem).join('\n');
-  const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+  const blocks = pemText(texts).match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
   return blocks.flatMap((block) => {
     try {
       return new X509Certificate(block);
@@ -156,7 +158,28 @@ export function securityOf(socket: Socket): ChannelSecurity | undefined {
     authorized: socket.authorized,
     problem: String(socket.authorizationError),
     certificate: Object.keys(certificate).length > 0 ? certificate : undefined,
+    get expires() {
+      return expiryOf(socket);
+    },
   };
+}
+
+/** Reading a chain is slow. */
+const expiries = new WeakMap<TLSSocket, number>();
+
+function expiryOf(socket: TLSSocket): number {
+  const known = expiries.get(socket);
+  if (known !== undefined) return known;
+  // Despite the types, a closed socket gives null, and a missing certificate is an empty object.
+  const chain = new Set<Partial<DetailedPeerCertificate> | null | undefined>([socket.getCertificate()]);
+  if (socket.authorized) chain.add(socket.getPeerCertificate(true));
+  for (const certificate of chain) chain.add(certificate?.issuerCertificate);
+  const [own = NaN, remote = NaN, ...issuers] = [...chain].map((each) => Date.parse(each?.valid_to ?? ''));
+  // If one of the others has expired already, the handshake did not rely on it.
+  const others = [own, ...issuers].filter((end) => end > Date.now());
+  const expires = Math.min(Number.isNaN(remote) ? Infinity : remote, ...others);
+  expiries.set(socket, expires);
+  return expires;
 }
 
 /** Limit on the characters of certificate names in a refusal message. */

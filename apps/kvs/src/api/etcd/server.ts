@@ -140,7 +140,8 @@ export class EtcdServer implements AsyncDisposable {
       routes,
       maxConnections: connectionLimits().app,
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
-      onHttp2: (socket) => grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
+      onHttp2: (socket, drain) =>
+        grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }, drain),
       onWebSocket: (request, head) => webSockets.accept(request, head),
       cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
       errorResponse: httpFailure,

@@ -64,7 +64,7 @@ export class GrpcServer {
   }
 
   /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */
-  accept(socket: Socket, routes?: HttpRoutes): void {
+  accept(socket: Socket, routes?: HttpRoutes, drain?: AbortSignal): void {
     const peer = new Peer(socket);
     const decompressions = new SerialQueue();
     const { onFault } = this.#options;
@@ -89,6 +89,7 @@ export class GrpcServer {
     if (this.#connections.size === 0)
       this.#checks = setInterval(() => this.#checkTimeouts(), this.#options.checkInterval ?? CHECK_INTERVAL_MS).unref();
     this.#connections.add(connection);
+    drain?.addEventListener('abort', () => connection.drain());
   }
 
   #checkTimeouts(): void {

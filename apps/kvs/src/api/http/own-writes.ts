@@ -73,6 +73,7 @@ function withRequests(inner: ClientConnection, change: (request: ServiceRequest)
     ...(callThen && { callThen: (request, options, end) => callThen(change(request), options, end) }),
     stream: (request, options) => inner.stream(request, options),
     ...(duplex && { duplex }),
+    onReplacement: (prepare) => inner.onReplacement?.(prepare),
     closed: inner.closed,
     close: () => inner.close(),
   };

@@ -75,6 +75,7 @@ export class Http2Connection implements StreamConnection {
   /** Bytes of data for which the client has no new credit yet. */
   #uncreditedBytes = 0;
   #isClosing = false;
+  #isStopping = false;
   #hasFailed = false;
   #hasClosed = false;
 
@@ -347,9 +348,15 @@ export class Http2Connection implements StreamConnection {
   }
 
   /** Stops accepting requests, and closes once the open ones have finished. Idempotent. */
+  drain(): void {
+    if (!this.#isClosing) this.#sendGoAway(ErrorCode.None);
+  }
+
+  /** Like `drain`, but also ends the streams that would never finish. */
   close(): void {
-    if (this.#isClosing) return;
-    this.#sendGoAway(ErrorCode.None);
+    if (this.#isStopping || this.#hasFailed) return;
+    this.#isStopping = true;
+    this.drain();
     for (const { handler } of [...this.#streams.values()]) handler.stopping();
   }
 
