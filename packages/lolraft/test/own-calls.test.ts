@@ -51,6 +51,7 @@ describe("a node's calls to itself", () => {
     const node = await startWith({ ...secure, access: { tokens: [], certificates: [], anonymous: undefined } });
     expect(await node.queries.count()).to.equal(0);
     expect((await failure(node.commands.add())).code).to.equal('PERMISSION_DENIED');
+    expect((await failure(node.commands.add())).message).to.include('credential');
     expect(sockets).to.be.above(0);
   });
 });

@@ -1,6 +1,7 @@
-import { describe } from 'mocha';
+import { describe, it } from 'mocha';
 import { abuseScenarios } from './security/abuse.js';
 import { identityScenarios } from './security/identity.js';
+import { renewalCases } from './security/renewal.js';
 import { reloadScenarios } from './security/reload.js';
 import { roleScenarios } from './security/roles.js';
 import { TRANSPORTS } from './security/transports.js';
@@ -13,3 +14,8 @@ for (const adapter of TRANSPORTS) {
     abuseScenarios(adapter);
   });
 }
+
+describe('connections with certificates that live for seconds', () => {
+  const { follows } = renewalCases();
+  it('follow a reload, with all calls in order', () => follows(TRANSPORTS[0]!, 'abc')).timeout(60_000);
+});

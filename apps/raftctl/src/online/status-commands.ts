@@ -1,7 +1,9 @@
+import { statSync } from 'node:fs';
 import {
   EXIT,
   groupStatus,
   healthReport,
+  readPemFile,
   responseToJson,
   STATUS_HELP,
   statusTable,
@@ -10,6 +12,7 @@ import {
 } from '@lolraft/cli';
 import { type MemberStatus, nodeId, type NodeStatus } from '@lolraft/raft-core';
 import { failsStatus, type Problem, replicationOf } from '@lolraft/raft-client/internal';
+import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
@@ -82,7 +85,17 @@ function problemToJson(problem: Problem): object {
   return { kind, failing: failsStatus(problem), text, detail, advice, command };
 }
 
+/** No node knows this certificate. The warning comes first, because an expired one fails the survey. */
+function warnOfOwnCertificate({ options: { tlsCert }, terminal }: OnlineCall): void {
+  // A pipe has been read already.
+  if (tlsCert === undefined || statSync(tlsCert, { throwIfNoEntry: false })?.isFile() !== true) return;
+  const advice = 'run "raftctl cert create-client NAME" in the folder of ca.key';
+  const warning = expiryWarning(`your certificate ${tlsCert}`, certificateEnd(readPemFile(tlsCert)), advice);
+  if (warning !== undefined) terminal.note(`raftctl: ${warning}`);
+}
+
 async function status(call: OnlineCall): Promise<number> {
+  warnOfOwnCertificate(call);
   const found = await healthReport(async () => withoutOtherHosts(call, await statusOf(call)));
   const { nodes, shards, isHealthy, mayFail, summary } = found;
   if (shards === undefined) requireResponse(nodes);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { request as httpsRequest } from 'node:https';
 import { connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { until } from '@lolraft/tool-process-kit';
@@ -277,6 +278,17 @@ describe('the HTTP server', () => {
         () => expect.fail('the old one is gone'),
         () => undefined,
       );
+    });
+
+    it("drains a connection before the client's certificate expires, and then ends it", async () => {
+      let drain: AbortSignal | undefined;
+      const url = await start([], {
+        tls: { ...own, ca: authority.cert, requireCertificate: true },
+        onHttp2: (_socket, signal) => (drain = signal),
+      });
+      const tls = { ...authority.issue('caller', 3 / 86_400), ca: authority.cert, ALPNProtocols: ['h2'] };
+      await once(connectTls(Number(new URL(url).port), '127.0.0.1', tls).resume(), 'close');
+      expect(drain?.aborted).to.equal(true);
     });
 
     it('requires client certificates from its CA, and identifies the client', async () => {

@@ -44,6 +44,8 @@ for (const metric of ALL_METRICS) {
 const PAGE = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
 for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:kvs|shards)_\w+/gm))
   SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_credential_\w+/gm))
+  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: [...SCRAPE_LABELS, 'kind', 'name'] });
 
 export interface Examined {
   /** The names of the metrics that the expression uses. */

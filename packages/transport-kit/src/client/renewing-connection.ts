@@ -19,6 +19,7 @@ type Preparation = Parameters<NonNullable<ClientConnection['onReplacement']>>[0]
 /** The time limits for making a replacement, and for which its calls wait behind those of its predecessor. */
 const REPLACE_TIMEOUT_MS = 10_000;
 const HANDOVER_TIMEOUT_MS = 1_000;
+const NOT_ACCEPTED = ['UNAUTHENTICATED', 'PERMISSION_DENIED', 'OVERLOADED', 'UNAVAILABLE', 'ABORTED'];
 
 /** Dials a node. With TLS, the result replaces its socket whenever `renewals` says so. */
 export async function connectRenewing(renewals: Renewals, dial: Dial, signal?: AbortSignal): Promise<ClientConnection> {
@@ -140,7 +141,8 @@ class RenewingConnection implements ClientConnection {
         { ...options, ...(credential !== undefined && { credential }) },
       );
     } catch (error) {
-      if (!(error instanceof RaftError && error.code.startsWith('GROUP_'))) throw error;
+      // Other errors, such as that the node lacks this group, come after the access check.
+      if (!(error instanceof RaftError) || NOT_ACCEPTED.includes(error.code)) throw error;
     }
   }
 }

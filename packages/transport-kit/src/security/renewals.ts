@@ -4,7 +4,7 @@ import { type ClientTlsOptions, pemText, securityOf } from './tls.js';
 /** A connection ends this much before its certificate, so that no call on it is refused as unauthenticated. */
 const END_MARGIN_MS = 100;
 const MIN_PAUSE_MS = 100;
-const FIRST_PAUSE_MS = 500;
+const FIRST_PAUSE_MS = 1_000;
 /** Timers stand still while a machine sleeps, and its date may be set. */
 const MAX_TIMER_MS = 60_000;
 

@@ -24,7 +24,7 @@ export function reloadScenarios(adapter: TransportUnderTest): void {
       return node;
     }
 
-    it('apply to new handshakes in both directions, and leave open connections intact', async () => {
+    it('apply to new handshakes in both directions, and do not break open connections', async () => {
       const [old, fresh] = [new Authority('old'), new Authority('fresh')];
       const a = await start('a', { ...old.issue('a'), ca: old.cert });
       const b = await start('b', { ...old.issue('b'), ca: old.cert });
