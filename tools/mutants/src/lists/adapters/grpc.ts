@@ -64,8 +64,8 @@ export const GRPC: readonly Mutant[] = [
     'a-closing-node-cuts-calls-over-grpc',
     'port: what is in flight may end',
     'serve/listener',
-    'this.#injector.drain(this.#context.timings.closeTimeout);',
-    'this.#injector.drain(0);',
+    'injector.drain(this.#context.timings.closeTimeout);',
+    'injector.drain(0);',
   ),
   grpc(
     'the-node-is-healthy-while-it-closes',
