@@ -27,6 +27,7 @@ describe('the version', () => {
 
   it('is that of the build and of the images', () => {
     expect(read('packages/raft-core/src/model/versions.ts')).to.include(`BUILD = '${version}'`);
+    expect(read('deploy/helm/lol/Chart.yaml')).to.include(`\nversion: ${version}\n`);
     for (const app of ['kvs', 'lock'])
       expect(read(`apps/${app}/deploy/kubernetes/kustomization.yaml`)).to.include(`newTag: ${version}\n`);
   });
