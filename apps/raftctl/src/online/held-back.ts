@@ -2,7 +2,7 @@ import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 
-/** Notes and returns the nodes that lack the wanted cluster version: by default the highest of any node or this build. */
+/** Notes and returns the nodes that lack the wanted version: by default the highest of any node or this build. */
 export function noteHeldBack(
   { json, terminal }: Call,
   members: readonly { readonly id: string; readonly max: number | undefined }[],

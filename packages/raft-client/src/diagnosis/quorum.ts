@@ -37,7 +37,7 @@ export interface Findings {
   readonly backlogs: readonly Backlog[];
 }
 
-/** The voters beyond a majority; negative without one. A joint configuration needs one of its old and its new voters. */
+/** The voters beyond a majority; negative without one. A joint configuration needs one in each half. */
 export function spareVoters<M extends Pick<QuorumMember, 'role'>>(
   members: readonly M[],
   counts: (member: M) => boolean,

@@ -40,7 +40,7 @@ function stallProblem(node: string, isLoading: boolean): Problem {
 
 /**
  * For a command, which has no earlier surveys. One survey cannot tell a busy replica from one that hangs or has much to
- * catch up. So this repeats it until each replica has what was committed at first, and reports those that take too long.
+ * catch up. So this repeats it until each replica has what was committed at first, and reports the late ones.
  */
 export async function followBacklogs<F extends Findings>(
   survey: () => Promise<F>,
