@@ -34,7 +34,7 @@ export function restoreSource(
 
 interface SourceOptions {
   readonly backup: AppBackup | undefined;
-  readonly restoreIndex?: number | undefined;
+  readonly restoreIndex: number | undefined;
   readonly hasShards: boolean;
   readonly warn: ((text: string) => void) | undefined;
 }

@@ -54,7 +54,7 @@ export async function serve<Own extends object>(
   // The search for a cluster may take long, so wrong addresses are refused first.
   usesGrpc(initialSettings);
   parseListen(initialSettings.listen);
-  const { id, groups, restore: file, drainDelay, drainTimeout } = initialSettings;
+  const { id, groups, restore: file, restoreIndex, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
@@ -79,7 +79,7 @@ export async function serve<Own extends object>(
       dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,
       openSent(sent, warnClient) {
         sentFile = sent;
-        return verifiedSource(sent, { backup: app.backup, hasShards, warn: warnClient });
+        return verifiedSource(sent, { backup: app.backup, restoreIndex, hasShards, warn: warnClient });
       },
       open(stored) {
         const warning = ignoredRestore(settings, stored);

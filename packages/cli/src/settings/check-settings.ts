@@ -138,7 +138,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError('restore needs exactly one group: a file holds the state of one');
   if (restore !== undefined && location.type === 'none')
     throw new InvalidArgumentError('restore needs a snapshot location');
-  if (restore === undefined && raw['restoreIndex'] !== undefined)
+  if (restore === undefined && raw['restoreIndex'] !== undefined && raw['bootstrap'] !== 'manual')
     throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
   const httpListen = text(raw, 'httpListen');
   if (httpListen !== undefined) listenAddress(httpListen);
