@@ -1,4 +1,5 @@
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { withAdvice } from '@lolraft/raft-client/internal';
@@ -9,15 +10,17 @@ import {
   RaftHost,
   RESTORE_GAP,
   type RestoreSource,
+  StorageFullError,
   UnauthenticatedError,
   UnavailableError,
   waitForInit,
 } from '@lolraft/raft-core';
+import type { BackupSpool } from '@lolraft/raft-core/internal';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 import { run } from '../src/run.js';
 import { ELECTION_MS, TestCluster, testTerminal } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
@@ -69,6 +72,7 @@ describe('raftctl init', () => {
       clients = cluster.network.client(),
       clusterId,
       startsHost = true,
+      spool,
     }: {
       ids?: string[];
       restore?: RestoreSource | undefined;
@@ -79,6 +83,7 @@ describe('raftctl init', () => {
       clusterId?: string | undefined;
       /** False for a node that ends before it has stored its cluster. */
       startsHost?: boolean;
+      spool?: BackupSpool;
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
@@ -90,23 +95,81 @@ describe('raftctl init', () => {
         conflicts.push(message);
         onWaiting();
       };
-      const started = waitForInit({ ...options, onWaiting, onConflict }).then(async (found) => {
-        if (!startsHost) return;
-        const groups = { main: { app: listApp(), ...(restore && { restore }) } };
-        const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
-        const snapshots = new MemorySnapshots();
-        nodes.set(
-          id,
-          await RaftHost.start({ id, ...found, groups, storage, transport: transport(), consensus, snapshots }),
-        );
-        onWaiting();
-      });
+      const started = waitForInit({ ...options, spool, onWaiting, onConflict }).then(
+        async ({ restore: sent, ...found }) => {
+          if (!startsHost) return;
+          const groups = { main: { app: listApp(), restore: restore ?? sent } };
+          const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
+          const snapshots = new MemorySnapshots();
+          nodes.set(
+            id,
+            await RaftHost.start({ id, ...found, groups, storage, transport: transport(), consensus, snapshots }),
+          );
+          onWaiting();
+        },
+      );
       started.catch(() => undefined);
       starts.push(started);
     });
   }
   const startAll = (...ids: string[]) => Promise.all(ids.map((id) => start(id)));
   const statusOf = (id: string) => cluster.nodes.get(id)?.group('main').status();
+
+  describe('--from', () => {
+    let file: string;
+    before(async () => {
+      file = path.join(mkdtempSync(path.join(tmpdir(), 'lol-init-')), 'backup');
+      await writeFile(file, (await backupOf('saved'))());
+    });
+    after(() => rmSync(path.dirname(file), { recursive: true }));
+
+    const spool: BackupSpool = {
+      async store(bytes) {
+        const pieces: Uint8Array[] = [];
+        for await (const piece of bytes) pieces.push(piece);
+        return async function* () {
+          yield* pieces;
+        };
+      },
+      clear: () => Promise.resolve(),
+    };
+    const startWith = (own: Record<string, Parameters<typeof start>[1]> = {}) =>
+      Promise.all(IDS.map((id) => start(id, own[id] ?? { spool })));
+    async function failure(...flags: string[]): Promise<string> {
+      const { code, err } = await cluster.ctl(['init', '--from', file, ...flags]);
+      expect(code).not.to.equal(0);
+      return err;
+    }
+
+    it('ends when the backup is served, and fails once the cluster exists', async () => {
+      await startWith();
+      const terminal = testTerminal();
+      expect((await cluster.ctl(['init', '--from', file], terminal)).out).to.include('is created from a backup');
+      expect(terminal.progressed.at(-1)).to.match(/^(\d+) of \1 bytes$/);
+      const read = await cluster.nodes.get('n1')?.group('main').read(new Uint8Array());
+      expect(new TextDecoder().decode(read?.value)).to.equal('saved');
+      expect(await failure()).to.include('a cluster exists already, so nothing was restored');
+    });
+
+    it('fails if no majority gets the backup', async () => {
+      await startWith({ n2: { spool, startsHost: false }, n3: { spool, startsHost: false } });
+      expect(await failure('--timeout', '1500')).to.include('does not serve the backup yet');
+    });
+
+    it('names a member that cannot receive one', async () => {
+      await startWith({ n3: {} });
+      for (const id of ['n1', 'n3'])
+        expect(await failure('--endpoints', `mem:${id}`)).to.include('n3 cannot receive a backup');
+    });
+
+    it('names a member that lacks the space, and leaves all waiting', async () => {
+      const checkSpace = (bytes: number) =>
+        bytes > 0 ? Promise.reject(new StorageFullError('full')) : Promise.resolve();
+      await startWith({ n3: { spool, storage: Object.assign(new MemoryStorage(), { checkSpace }) } });
+      expect(await failure()).to.match(/the disk of n3 lacks the \d+ bytes/);
+      expect(cluster.nodes.size).to.equal(0);
+    });
+  });
 
   it('creates the cluster once, with every store bound by the first entry', async () => {
     await startAll(...IDS);

@@ -70,7 +70,11 @@ const GRPC: readonly Stage[] = [
 
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
-  'packages/raft-core': [{ project: 'apps/raftctl', only: /^init\b/, sources: /\/restore-conflict/ }, ...CORE],
+  'packages/raft-core': [
+    { project: 'tools/integration', only: /^sent-backup\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
+    { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },
+    ...CORE,
+  ],
   'packages/raft-client': [
     { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/identity/ },
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },

@@ -8,6 +8,7 @@ const etcd = mutantsOf('apps/kvs/src/api/etcd/backup');
 const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
 const PROTECTED = 'kvs: a protected store stays protected over an import';
 const LEFTOVER = 'rule 19: a restore never ends with the data of an earlier attempt';
+const SENT = 'rule 21: a backup that is sent is served completely, or not at all';
 const TOKENS = 'lock: tokens grow, also over a restore';
 
 /** Faults in bootstrapping a cluster from a backup, and in commands that need a newer cluster version. */
@@ -60,6 +61,37 @@ export const RESTORE: readonly Mutant[] = [
     'node/bootstrap/restore-conflict',
     'isSameBackup && (isBound ||',
     '(isBound ||',
+  ),
+  core('an-init-overtakes-a-restore', SENT, 'node/bootstrap/sent-backup', "running === 'Restore' || ", ''),
+  core(
+    'a-restore-overtakes-an-init',
+    SENT,
+    'node/bootstrap/sent-backup',
+    ' || (isRestore && running !== undefined)',
+    '',
+  ),
+  core(
+    'a-restore-includes-an-older-build',
+    SENT,
+    'node/bootstrap/sent-backup',
+    'acceptsBackup !== true',
+    'acceptsBackup === null',
+  ),
+  core(
+    'a-restore-needs-no-space',
+    SENT,
+    'node/bootstrap/sent-backup',
+    'SPACE_FACTOR * size',
+    'SPACE_FACTOR * size * 0',
+  ),
+  core('a-sent-backup-is-not-used', SENT, 'node/bootstrap/init', '{ ...record, restore: backup.restore }', 'record'),
+  core('a-refused-backup-is-kept', SENT, 'node/bootstrap/init', 'await spool.clear();', ''),
+  core(
+    'another-bootstrap-follows-an-interrupted-restore',
+    SENT,
+    'node/bootstrap/init',
+    'boundTo !== cluster',
+    "boundTo === ''",
   ),
   etcd(
     'an-import-forgets-the-revision-of-a-compaction',
