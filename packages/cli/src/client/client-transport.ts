@@ -15,13 +15,19 @@ interface ReloadableTransport extends ClientTransport {
 
 /** Chooses the transport for each address by its scheme: `ws:`, `wss:`, `grpc:` or `grpcs:`. */
 export class AnyClientTransport implements ClientTransport {
-  #options: { readonly tls?: ClientTlsOptions };
+  #options: {
+    readonly tls?: ClientTlsOptions;
+    readonly timings?: { readonly keepAlive: { readonly timeout: number } };
+  };
   readonly #webSockets: WsClientTransport;
   #grpc: Promise<ReloadableTransport> | undefined;
 
-  /** @throws {InvalidArgumentError} if the TLS options are invalid. */
-  constructor(tls: ClientTlsOptions | undefined) {
-    this.#options = tls === undefined ? {} : { tls };
+  /**
+   * @param timeout Milliseconds for which a node may not respond to pings.
+   * @throws {InvalidArgumentError} if the TLS options are invalid.
+   */
+  constructor(tls: ClientTlsOptions | undefined, timeout?: number) {
+    this.#options = { ...(tls && { tls }), ...(timeout !== undefined && { timings: { keepAlive: { timeout } } }) };
     this.#webSockets = new WsClientTransport(this.#options);
   }
 
@@ -31,7 +37,7 @@ export class AnyClientTransport implements ClientTransport {
    */
   reload(tls: ClientTlsOptions): void {
     this.#webSockets.reload(tls);
-    this.#options = { tls };
+    this.#options = { ...this.#options, tls };
     void this.#grpc?.then(
       (grpc) => grpc.reload(tls),
       // `connect` reports a failed import.

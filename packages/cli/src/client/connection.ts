@@ -16,6 +16,8 @@ export interface ConnectionOptions {
   readonly tlsKey?: string;
   readonly token?: string;
   readonly tokenFile?: string;
+  /** @internal Milliseconds for which a node may not respond to pings. */
+  readonly keepAliveTimeout?: number;
 }
 
 /** The options for creating a client. */
@@ -69,6 +71,6 @@ export function connectionOf(options: ConnectionOptions): Connection {
     group: options.group,
     timeout: milliseconds(options.timeout, 'timeout'),
     ...(credential === undefined || credential === '' ? undefined : { credential }),
-    transport: new AnyClientTransport(Object.keys(tls).length === 0 ? undefined : tls),
+    transport: new AnyClientTransport(Object.keys(tls).length === 0 ? undefined : tls, options.keepAliveTimeout),
   };
 }

@@ -1,6 +1,8 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Command, ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport } from '@lolraft/transport-grpc';
@@ -69,6 +71,21 @@ async function forEachWrite<T>(
 
 describe('raftctl snapshot save, and init --from', function () {
   this.timeout(180_000);
+
+  it('outlasts the default timeout and a blocked node, with a released backup from a pipe', async () => {
+    await using cluster = await waiting('kvs', 'ws', 'n1');
+    const { dataDir, process: server } = cluster.node('n1');
+    const pipe = path.join(cluster.folder, 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    const restoring = raftctl(cluster, 'init', '--from', pipe);
+    await until(() => existsSync(path.join(dataDir, 'restore.partial')), 'n1 receives');
+    process.kill(Number(server?.pid), 'SIGSTOP');
+    await writeFile(pipe, readFileSync(OTHER_APP.replace('declared-app', 'kvs-values')));
+    await sleep(32_000);
+    process.kill(Number(server?.pid), 'SIGCONT');
+    expect((await restoring).output).to.include('is created from a backup');
+  });
+
   const cases = [...Object.keys(KINDS).map((name) => [name, 'ws']), ['kvs with shards', 'grpc']] as [
     KindName,
     string,

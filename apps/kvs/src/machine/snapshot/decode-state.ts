@@ -103,7 +103,7 @@ const SHARD_MARKER = 0xff;
 function checkVersion(version: number): void {
   if (version === SHARD_MARKER)
     throw new UnknownEntryError(
-      'this is a snapshot of one shard, and not of the whole store: kvs snapshot save, ' +
+      'this is a snapshot of another app, or of one shard, and not of the whole store: kvs snapshot save, ' +
         'without --node and --group, saves all shards',
     );
   if (version >= STATE_VERSION && version <= SECTIONS_STATE_VERSION) return;

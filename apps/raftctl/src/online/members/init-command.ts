@@ -1,9 +1,12 @@
 import { stat } from 'node:fs/promises';
 import { EXIT } from '@lolraft/cli';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
+
+/** Milliseconds for which an app may block its node while it reads a large backup, as SQLite does for an index. */
+const BLOCKED_TIMEOUT = 600_000;
 
 const HELP = `
 Start every initial member with an empty data directory, the same members, and the manual bootstrap (--bootstrap manual,
@@ -48,9 +51,11 @@ async function init(call: OnlineCall<{ readonly from?: string }>): Promise<numbe
 }
 
 export function initCommand(calls: Calls): Command {
+  const from = new Option('--from <file>', 'begin with this backup: a file or a pipe');
+  from.implies({ keepAliveTimeout: BLOCKED_TIMEOUT });
   return new Command('init')
     .description('create the cluster of nodes that wait for it, once')
-    .option('--from <file>', 'begin with this backup: a file or a pipe')
+    .addOption(from)
     .addHelpText('after', HELP)
     .action(calls.online(init, { showsNodes: true }));
 }
