@@ -47,7 +47,7 @@ export class Authority implements Certificate {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     this.#signer = privateKey;
     this.key = pemOf(privateKey);
-    this.cert = this.#sign(commonName, publicKey, true, 1, []);
+    this.cert = this.#sign(commonName, publicKey, true, 365, []);
   }
 
   /**

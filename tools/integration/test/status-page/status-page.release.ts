@@ -225,7 +225,7 @@ describe('the rights of the status page', function () {
       ...['--access-file', nodes.file('access', rule), '--shard-token-file', nodes.file('token', token)],
     ];
     for (const id of nodes.ids) {
-      const { cert, key } = authority.issue(id);
+      const { cert, key } = authority.issue(id, 90);
       await nodes.serve(
         'kvs',
         [...flags, '--tls-cert', nodes.file(`${id}.crt`, cert), '--tls-key', nodes.file(`${id}.key`, key)],
