@@ -4,6 +4,7 @@ import {
   DeadlineExceededError,
   type MaybePromise,
   MethodNotFoundError,
+  PermissionDeniedError,
   type Outcome,
   RaftError,
   systemClock,
@@ -65,7 +66,8 @@ export class AdminClient {
       const view = await this.view();
       return view.map.epoch === 0 ? undefined : view;
     } catch (error) {
-      if (error instanceof MethodNotFoundError) return undefined;
+      // Every role may read the map, but a node reports an unknown method only to administrators.
+      if (error instanceof MethodNotFoundError || error instanceof PermissionDeniedError) return undefined;
       throw error;
     }
   }
