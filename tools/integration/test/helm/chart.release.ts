@@ -135,7 +135,7 @@ describe('the Helm chart', function () {
         let status = '';
         const passes = async (): Promise<boolean> => {
           status = await admin('raftctl status').catch(
-            (error: Error & { stdout: string }) => `failed: ${error.message}${error.stdout}`,
+            (error: unknown) => `failed: ${String(error)}${(error as { stdout: string }).stdout}`,
           );
           return !status.startsWith('failed');
         };
@@ -157,7 +157,8 @@ describe('the Helm chart', function () {
       }
 
       async function write(to: Store): Promise<void> {
-        for (let n = 1; isWriting; n++, await sleep(300)) {
+        for (let n = 1; isWriting; n++) {
+          await sleep(300);
           await to.write(n);
           written.push(n);
         }

@@ -29,9 +29,14 @@ export class PodRunner {
     this.#tasks.push(task.catch((error: unknown) => this.errors.push(error)));
   }
 
+  async #nextRound(): Promise<boolean> {
+    await sleep(POLL);
+    return !this.#isClosed;
+  }
+
   async #watch(): Promise<void> {
     const { plane, namespace } = this.#deps;
-    for (; !this.#isClosed; await sleep(POLL)) {
+    while (await this.#nextRound()) {
       this.pods = (await plane.api<PodList>('GET', `namespaces/${namespace}/pods`)).items;
       for (const pod of this.pods) {
         const uid = pod.metadata?.uid ?? '';
@@ -47,13 +52,13 @@ export class PodRunner {
     const { startupProbe, livenessProbe, readinessProbe } = running.container;
     await running.start();
     let [mountedAt, ranAt] = [Date.now(), Date.now()];
-    for (; !this.#isClosed; await sleep(POLL)) {
+    while (await this.#nextRound()) {
       const pod = this.pods.find(({ metadata }) => metadata?.uid === uid);
       if (pod === undefined) return;
-      if (pod.metadata?.deletionTimestamp !== undefined) return await this.#terminate(pod, running);
+      if (pod.metadata?.deletionTimestamp !== undefined) return this.#terminate(pod, running);
       const exit = running.server?.exit;
       if (exit !== undefined && pod.spec?.restartPolicy === 'Never')
-        return await this.#report(pod, exit.code === 0 ? 'Succeeded' : 'Failed', false);
+        return this.#report(pod, exit.code === 0 ? 'Succeeded' : 'Failed', false);
       if (exit === undefined) ranAt = Date.now();
       else if (Date.now() - ranAt > RESTART_DELAY) await running.start();
       if (Date.now() - mountedAt > VOLUME_DELAY) {
