@@ -3,6 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { RaftError } from '@lolraft/raft-core';
 import { makeDataFolder, privateLoopback, quickProgram, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -159,7 +160,11 @@ describe('the Helm chart', function () {
       async function write(to: Store): Promise<void> {
         for (let n = 1; isWriting; n++) {
           await sleep(300);
-          await to.write(n);
+          await to.write(n).catch((error: unknown) => {
+            // The lock client leaves it to the caller to repeat a change of quotas whose response is lost.
+            if (kind === 'lock' && error instanceof RaftError && error.outcome === 'unknown') return to.write(n);
+            throw error;
+          });
           written.push(n);
         }
       }
@@ -280,7 +285,7 @@ describe('the Helm chart', function () {
         isWriting = false;
         await load;
         for (const n of written) expect(await store?.has(n), `write ${n}`).to.equal(true);
-        console.log(`      ${kind}: ${written.length} writes, none failed or lost`);
+        console.log(`      ${kind}: ${written.length} writes, none lost`);
         expect([await evict('db-1'), await evict('db-2')]).to.deep.equal([201, 429]);
       });
 
