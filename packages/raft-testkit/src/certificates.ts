@@ -42,12 +42,13 @@ export class Authority implements Certificate {
   readonly #name: string;
   readonly #signer: KeyObject;
 
-  constructor(commonName: string) {
+  /** @param days Validity from now on. */
+  constructor(commonName: string, days = 1) {
     this.#name = commonName;
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     this.#signer = privateKey;
     this.key = pemOf(privateKey);
-    this.cert = this.#sign(commonName, publicKey, true, 365, []);
+    this.cert = this.#sign(commonName, publicKey, true, days, []);
   }
 
   /**

@@ -207,7 +207,7 @@ describe('the rights of the status page', function () {
 
   it('needs a certificate if the metrics do, and shows no key with an access policy', async () => {
     await using nodes = await Nodes.plan(2, 'wss');
-    const authority = new Authority('ours');
+    const authority = new Authority('ours', 90);
     const token = `lol_shards_${'a'.repeat(43)}`;
     const rule = `token shards admin 2099-01-01 sha256:${createHash('sha256').update(token).digest('hex')}\n`;
     const flags = [
