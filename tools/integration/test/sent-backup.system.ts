@@ -198,6 +198,16 @@ describe('a backup that is sent to waiting members', () => {
       expect([...world.spools.keys()], 'members that keep a refused backup').to.deep.equal([]);
     });
 
+  it('is refused while a plain request is under way', async () => {
+    await using world = new World(1);
+    await world.clock.advance(100);
+    const connection = await world.done(world.network.client().connect('mem:n1'));
+    const init = requestInit(connection, {});
+    const refusal = await world.done(requestRestore(connection, {}, backupOf('first')).catch(String));
+    expect(refusal).to.be.a('string').and.include('another command is initializing the cluster');
+    await world.done(init);
+  });
+
   it('excludes other requests until its client has stalled for a minute', async () => {
     await using world = new World(1);
     await world.clock.advance(100);
