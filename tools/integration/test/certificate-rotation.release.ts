@@ -52,7 +52,13 @@ function etcdClient(port: number, tls: Tls) {
         grpc.makeUnaryRequest('/etcdserverpb.KV/Put', same, same, put, (error) => (error ? reject(error) : resolve(0)));
       }),
   ];
-  return { puts, close: () => [agent.destroy(), grpc.close()] };
+  return {
+    puts,
+    close: () => {
+      agent.destroy();
+      grpc.close();
+    },
+  };
 }
 
 describe('a rotation of certificates under load', function () {
@@ -99,9 +105,13 @@ describe('a rotation of certificates under load', function () {
         return cluster.serveCommand(script, id, ...common, '--http-tls', 'off', ...flagsOf(id), ...own);
       });
 
+      // A client of kvs uses a relay only once the store has split.
+      if (kind === 'kvs with shards')
+        await raftctl('shards', 'split', 'i', '--timeout', '1m', '--endpoints', addresses.join(), ...flagsOf('ops'));
+
       await issue(`${SECONDS}s`);
       const end = Date.now() + SECONDS * 1000;
-      for (const { process: server } of cluster.nodes) process.kill(server!.pid!, 'SIGHUP');
+      for (const { process: server } of cluster.nodes) process.kill(server!.pid, 'SIGHUP');
       const expiryOf = async (id: string) =>
         Number(/"certificate".*} (.*)/.exec(await (await page(id, 'metrics')).text())?.[1]);
       for (const id of IDS) await until(async () => (await expiryOf(id)) * 1000 <= end, `${id} has reloaded`);

@@ -124,7 +124,7 @@ class RenewingConnection implements ClientConnection {
       this.#track(next, generation);
       for (const commit of commits) commit?.();
     } catch {
-      // The present connection still works, and `Renewals` retries. If it expires first, the owner's dial gets the error.
+      // The old connection still works, and `Renewals` retries. If it expires first, the owner's dial gets the error.
       void next?.close();
     } finally {
       clearTimeout(timer);

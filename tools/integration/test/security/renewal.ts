@@ -34,7 +34,9 @@ export function renewalCases() {
     const end = Date.now() + SECONDS * 1000;
     b.reach(a);
     const checks = { count: 0 };
-    const connection = await checkedTransport(client, undefined, async () => void checks.count++).connect(a.address);
+    const connection = await checkedTransport(client, undefined, async (): Promise<undefined> => {
+      checks.count++;
+    }).connect(a.address);
     open.push(connection);
     await until(() => a.up.has(b.id), 'the peers are connected');
     return { a, b, client, connection, reload, end, checks };
