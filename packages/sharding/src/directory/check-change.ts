@@ -7,7 +7,7 @@ export const STORES_SINCE = 4;
 /** The cluster version since which the map has an id, a policy, and replica numbers. */
 export const MAP_ID_SINCE = 5;
 /** The cluster version since which the map has the removals of hosts. */
-const REMOVALS_SINCE = 7;
+export const REMOVALS_SINCE = 7;
 /** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
 const MAX_CLOCK_SKEW = 300_000;
 

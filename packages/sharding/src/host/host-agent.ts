@@ -13,7 +13,7 @@ import { withDefaults } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
-import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
+import { MAP_ID_SINCE, REMOVALS_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardPolicy } from '../directory/policy.js';
 import { isForgottenStore, isRemovedHost, type ShardMap } from '../directory/shard-map.js';
@@ -24,6 +24,9 @@ import type { Reports } from '../survey/reports.js';
 import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
+
+/** Milliseconds for which a new directory waits for all its members, to raise its version to `REMOVALS_SINCE`. */
+const INITIAL_RAISE_TIMEOUT = 60_000;
 
 export interface HostAgentOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
@@ -61,6 +64,7 @@ export class HostAgent {
   /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
+  #bootstrappedAt = Number.NEGATIVE_INFINITY;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: HostAgentOptions) {
@@ -121,6 +125,7 @@ export class HostAgent {
     else this.#options.warn('removed', this.#removal);
     await note.record(map);
     if (map.epoch === 0) {
+      this.#bootstrappedAt = this.#confirmedAt;
       await this.#raiseVersion();
       await this.#createMap();
       return;
@@ -130,6 +135,7 @@ export class HostAgent {
     if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
     await this.#register(map);
     await this.#completeMap(map);
+    if (this.#confirmedAt - this.#bootstrappedAt < INITIAL_RAISE_TIMEOUT) await this.#raiseVersion(REMOVALS_SINCE);
     await raiseGroupVersions(host, map);
   }
 
@@ -225,13 +231,13 @@ export class HostAgent {
   }
 
   /**
-   * The leader of a new directory raises its version, unless a connected member has an older build. It waits for no
-   * member that is down: until the map has an id, no host can tell it from a second map.
+   * The leader of a new directory raises its version, unless a connected member has an older build. For the id of
+   * the map, it waits for no member that is down: until then, no host can tell the map from a second one.
    */
-  async #raiseVersion(): Promise<void> {
-    if ((this.#ledDirectory?.clusterVersion ?? MAP_ID_SINCE) >= MAP_ID_SINCE) return;
+  async #raiseVersion(version = MAP_ID_SINCE): Promise<void> {
+    if ((this.#ledDirectory?.clusterVersion ?? version) >= version) return;
     try {
-      const change = { type: 'clusterVersion', version: MAP_ID_SINCE, ignoresAbsent: true } as const;
+      const change = { type: 'clusterVersion', version, ignoresAbsent: version === MAP_ID_SINCE } as const;
       await this.#ownDirectory?.changeConfiguration([change]);
     } catch (error) {
       if (!(error instanceof RaftError) || !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
