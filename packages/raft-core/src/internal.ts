@@ -65,3 +65,4 @@ export { complete, type Stepwise } from './internal/stepwise.js';
 export type { Reason } from './model/reason.js';
 export { COMMIT } from './model/commit.js';
 export { FULL_VERSION } from './model/versions.js';
+export { isRevocation } from './node/host/revocations.js';

@@ -54,25 +54,33 @@ export class Authority implements Certificate {
   /**
    * Issues a node certificate with the URI that transports expect: `lol://node/<id>`.
    * @param days Validity from now on. A negative value gives an expired certificate.
+   * @param validFrom Default: ten days ago. A node that was removed needs a date after that removal.
    */
-  issue(node: string, days = 1): Certificate {
-    return this.issueFor(node, days, [`lol://node/${node}`]);
+  issue(node: string, days = 1, validFrom?: Date): Certificate {
+    return this.issueFor(node, days, [`lol://node/${node}`], validFrom);
   }
 
   /** Issues a certificate for any subject, with `uris` as additional alternative names. */
-  issueFor(commonName: string, days = 1, uris: readonly string[] = []): Certificate {
+  issueFor(commonName: string, days = 1, uris: readonly string[] = [], validFrom?: Date): Certificate {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-    return { cert: this.#sign(commonName, publicKey, false, days, uris), key: pemOf(privateKey) };
+    return { cert: this.#sign(commonName, publicKey, false, days, uris, validFrom), key: pemOf(privateKey) };
   }
 
-  #sign(subject: string, key: KeyObject, isAuthority: boolean, days: number, uris: readonly string[]): string {
+  #sign(
+    subject: string,
+    key: KeyObject,
+    isAuthority: boolean,
+    days: number,
+    uris: readonly string[],
+    validFrom?: Date,
+  ): string {
     const now = Date.now();
     const body = sequence(
       der(0xa0, der(0x02, Buffer.from([2]))),
       der(0x02, Buffer.concat([Buffer.from([1]), randomBytes(15)])),
       ECDSA_SHA256,
       name(this.#name),
-      sequence(time(new Date(now - 10 * DAY)), time(new Date(now + days * DAY))),
+      sequence(time(validFrom ?? new Date(now - 10 * DAY)), time(new Date(now + days * DAY))),
       name(subject),
       key.export({ type: 'spki', format: 'der' }),
       extensions(isAuthority, uris),

@@ -13,6 +13,7 @@ import {
   type NodeId,
   type OptionNames,
   type PeerEnvelope,
+  type PeerIdentity,
   type PeerTraffic,
   type Transport,
   type TransportCapabilities,
@@ -57,6 +58,7 @@ import { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security
 import type { NodeName } from './security/node-name.js';
 import { RefusalLog } from './security/refusal-log.js';
 import { Renewals } from './security/renewals.js';
+import { revocationCheck } from './security/revocation.js';
 import { nodeNameOf, peerProblem, type TlsOptions } from './security/tls.js';
 import { FlushScheduler } from './connection/flush-scheduler.js';
 
@@ -122,6 +124,8 @@ export class FrameTransport implements Transport {
   #tls: TlsOptions | undefined;
   readonly #renewals: Renewals;
   #nodes: NodeName;
+  /** Recorded in the handshake, because a socket that has closed since has no certificate. */
+  readonly #certificateDates = new WeakMap<Channel, number>();
   readonly #clients = new Set<ServedClient>();
   /** The `ended` promise of each open connection or dial. */
   readonly #ends = new Set<Promise<void>>();
@@ -200,6 +204,7 @@ export class FrameTransport implements Transport {
     const tls = this.#tls;
     this.#nodes = nodeNameOf(tls, identity.cluster);
     this.#gate.nodes = this.#nodes;
+    this.#gate.revocation = revocationCheck(this.#nodes, handlers);
     const clock = new AwakeClock(tickPeriod(this.#timings), () => this.#tick());
     this.#clock = clock;
     const now = (): number => clock.now;
@@ -291,7 +296,7 @@ export class FrameTransport implements Transport {
   /**
    * Mutes the handlers once the transport closes, and isolates their errors. `Required` ensures that none is omitted.
    */
-  #guard(handlers: TransportHandlers): Required<TransportHandlers> {
+  #guard(handlers: TransportHandlers): TransportHandlers & Required<Omit<TransportHandlers, 'revocation'>> {
     const refusals = new RefusalLog((reason, remote) => handlers.onRefused(reason, remote));
     const notify = (callback: () => void): void => {
       if (!this.#isClosing()) runIsolated(callback);
@@ -304,6 +309,7 @@ export class FrameTransport implements Transport {
         notify(() => (isKnown = handlers.knows?.(peer) ?? false));
         return isKnown;
       },
+      ...(handlers.revocation && { revocation: handlers.revocation.bind(handlers) }),
       onMessages: (from, envelopes) => notify(() => handlers.onMessages(from, envelopes)),
       onPeerUp: (peer) => notify(() => handlers.onPeerUp(peer)),
       onPeerDown: (peer, reason) => notify(() => handlers.onPeerDown(peer, reason)),
@@ -332,8 +338,16 @@ export class FrameTransport implements Transport {
       renewals: this.#renewals,
       dial: (address, hello, events) => this.#dial(address, hello, events),
       session: (peer, connection, outgoing, events) =>
-        new PeerSession(peer, connection, outgoing, now(), this.#limits, events),
-      certificateProblem: (peer, { channel }) => peerProblem(this.#tls, this.#nodes, channel.security, peer),
+        new PeerSession(
+          this.#withCertificate(peer, connection.channel),
+          connection,
+          outgoing,
+          now(),
+          this.#limits,
+          events,
+        ),
+      certificateProblem: (peer, { channel }) => this.#certificateProblem(peer, channel),
+      revocation: (peer) => this.#revocation(peer),
       knows: (peer) => handlers.knows?.(peer) ?? false,
       onUp: (peer) => handlers.onPeerUp(peer),
       onDown: (peer, reason) => handlers.onPeerDown(peer, reason),
@@ -344,6 +358,24 @@ export class FrameTransport implements Transport {
       onOtherCluster: (peer, address, cluster) => handlers.onOtherCluster?.(peer, address, cluster),
       onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
     };
+  }
+
+  #withCertificate(peer: PeerIdentity, channel: Channel): PeerIdentity {
+    const certificateDate = this.#certificateDates.get(channel);
+    return certificateDate === undefined ? peer : { ...peer, certificateDate };
+  }
+
+  #revocation({ node, certificateDate }: PeerIdentity): string | undefined {
+    return certificateDate === undefined ? undefined : this.#handlers?.revocation?.(node, certificateDate, 'peer');
+  }
+
+  #certificateProblem(peer: PeerIdentity, channel: Channel): string | undefined {
+    const { security } = channel;
+    if (security?.certificate !== undefined && this.#handlers?.revocation !== undefined)
+      this.#certificateDates.set(channel, Date.parse(security.certificate.valid_from));
+    return (
+      peerProblem(this.#tls, this.#nodes, security, peer) ?? this.#revocation(this.#withCertificate(peer, channel))
+    );
   }
 
   #dial(address: string, hello: Hello, events: DialEvents): Dial {
@@ -370,7 +402,7 @@ export class FrameTransport implements Transport {
     const { connection } = new HandshakeAcceptor(channel, this.#flusher, this.#connectionOptions, {
       local,
       address: this.#advertised,
-      certificateProblem: (peer) => peerProblem(this.#tls, this.#nodes, channel.security, peer),
+      certificateProblem: (peer) => this.#certificateProblem(peer, channel),
       admit: (as) => (as === 'client' ? guard.enter() : this.#listener?.admit(channel, as)),
       onPeer: (from, peer, hello) => {
         const { dialledAddress } = hello;

@@ -3,6 +3,7 @@ import { abuseScenarios } from './security/abuse.js';
 import { identityScenarios } from './security/identity.js';
 import { renewalCases } from './security/renewal.js';
 import { reloadScenarios } from './security/reload.js';
+import { revocationScenarios } from './security/revocation.js';
 import { roleScenarios } from './security/roles.js';
 import { TRANSPORTS } from './security/transports.js';
 
@@ -11,6 +12,7 @@ for (const adapter of TRANSPORTS) {
     identityScenarios(adapter);
     roleScenarios(adapter);
     reloadScenarios(adapter);
+    revocationScenarios(adapter);
     abuseScenarios(adapter);
   });
 }

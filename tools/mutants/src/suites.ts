@@ -56,6 +56,7 @@ interface Stage {
 }
 
 const CORE: readonly Stage[] = [
+  { project: 'packages/raft-testkit', only: /^sim\/revocations\b/, sources: /\/revocations/ },
   { project: 'packages/raft-core', except: /^docs\b/ },
   { project: 'packages/raft-testkit', except: /^sim\/(seeds|determinism)\b/ },
   { project: 'tools/integration', only: /^memory\b/ },
@@ -101,7 +102,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/storage-rocksdb': [{ project: 'packages/storage-rocksdb' }],
   'packages/storage-wal': [{ project: 'packages/storage-wal' }],
   'packages/data-directory': [{ project: 'packages/data-directory' }],
-  'packages/transport-kit': [KIT, WS],
+  'packages/transport-kit': [KIT, { project: 'tools/integration', only: /^security\./, sources: /\/gate\.ts$/ }, WS],
   'packages/transport-ws': [WS],
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],

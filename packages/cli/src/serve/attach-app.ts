@@ -1,7 +1,8 @@
 import type { Monitoring, NodeSecurity } from '@lolraft/node/internal';
-import { PermissionDeniedError, type RaftHost } from '@lolraft/raft-core';
+import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
+import { nodeNameOf, revocationCheck } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
-import { HttpAccess } from '../http/http-access.js';
+import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';
 import type { Settings } from '../settings/settings.js';
 import type { AppHttp, Composition } from './node-app.js';
@@ -22,6 +23,15 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   const { http } = monitoring;
   const requiresCertificate = security.tls?.require === 'everybody';
   const access = new HttpAccess(security.access, settings.tlsNodeName, host.clusterId, requiresCertificate);
+  const revocation = revocationCheck(nodeNameOf(security.tls, host.clusterId), host);
+  const checkRevocation = (certificate: HttpCaller['certificate']): void => {
+    const reason = revocation(certificate);
+    if (reason !== undefined) throw new UnauthenticatedError(reason);
+  };
+  const authorize: HttpAccess['authorize'] = (role, caller) => {
+    checkRevocation(caller.certificate);
+    return access.authorize(role, caller);
+  };
   const forwarder = new HttpForwarder(security.tls);
   const appHttp: AppHttp | undefined = http && {
     mount: (routes) => http.mount(routes),
@@ -30,7 +40,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
         throw new PermissionDeniedError(
           'a browser may use this node only as localhost or by its IP address: for other names, give it an access file',
         );
-      return access.authorize(role, caller);
+      return authorize(role, caller);
     },
     passOn: (url, request) => forwarder.forward(url, request),
   };
@@ -38,7 +48,8 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   security.onAccess((policy) => access.renew(policy));
   const detach = await app.attach?.(host, appHttp, {
     hasPolicy: () => access.hasPolicy,
-    authorize: (role, caller) => access.authorize(role, caller),
+    authorize,
+    checkRevocation,
     tls: security.tls,
     onTls: (renew) => security.onTls(renew),
     warn: (text) => log.warn(text),

@@ -71,6 +71,11 @@ export interface AppSecurity {
    * @throws {UnauthenticatedError | PermissionDeniedError}
    */
   authorize(role: AccessRole, caller: HttpCaller): string | undefined;
+  /**
+   * @internal A part of `authorize`, for an app that has its own users.
+   * @throws {UnauthenticatedError} if the certificate is that of a node which has been removed since.
+   */
+  readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
   /** Undefined if the node uses no TLS. */
   readonly tls: TlsOptions | undefined;
   /** Registers a callback for reloaded certificates. */

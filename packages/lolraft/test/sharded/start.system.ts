@@ -201,6 +201,40 @@ describe('start of a sharded app', function () {
     await rejects(client.commands.deposit('zoe'), /role write/);
   });
 
+  it('revokes the certificate of a removed host, but not of one that has only left its groups', async () => {
+    const authority = new Authority('test');
+    const plain = { ...nodes.members, ...(await freeMembers(['n2'])) };
+    const members = Object.fromEntries(Object.entries(plain).map(([id, at]) => [id, at.replace('ws:', 'wss:')]));
+    const tlsOf = (id: string, validFrom?: Date) => ({ ca: authority.cert, ...authority.issue(id, 1, validFrom) });
+    const n1 = await run('n1', { members: { n1: members['n1']! }, tls: tlsOf('n1') });
+    const { admin } = n1;
+    const place = async (hosts: string[], change: { from: string } | { to: string }): Promise<void> => {
+      await until(async () => 'n2' in (await admin.map()).hosts, 'n2 has joined');
+      await admin.apply([{ group: 'main', hosts, reason: 'host leaves', ...change }]);
+    };
+    await until(async () => (await admin.map()).policy, 'the map has its policy');
+    await admin.configure({ automatic: false });
+    const old = tlsOf('n2');
+    const n2 = await run('n2', { members, join: true, tls: old });
+    await using client = new RaftClient({
+      transport: new WsClientTransport({ tls: old }),
+      endpoints: [members['n1']!],
+    });
+    await place(['n1', 'n2'], { to: 'n2' });
+    await place(['n1'], { from: 'n2' });
+    await client.status();
+
+    expect(await admin.remove('n2')).to.equal(true);
+    const fresh = tlsOf('n2', new Date());
+    await nodes.logged(/lol sharding: .*the certificate of n2 is revoked.*Stop it/);
+    await until(() => !n2.health().ready, 'n2 is not ready');
+    await nodes.stop('n2');
+    await admin.admit('n2');
+    await run('n2', { members, join: true, tls: fresh, folder: nodes.path('empty') });
+    await place(['n1', 'n2'], { to: 'n2' });
+    await rejects(client.status(), /the certificate of n2 is revoked/);
+  });
+
   it('restores the backup of an app without shards, and then one of its shards', async () => {
     const plain = await runPlain();
     await plain.commands.deposit('zoe');

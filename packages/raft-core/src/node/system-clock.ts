@@ -70,3 +70,8 @@ export function systemClock(): Clock {
   shared ??= new SystemClock();
   return shared;
 }
+
+/** Formats milliseconds since 1970 for a message. */
+export function formatDate(time: number): string {
+  return new Date(time).toISOString();
+}

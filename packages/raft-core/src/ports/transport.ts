@@ -32,6 +32,11 @@ export interface PeerIdentity {
    * carries them unchanged, even an empty list. Absent if the peer keeps no history.
    */
   readonly history?: readonly number[];
+  /**
+   * The `notBefore` of the certificate of this connection, in milliseconds since 1970. The receiving transport sets it,
+   * if its handlers have `revocation`. It is never sent.
+   */
+  readonly certificateDate?: number;
 }
 
 /** The host's identity, which its transport sends in handshakes. */
@@ -91,6 +96,11 @@ export interface TransportHandlers {
    * counts as bound.
    */
   knows?(peer: PeerIdentity): boolean;
+  /**
+   * Optional to call: the reason to refuse a certificate of `node`, because the node was removed after its `notBefore`.
+   * Call it as `peer` at both ends of a handshake and regularly after that, and as `client` for each call.
+   */
+  revocation?(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined;
   /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
   onPeerUp(peer: PeerIdentity): void;
   /** The peer's connection has closed, with a human-readable reason. */

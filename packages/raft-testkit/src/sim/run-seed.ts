@@ -108,6 +108,7 @@ function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
     if (clock !== undefined) node.settings = { ...node.settings, clock };
     node.knowsRest = node.index >= (scenario.restless ?? 0);
     if (scenario.losses?.autoRenew === true) node.autoRenew = true;
+    if (scenario.membership?.returns === true) node.certificateDate = -1_000;
     if (explicitBootstrap !== undefined) {
       node.bootstrapRecord = record;
       if (node.index >= explicitBootstrap) node.begins = 'joins';

@@ -117,6 +117,8 @@ export class SimNode {
   build: VersionRange = BUILD_VERSIONS;
   /** Whether that build supports rest. */
   knowsRest = true;
+  /** @internal The `notBefore` of its certificate, from the next start on. Undefined: it has none. */
+  certificateDate: number | undefined;
   /** @internal See `HostOptions.autoRenew`. */
   autoRenew: boolean | undefined;
   /** @internal The number of coming starts that fail before the node listens. Each is retried. */
@@ -207,6 +209,7 @@ export class SimNode {
     const clock = clockOf(process, settings.clock);
     const address = `sim:${id}`;
     const transport = new ServingTransport(network, process, this.index, address, this.knowsRest);
+    transport.certificateDate = this.certificateDate;
     transport.isAddressInUse = this.failingStarts > 0;
     const apps = ledgers.map((_, group) => this.#newApp(group, process));
     const incarnation: Incarnation = {

@@ -9,7 +9,7 @@ import {
   type RaftHost,
   waitFor,
 } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { isRevocation, withDefaults } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
@@ -97,10 +97,19 @@ export class HostAgent {
         await this.#resumeGeneration();
         await this.#followMap(await directory.read().catch(otherMap));
       } catch (error) {
+        this.#noteRevocation(error);
         if (!this.#isClosed()) onTrouble?.('the groups of this host', error);
       }
       await waitFor(clock, times.interval ?? COORDINATOR_TIMES.interval, this.#end.signal);
     }
+  }
+
+  /** With TLS, a removed host cannot read the map that would tell it of its removal. */
+  #noteRevocation(error: unknown): void {
+    const { host, warn } = this.#options;
+    if (!(error instanceof RaftError) || !isRevocation(error.message, host.id)) return;
+    this.#removal = error.message;
+    warn('revoked', error.message);
   }
 
   /** A recovery may be interrupted just after it has forced the directory on this host, before any host knows that. */
@@ -237,8 +246,10 @@ export class HostAgent {
   async #raiseVersion(version = MAP_ID_SINCE): Promise<void> {
     if ((this.#ledDirectory?.clusterVersion ?? version) >= version) return;
     try {
-      const change = { type: 'clusterVersion', version, ignoresAbsent: version === MAP_ID_SINCE } as const;
-      await this.#ownDirectory?.changeConfiguration([change]);
+      const change = { type: 'clusterVersion', version } as const;
+      await this.#ownDirectory?.changeConfiguration([
+        version === MAP_ID_SINCE ? { ...change, ignoresAbsent: true } : change,
+      ]);
     } catch (error) {
       if (!(error instanceof RaftError) || !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
     }

@@ -238,6 +238,7 @@ export class ShardRuntime implements AsyncDisposable {
       endpoints: configuredEndpoints = members.map(({ address }) => address),
       policy,
     } = this.#options;
+    host.useRemovalTimes((node) => this.directory?.committed.removals?.find(({ id }) => id === node)?.time);
     const warn = warnings(this.#options);
     if (!host.hasSnapshotStore)
       warn(

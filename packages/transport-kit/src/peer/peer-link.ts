@@ -25,6 +25,8 @@ export interface LinkContext {
   session(peer: PeerIdentity, connection: Connection, outgoing: boolean, events: PeerSessionEvents): PeerSession;
   /** The reason if the remote certificate does not authenticate `peer`. */
   certificateProblem(peer: PeerIdentity, connection: Connection): string | undefined;
+  /** See `TransportHandlers.revocation`. */
+  revocation?(peer: PeerIdentity): string | undefined;
   /** See `TransportHandlers.knows`. */
   knows(peer: PeerIdentity): boolean;
   onUp(peer: PeerIdentity): void;
@@ -49,6 +51,11 @@ const REPLACED = 'another connection of yours has replaced this one';
 
 function isSameProcess(a: PeerIdentity, b: PeerIdentity | undefined): boolean {
   return a.incarnation === b?.incarnation && a.store === b.store;
+}
+
+/** The host checks the certificate with which a peer came up, so a connection with another one must not pass for it. */
+function isSamePeer(a: PeerIdentity, b: PeerIdentity): boolean {
+  return isSameProcess(a, b) && a.certificateDate === b.certificateDate;
 }
 
 /**
@@ -317,7 +324,7 @@ export class PeerLink implements PeerSessionEvents {
       session.close(CloseCode.Refused, reason);
       this.#context.onRefused(reason, session.connection.remote);
     } else if (!isSameProcess(current.peer, session.peer)) this.#replace(session, 'it has restarted');
-    else if (current.outgoing === session.outgoing || this.#isOld(current)) {
+    else if (current.outgoing === session.outgoing || this.#isOld(current) || !isSamePeer(current.peer, session.peer)) {
       this.#replace(session, 'it has opened a newer connection');
     } else this.#resolveSimultaneousDial(current, session);
   }
@@ -382,7 +389,7 @@ export class PeerLink implements PeerSessionEvents {
     }
     if (this.#up !== undefined) {
       // The peer stayed up while a simultaneous connection was expected. A different process means a restart.
-      if (isSameProcess(this.#up, session.peer)) return;
+      if (isSamePeer(this.#up, session.peer)) return;
       this.#goDown('it has restarted');
     }
     if (!isSameProcess(session.peer, this.#last)) this.#former = this.#last;
@@ -402,7 +409,7 @@ export class PeerLink implements PeerSessionEvents {
   onMessages(session: PeerSession, envelopes: readonly ReceivedEnvelope[]): void {
     if (session === this.#standby && this.#primary === undefined) this.#useStandby();
     // A closing connection still delivers messages from the same process.
-    if (this.#up !== undefined && isSameProcess(this.#up, session.peer)) this.#context.onMessages(this.#up, envelopes);
+    if (this.#up !== undefined && isSamePeer(this.#up, session.peer)) this.#context.onMessages(this.#up, envelopes);
   }
 
   onDropped(session: PeerSession, messages: number): void {
@@ -442,6 +449,8 @@ export class PeerLink implements PeerSessionEvents {
   tick(): void {
     const now = this.#context.now();
     const { keepAlive } = this.#context.timings;
+    this.#closeIfRevoked(this.#standby);
+    this.#closeIfRevoked(this.#primary);
     this.#primary?.connection.tick(now, keepAlive);
     this.#standby?.connection.tick(now, keepAlive);
     if (this.#primary !== undefined && this.#standby !== undefined && this.#isOld(this.#standby)) {
@@ -450,6 +459,11 @@ export class PeerLink implements PeerSessionEvents {
     }
     this.#closeIfIdle(now);
     this.#advanceChecks();
+  }
+
+  #closeIfRevoked(session: PeerSession | undefined): void {
+    const reason = session && this.#context.revocation?.(session.peer);
+    if (reason !== undefined) session?.connection.fail(CloseCode.Refused, reason);
   }
 
   /** Only the side that has dialled closes an idle connection. */

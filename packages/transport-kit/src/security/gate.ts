@@ -8,6 +8,7 @@ import {
   PermissionDeniedError,
   roleOf,
   UnauthenticatedError,
+  UnavailableError,
   type AccessRole,
   type AnyRequest,
   type CallContext,
@@ -18,6 +19,7 @@ import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
 import type { NodeName } from './node-name.js';
+import type { RevocationCheck } from './revocation.js';
 
 export type ServiceHandlers = Pick<
   TransportHandlers,
@@ -26,6 +28,8 @@ export type ServiceHandlers = Pick<
 
 /** Holds the access policy for all of a node's connections, whatever their protocol. */
 export class Gate {
+  /** @internal Applies with or without a policy, and whichever token the caller has. */
+  revocation: RevocationCheck | undefined;
   #nodes: NodeName;
   #policy: AccessPolicy | undefined;
   #authenticator: Authenticator | undefined;
@@ -79,6 +83,8 @@ export class ConnectionGuard {
   readonly #credentials: ConnectionCredentials;
   readonly #onAdmitted: () => string | undefined;
   #isAdmitted = false;
+  /** Cached, because each read parses the certificate, and a closed socket has none. */
+  readonly #security: ConnectionCredentials['security'];
   /** Caches the last caller, since a connection rarely changes its token. */
   #last: { readonly credential: string | undefined; readonly version: number; readonly caller: Caller } | undefined;
 
@@ -86,6 +92,7 @@ export class ConnectionGuard {
   constructor(gate: Gate, credentials: ConnectionCredentials, onAdmitted: () => string | undefined) {
     this.#gate = gate;
     this.#credentials = credentials;
+    this.#security = credentials.security;
     this.#onAdmitted = onAdmitted;
   }
 
@@ -124,6 +131,10 @@ export class ConnectionGuard {
     services?: readonly ServiceDescription[],
     needs?: (request: AnyRequest) => AccessRole,
   ): void {
+    const revoked = this.#gate.revocation?.(this.#security?.certificate);
+    // The client of a forwarded call has done nothing wrong, and should try another node.
+    if (revoked !== undefined)
+      throw forwarded ? new UnavailableError(revoked, 'not_applied') : new UnauthenticatedError(revoked);
     const caller = this.#identify(credential);
     const problem = this.#admit();
     if (problem !== undefined) throw new OverloadedError(problem);

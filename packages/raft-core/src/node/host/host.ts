@@ -52,6 +52,7 @@ import { ReplicaStorage } from '../disk/replica-storage.js';
 import { restoreDigest, type RestoreSource } from '../bootstrap/restore.js';
 import { Service } from '../calls/service.js';
 import { Semaphore } from '../snapshots/transfer/semaphore.js';
+import { type RemovalTimes, Revocations } from './revocations.js';
 import { RecordedStart } from './start-history.js';
 import { Scheduler } from './scheduler.js';
 import { waitFor } from '../wait-for.js';
@@ -101,6 +102,7 @@ export class RaftHost {
   /** Fallback addresses of members, from the options and from `lookFor`. */
   readonly #fallbackAddresses: Map<NodeId, string>;
   readonly #found: FoundMembers;
+  readonly #revocations: Revocations;
   readonly #service: Service;
   /** @internal Runs the checks of the option `problems`. */
   readonly failedChecks: () => readonly { readonly name: string; readonly text: string }[];
@@ -215,6 +217,7 @@ export class RaftHost {
     this.#disk = new DiskWriter(replicas, options.clock, slowAfter, handlers, this.#reserveDeps(options));
     const services = this.#services(options);
     this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
+    this.#revocations = new Revocations(this.#groups.drivers, options.groups.keys());
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#found.forget(group);
@@ -334,7 +337,7 @@ export class RaftHost {
       requests: {
         request: (to, group, request, timeout) => {
           const name = this.#envelopeGroup(to, group);
-          if (name === undefined) return Promise.resolve(undefined);
+          if (name === undefined || this.#excludes(group, to)) return Promise.resolve(undefined);
           return this.#requests.request(hostOfReplica(to), name, request, timeout);
         },
       },
@@ -361,6 +364,7 @@ export class RaftHost {
       checkSpace: async (bytes) => await options.storage.checkSpace?.(bytes),
       admitToDisk: (bytes, needsPeerReserve) => this.#disk.admit(bytes, needsPeerReserve),
       send: (member, group, message) => {
+        if (message.type !== 'memberRemoved' && this.#excludes(group, member)) return;
         const to = hostOfReplica(member);
         const name = this.#envelopeGroup(member, group);
         if (name !== undefined) this.#outbox.add(to, name, this.#liveness.stamp(to, message));
@@ -383,6 +387,10 @@ export class RaftHost {
     return name === group || (this.#groups.peerOf(to)?.build.max ?? 0) >= REPLICA_IDS_SINCE ? name : undefined;
   }
 
+  #excludes(group: GroupId, member: NodeId): boolean {
+    return this.#revocations.excludes(group, this.#groups.peerOf(member)?.identity);
+  }
+
   #handlers(): TransportHandlers {
     return {
       services: this.#mounts.services,
@@ -392,6 +400,7 @@ export class RaftHost {
         for (const envelope of envelopes) this.#received(from, envelope);
       },
       knows: (peer) => [...this.#groups.drivers.values()].some((driver) => driver.knows(peer)),
+      revocation: (node, certificateDate, as) => this.revocation(node, certificateDate, as),
       onPeerUp: (peer) => {
         if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
         else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
@@ -443,6 +452,14 @@ export class RaftHost {
     const group = route?.group ?? name;
     const sender = route?.from ?? 0;
     const receiver = route?.to ?? 0;
+    if (this.#revocations.excludes(group, from)) {
+      const notice = this.#revocations.notice(group, from.node);
+      // Two removed nodes would respond to each other for ever.
+      if (notice === undefined || message.type === 'memberRemoved' || sender !== 0) return;
+      this.#outbox.add(from.node, envelopeGroup(group, receiver, sender), notice);
+      this.#scheduler.ask();
+      return;
+    }
     const running = this.#groups.drivers.get(group);
     // A message for another replica of the group has no effect (rule 19).
     const driver = running?.replica === receiver ? running : undefined;
@@ -601,6 +618,16 @@ export class RaftHost {
    */
   writeNote(note: string): Promise<void> {
     return this.#disk.exclusively(() => this.#start.writeNote(note));
+  }
+
+  /** @internal As `TransportHandlers.revocation`, for the other ports of this node. */
+  revocation(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined {
+    return this.#revocations.check(node, certificateDate, as);
+  }
+
+  /** @internal For the code that places groups on this host: these removals count, and those of groups do not. */
+  useRemovalTimes(times: RemovalTimes): void {
+    this.#revocations.times = times;
   }
 
   /** @internal Without a snapshot store, no log is ever compacted. */

@@ -53,9 +53,22 @@ export class Administrator {
         node.lost = false;
         node.begins = 'joins';
         node.start();
+        const { membership } = this.#cluster.ledger(0);
+        if (membership.revokes(node.id, node.certificateDate)) membership.revoked.add(node.disk.store);
       }
+      for (const node of nodes) this.#replaceRevokedCertificate(node);
       this.#emptyRemovedDisks();
     });
+  }
+
+  /** Often late, so that an id returns while its node still has the old certificate. */
+  #replaceRevokedCertificate(node: SimNode): void {
+    const { membership } = this.#cluster.ledger(0);
+    if (!membership.revokes(node.id, node.certificateDate) || (!this.#stopped && this.#random.chance(0.5))) return;
+    node.crash();
+    membership.revoked.delete(node.disk.store);
+    node.certificateDate = this.#cluster.now;
+    node.start();
   }
 
   #act(): void {

@@ -6,6 +6,8 @@ export class MembershipLedger {
   readonly requested = new Set<string>();
   /** The stores that no renewal may displace, because they are not lost. */
   readonly intact = new Set<string>();
+  /** The stores that have run only with a revoked certificate. */
+  readonly revoked = new Set<string>();
   readonly #violate: (rule: string, what: string) => void;
   readonly #removed = new Set<string>();
   /** Each entry has an id and a store. */
@@ -23,6 +25,8 @@ export class MembershipLedger {
     for (const { id, store } of membersOf(configuration)) {
       if (this.#removed.has(id) && !this.requested.has(id)) fail(`has ${id} again`);
       if (this.wasRemoved(id, store ?? '')) fail(`binds ${id} to its removed store`);
+      if (this.revoked.has(store ?? ''))
+        this.#violate('revocation', `configuration ${index} binds ${id}, whose certificate is older than its removal`);
     }
     for (const { id, store } of this.#committed === undefined ? [] : membersOf(this.#committed)) {
       const member = findMember(configuration, id);
@@ -39,6 +43,11 @@ export class MembershipLedger {
   /** Whether the id was ever removed; with `store`, while it was bound to that one. */
   wasRemoved(id: string, store?: string): boolean {
     return store === undefined ? this.#removed.has(id) : this.#removedSeats.has(`${id} ${store}`);
+  }
+
+  /** Whether a committed removal of the id is at least a second later than its certificate. */
+  revokes(id: string, certificateDate = Infinity): boolean {
+    return this.#committed?.removals?.some((each) => each.id === id && each.time - certificateDate >= 1_000) ?? false;
   }
 
   /** Whether the last committed configuration binds the id to this store. */

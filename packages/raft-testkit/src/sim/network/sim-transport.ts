@@ -37,6 +37,8 @@ export class SimTransport implements Transport {
   isAddressInUse = false;
   /** See `Station.isCopy`. */
   isCopy = false;
+  /** @internal What peers get as `PeerIdentity.certificateDate`. The network refuses none, so the hosts have to. */
+  certificateDate: number | undefined;
   readonly #network: SimNetwork;
   readonly #process: SimProcess;
   readonly #index: number;
@@ -60,11 +62,11 @@ export class SimTransport implements Transport {
     const [own, ownHandlers] = this.#knowsRest
       ? [identity, handlers]
       : [withoutRest(identity), hidingPeerRest(handlers)];
-    const { isCopy } = this;
+    const { isCopy, certificateDate } = this;
     this.#station = {
       index: this.#index,
       process: this.#process,
-      identity: own,
+      identity: certificateDate === undefined ? own : { ...own, certificateDate },
       handlers: ownHandlers,
       isCopy,
       peers: new Set(),

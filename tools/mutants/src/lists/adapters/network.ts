@@ -241,7 +241,7 @@ export const WS: readonly Mutant[] = [
     'messages-of-a-former-process-arrive-late',
     'rule 13: a response belongs to an incarnation',
     'peer/peer-link',
-    'if (this.#up !== undefined && isSameProcess(this.#up, session.peer)) this',
+    'if (this.#up !== undefined && isSamePeer(this.#up, session.peer)) this',
     'if (this.#up !== undefined) this',
   ),
   kit(

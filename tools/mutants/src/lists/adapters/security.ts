@@ -1,10 +1,25 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const kit = mutantsOf('packages/transport-kit/src');
+const host = mutantsOf('packages/raft-core/src/node/host');
 const BREAKS = 'docs/security.md';
 
 /** Faults of authentication and authorization. */
 export const SECURITY: readonly Mutant[] = [
+  host(
+    'a-returned-id-revives-its-old-certificate',
+    BREAKS,
+    'revocations',
+    'node) !== undefined) return false;',
+    'node) !== undefined) return true;',
+  ),
+  kit(
+    'a-revoked-certificate-makes-calls',
+    BREAKS,
+    'security/gate',
+    'if (revoked !== undefined)',
+    'if (revoked !== undefined && forwarded)',
+  ),
   kit('a-local-client-has-all-rights', BREAKS, 'frame-transport', 'guarded(handlers, guard, local.remote)', 'handlers'),
   kit(
     'any-trusted-certificate-speaks-as-any-node',

@@ -36,7 +36,7 @@ export interface AuthenticatorDeps {
   readonly group: RaftGroup;
   /** The state of the group on this node. */
   readonly state: () => Store;
-  readonly security: Pick<AppSecurity, 'hasPolicy' | 'authorize' | 'tls'>;
+  readonly security: Pick<AppSecurity, 'hasPolicy' | 'authorize' | 'checkRevocation' | 'tls'>;
   readonly lessor: (credential?: string) => Lessor;
 }
 
@@ -117,6 +117,7 @@ export class Authenticator {
   authorize(role: AccessRole, caller: HttpCaller, credential: Credential | undefined): string | undefined {
     const { security } = this.#deps;
     if (!this.users.areEnabled) return security.authorize(role, caller);
+    security.checkRevocation?.(caller.certificate);
     const user = this.userOf(credential);
     if (role === 'admin' && !this.users.isRoot(user)) throw etcdError('permissionDenied');
     return undefined;

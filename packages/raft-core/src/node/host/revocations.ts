@@ -1,0 +1,102 @@
+// A removal revokes the certificates that the node had until then, also after its id has returned.
+import type { ConsensusState } from '../../consensus/state.js';
+import { findMember, membersOf, type Removal } from '../../model/configuration.js';
+import type { GroupId, NodeId } from '../../model/ids.js';
+import type { PeerMessage } from '../../model/messages.js';
+import { removalOf } from '../../model/removals.js';
+import { hostOfReplica } from '../../model/replica-ids.js';
+import type { PeerIdentity } from '../../ports/transport.js';
+import { formatDate } from '../system-clock.js';
+
+type State = Readonly<ConsensusState>;
+type Groups = ReadonlyMap<GroupId, { readonly consensus: { readonly state: State } }>;
+
+/** The time of a node's last removal, in milliseconds since 1970. */
+export type RemovalTimes = (node: NodeId) => number | undefined;
+
+/** Certificates have whole seconds, so one from the second of the removal counts as newer. */
+function revokes(time: number | undefined, certificateDate: number): time is number {
+  return time !== undefined && certificateDate + 1_000 <= time;
+}
+
+/** The commit index may lag after a start, but each configuration before the current one is committed. */
+function committedRemoval({ configurations, commitIndex }: State, node: NodeId): Removal | undefined {
+  return removalOf(configurations.at(Math.max(commitIndex, configurations.current.index - 1)).configuration, node);
+}
+
+/** A removed leader still hands over, and a removed follower still gets the entry that removes it. */
+function isLeaving({ configuration, leader, leadership }: State, node: NodeId): boolean {
+  if (findMember(configuration, node) !== undefined) return false;
+  return leader === node || leadership?.peers.get(node)?.leaving !== undefined;
+}
+
+function reasonOf(node: NodeId, time: number): string {
+  return (
+    `the certificate of ${node} is revoked: ${node} was removed at ${formatDate(time)}. ` +
+    'Stop it, or issue a new certificate'
+  );
+}
+
+/** Whether this message of an error says that the certificate of `node` is revoked. */
+export function isRevocation(message: string, node: NodeId): boolean {
+  return message.includes(`the certificate of ${node} is revoked`);
+}
+
+/** Decides which certificates a host refuses: in one group, or altogether. */
+export class Revocations {
+  /** Replaces the removals of groups. If replicas move between hosts, leaving a group revokes nothing. */
+  times: RemovalTimes | undefined;
+  readonly #groups: Groups;
+  readonly #fixedGroups: ReadonlySet<GroupId>;
+
+  /** @param fixedGroups The groups that the host is started with. A removal from another one counts only there. */
+  constructor(groups: Groups, fixedGroups: Iterable<GroupId>) {
+    this.#groups = groups;
+    this.#fixedGroups = new Set(fixedGroups);
+  }
+
+  /** See `TransportHandlers.revocation`. */
+  check(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined {
+    const time = this.times === undefined ? this.#timeInGroups(node, certificateDate, as) : this.times(node);
+    return revokes(time, certificateDate) ? reasonOf(node, time) : undefined;
+  }
+
+  #timeInGroups(node: NodeId, certificateDate: number, as: 'peer' | 'client'): number | undefined {
+    let last: number | undefined;
+    for (const [
+      id,
+      {
+        consensus: { state },
+      },
+    ] of this.#groups) {
+      const time = committedRemoval(state, node)?.time;
+      const isMember = membersOf(state.configuration).some((member) => hostOfReplica(member.id) === node);
+      if (!revokes(time, certificateDate)) {
+        if (isMember && !state.stopped) return undefined;
+        continue;
+      }
+      // Until its id returns, a peer may connect to learn of its removal. `excludes` allows it nothing else.
+      if (this.#fixedGroups.has(id) && (isMember || as === 'client')) last = Math.max(last ?? 0, time);
+    }
+    return last;
+  }
+
+  /** Whether the group takes no message from this peer, and sends it none but `memberRemoved`. */
+  excludes(group: GroupId, peer: PeerIdentity | undefined): boolean {
+    if (peer?.certificateDate === undefined) return false;
+    const { node, certificateDate } = peer;
+    if (this.times !== undefined) return revokes(this.times(node), certificateDate);
+    const state = this.#groups.get(group)?.consensus.state;
+    if (state === undefined) return false;
+    return revokes(committedRemoval(state, node)?.time, certificateDate) && !isLeaving(state, node);
+  }
+
+  /** The response to a message of an excluded peer, which may have missed its removal. */
+  notice(group: GroupId, node: NodeId): PeerMessage | undefined {
+    const state = this.#groups.get(group)?.consensus.state;
+    const removal = state && committedRemoval(state, node);
+    if (state === undefined || state.stopped || removal === undefined) return undefined;
+    const { generation } = removal;
+    return { type: 'memberRemoved', term: state.term, ...(generation !== undefined && { generation }) };
+  }
+}

@@ -1,0 +1,151 @@
+import { DEFAULT_GROUP, findMember, nodeId, type RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { freePorts, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { Journal } from '../support/journal.js';
+import { failureOf } from '../support/outcome.js';
+import type { TransportUnderTest } from './transports.js';
+
+const GROUPS = ['main', 'other'];
+const N3 = nodeId('n3');
+const STATUS = { type: 'status', group: DEFAULT_GROUP } as const;
+const REVOKED = /the certificate of n3 is revoked.*issue a new certificate/;
+
+export function revocationScenarios(adapter: TransportUnderTest): void {
+  describe('a certificate', function () {
+    this.timeout(60_000);
+    const authority = new Authority('cluster');
+    const old = authority.issue('n3');
+    const hosts = new Map<string, RaftHost>();
+    let members: { id: string; address: string }[] = [];
+    let refusals: string[] = [];
+
+    const addressOf = (id: string): string => members.find((member) => member.id === id)!.address;
+    const refused = (reason: RegExp) =>
+      until(
+        () => refusals.some((each) => reason.test(each)),
+        () => `${String(reason)} in ${refusals.join('\n')}`,
+      );
+    const leaderOf = (group: string): Promise<RaftGroup> =>
+      until(() => [...hosts.values()].map((host) => host.group(group)).find(({ isLeader }) => isLeader), 'a leader');
+    const storeOfN3 = () => findMember(hosts.get('n1')!.group('main').configuration, N3)?.store;
+
+    /** With an empty storage. */
+    async function start(
+      id: string,
+      certificate: Certificate,
+      initial: 'new' | 'existing',
+      listen = Number(new URL(addressOf(id)).port),
+    ): Promise<RaftHost> {
+      await hosts.get(id)?.close();
+      const transport = adapter.node({
+        listen,
+        tls: { ...certificate, ca: authority.cert },
+        timings: { reconnect: { cap: 100 } },
+      });
+      const groups = Object.fromEntries(GROUPS.map((group) => [group, { app: new Journal() }]));
+      const host = await RaftHost.start({
+        id,
+        cluster: { name: 'revocation', token: '' },
+        initial,
+        members,
+        groups,
+        transport,
+        storage: new MemoryStorage(),
+        autoRenew: true,
+        consensus: { heartbeatInterval: 30, electionTimeoutMin: 200, electionTimeoutMax: 400 },
+      });
+      host.events.on('connectionRefused', ({ reason }) => refusals.push(`${id}: ${reason}`));
+      hosts.set(id, host);
+      return host;
+    }
+
+    /** Repeats the change after an election. */
+    async function setMember(group: string, isMember: boolean): Promise<void> {
+      const change = isMember
+        ? ({ type: 'add', id: N3, address: addressOf('n3'), role: 'learner' } as const)
+        : ({ type: 'remove', id: N3 } as const);
+      let failure: unknown;
+      await until(
+        async () => {
+          const { committed, members: now } = hosts.get('n1')!.group(group).status().membership;
+          if (now.some(({ id }) => id === N3) === isMember) return committed;
+          await (await leaderOf(group))
+            .changeMembership([change], { timeout: 200 })
+            .catch((error: unknown) => (failure = error));
+          return false;
+        },
+        () => `the change is made: ${String(failure)}`,
+      );
+    }
+
+    beforeEach(async () => {
+      refusals = [];
+      members = (await freePorts(3)).map((port, i) => ({
+        id: `n${i + 1}`,
+        address: `${adapter.secure}://127.0.0.1:${port}`,
+      }));
+      await Promise.all(members.map(({ id }) => start(id, id === 'n3' ? old : authority.issue(id), 'new')));
+      await until(storeOfN3, 'n3 is bound');
+    });
+
+    afterEach(async () => {
+      await Promise.all([...hosts.values()].map((host) => host.close()));
+      hosts.clear();
+    });
+
+    it('is refused once its node has left all groups, and also after its name has returned', async () => {
+      const open = await adapter.client({ ...old, ca: authority.cert }).connect(addressOf('n1'));
+      try {
+        await setMember('other', false);
+        await open.call(STATUS);
+        await setMember('main', false);
+        const error = await failureOf(open.call(STATUS), 'a call on an open connection');
+        expect(error.code).to.equal('UNAUTHENTICATED');
+        expect(error.message).to.match(REVOKED);
+        const forwarded = open.call(
+          { type: 'transferLeadership', group: DEFAULT_GROUP, target: undefined },
+          { forwarded: true },
+        );
+        expect((await failureOf(forwarded, 'a forwarded call')).message).to.match(REVOKED);
+      } finally {
+        await open.close();
+      }
+      const fresh = authority.issue('n3', 1, new Date());
+      await until(() => hosts.get('n3')!.group('main').failure?.code === 'REMOVED', 'n3 knows of its removal');
+
+      // As an initial member it dials the others, so its connections are open when its name returns.
+      const returned = await start('n3', old, 'new');
+      await until(() => returned.group('main').connectedPeers.length === 2, 'n3 is connected');
+      await setMember('main', true);
+      await refused(/^n[12]: dialling n3 failed: the certificate of n3 is revoked/);
+      expect(returned.group('main').status().commitIndex).to.equal(0);
+      // At another port, no dial of a member supersedes its own.
+      await start('n3', old, 'new', 0);
+      await refused(/^n3: dialling n[12] failed: .*the certificate of n3 is revoked/);
+      expect(storeOfN3()).to.equal(undefined);
+
+      await start('n3', fresh, 'existing');
+      await until(storeOfN3, 'n3 is bound again');
+    });
+
+    it('of another member or a client does not renew an empty node', async () => {
+      const bound = storeOfN3();
+      for (const [name, certificate] of Object.entries({
+        n2: authority.issue('n2'),
+        alice: authority.issueFor('alice'),
+      })) {
+        const empty = await start('n3', certificate, 'new');
+        await refused(new RegExp(`^n[12]: dialling n3 failed: the certificate is for CN:${name}`));
+        expect(empty.group('main').status().commitIndex).to.equal(0);
+        await start('n3', certificate, 'new', 0);
+        await refused(new RegExp(`^n3: dialling n[12] failed: .*the certificate is for CN:${name}`));
+        expect(storeOfN3()).to.equal(bound);
+      }
+      await start('n3', old, 'existing');
+      await until(() => (storeOfN3() ?? bound) !== bound, 'n3 is renewed with its own certificate');
+    });
+  });
+}
