@@ -60,6 +60,8 @@ const OTHERS = new Set([
     'date',
     'git',
     'grep',
+    'helm',
+    'kubectl',
     'head',
     'kill',
     'mkdir',
