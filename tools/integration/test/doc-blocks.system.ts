@@ -79,6 +79,9 @@ const OTHERS = new Set([
 /** Commands that `npx` downloads. */
 const FETCHED = new Set(['pino-pretty', 'tsx']);
 
+/** runbooks.system.ts and runbooks.release.ts run every block of these pages. */
+const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|recovery-reference)/.test(page);
+
 const all = pages().flatMap(blocksOf);
 const where = ({ page, line }: Block): string => `${page}:${line}`;
 const of = (...languages: string[]): Block[] => all.filter(({ language }) => languages.includes(language));
@@ -159,7 +162,9 @@ describe('code in the docs', function () {
   this.timeout(300_000);
 
   it('is checked by some test', () => {
-    const others = all.filter(({ language }) => !CHECKED_HERE.has(language) && !NOTHING_TO_RUN.has(language));
+    const others = all
+      .filter(({ language }) => !CHECKED_HERE.has(language) && !NOTHING_TO_RUN.has(language))
+      .filter(({ page }) => !isRunbook(page));
     const faults = others.filter(({ page, language }) => CHECKED_THERE[language]?.[0] !== page);
     expect(faults.map((block) => `${where(block)}: ${block.language}`)).to.deep.equal([]);
     for (const [language, [page, blocks]] of Object.entries(CHECKED_THERE))
@@ -241,8 +246,7 @@ describe('code in the docs', function () {
 
     it('uses only existing programs, commands and options', () => {
       const faults: string[] = [];
-      // The runbooks are run as a whole, by runbooks.system.ts.
-      for (const page of pages().filter((name) => !name.startsWith('docs/runbooks/'))) {
+      for (const page of pages().filter((name) => !isRunbook(name))) {
         const scripts = all.filter((block) => block.page === page && block.language.startsWith('sh'));
         const known = new Set(
           scripts.flatMap(({ text }) => [...text.matchAll(/^(\w+)\(\)/gm)].map(([, name = '']) => name)),

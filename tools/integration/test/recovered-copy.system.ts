@@ -5,15 +5,14 @@ import { freePortRange } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { OpenShell } from './runbooks/open-shell.js';
-import { blocksOf } from './runbooks/pages.js';
+import { MACHINES } from './runbooks/scripts.js';
 
-/** Runs commands after the functions of the runbooks, and returns what they have printed. */
+/** Runs commands after the functions of `machines.sh`, and returns what they have printed. */
 async function transcriptOf(commands: string): Promise<string> {
   const folder = mkdtempSync(path.join(tmpdir(), 'lol-copy-'));
   const shell = new OpenShell(folder, { CLUSTER: folder, PORT: String((await freePortRange(24)) - 1) });
-  const [functions = ''] = blocksOf('README.md', { hasShards: true, section: undefined });
   try {
-    await shell.run(functions);
+    await shell.run(MACHINES);
     await shell.run(commands);
     return shell.transcript;
   } catch (error) {
@@ -114,4 +113,28 @@ describe('a copy of one host of a store with shards', function () {
       .to.match(/^MISSING: entries \d+ to \d+ of group main/m)
       .and.to.match(/^{"key":"z","value":"new"}$/m);
   });
+});
+
+describe('a copy of a node of a second cluster', () => {
+  it('serves the writes that the older cluster lacks', async () => {
+    const transcript = await transcriptOf(`
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      settings s1 1 "KVS_MEMBERS=s1=$(address 1)" KVS_BOOTSTRAP=auto
+      for n in 2 3; do settings "s$n" "$n" "KVS_JOIN=$(address 1)"; done
+      for n in s1 s2 s3; do start "$n"; done
+      ready s1
+      raftctl change "add s2 $(address 2)" "add s3 $(address 3)"
+      for n in s2 s3; do ready "$n"; done
+      for n in s3 s2 s1; do stop "$n"; done
+      rm -r "$CLUSTER/s1/data"
+      start s1; ready s1
+      kvs put stray second
+      start s2; start s3; fails s1
+      raftctl recover "$CLUSTER/s1/data" --into "$CLUSTER/copy" --members "s1=$(address 4)" --yes-i-know
+      settings s1 4 "KVS_MEMBERS=s1=$(address 4)" "KVS_DATA_DIR=$CLUSTER/copy"
+      start s1; ready s1
+      kvs get stray --endpoints "$(address 4)"
+    `);
+    expect(transcript).to.match(/has bootstrapped a second cluster[\s\S]*^second$/m);
+  }).timeout(300_000);
 });

@@ -1,162 +1,233 @@
+import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { connect } from 'node:tls';
 import { UnavailableError } from '@lolraft/raft-core';
-import type { Connection } from './kinds.js';
-import type { PracticeNode } from './pages.js';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { type Connection, type Kind, KINDS } from './kinds.js';
+import { REFERENCE, stepsOf } from './pages.js';
 import type { Practice } from './practice.js';
+import type { PracticeNode, Roles } from './scripts.js';
 
-/** One task of an operator, done by the commands of a runbook. */
-interface Day {
+type Nodes = readonly [PracticeNode, PracticeNode, PracticeNode];
+
+/** One task of an operator: a fault, and the commands of its runbook. It begins and ends with three nodes. */
+export interface Day {
   readonly page: string;
-  /** Default: the whole page. */
-  readonly section?: string;
-  /** How many nodes the page begins with, if that matters. */
-  readonly nodes?: 3 | 4;
-  readonly run: (practice: Practice, blocks: readonly string[]) => Promise<void>;
+  /** Default: all kinds. */
+  readonly isFor?: (kind: Kind) => boolean;
+  /** The nodes are in random order. */
+  readonly run: (practice: Practice, nodes: Nodes, page: string) => Promise<unknown>;
 }
 
-type Nodes = [PracticeNode, PracticeNode, PracticeNode, ...PracticeNode[]];
+/** These nodes are a page's n1, n2... */
+const as = (...nodes: PracticeNode[]): Roles => Object.fromEntries(nodes.map((node, i) => [i + 1, node]));
+const dataOf = ({ id }: PracticeNode): string => `"$CLUSTER"/${id}/data`;
 
-const shuffled = ({ random, nodes }: Practice): Nodes => random.shuffled(nodes) as Nodes;
+async function add(practice: Practice, added: PracticeNode): Promise<void> {
+  await practice.install(added);
+  await practice.follow(stepsOf('adding-a-node.md'), as(...practice.nodes, added));
+  await practice.setNodes([...practice.nodes, added]);
+}
 
-/** The last block of some pages ends the practice. */
-const withoutEnd = (blocks: readonly string[]): string[] => blocks.slice(0, -1);
+async function remove(practice: Practice, removed: PracticeNode): Promise<void> {
+  await practice.follow(stepsOf('removing-a-node.md'), { 4: removed });
+  await practice.setNodes(practice.nodes.filter((node) => node !== removed));
+}
 
-async function add(practice: Practice, blocks: readonly string[]): Promise<void> {
+const addAndRemove: Day['run'] = async (practice, [a]) => {
+  await add(practice, practice.newNode());
+  await remove(practice, a);
+};
+
+const returnName: Day['run'] = async (practice, nodes, page) => {
+  await addAndRemove(practice, nodes, page);
+  await add(practice, nodes[0]);
+  await remove(practice, nodes[1]);
+};
+
+const replace: Day['run'] = async (practice, [a, b, dead], page) => {
   const added = practice.newNode();
-  await practice.run(blocks, { 4: added });
-  practice.nodes.push(added);
-}
+  await practice.run(`crash ${dead.id}`);
+  await practice.install(added);
+  await practice.follow(stepsOf(page), as(a, b, dead, added));
+  await practice.setNodes([a, b, added]);
+};
 
-async function remove(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [removed, ...others] = shuffled(practice);
-  await practice.run(blocks, { ...Object.fromEntries(others.map((node, i) => [i + 1, node])), 4: removed });
-  practice.nodes = others;
-}
+const damage: Day['run'] = async (practice, [node], page) => {
+  const said = await practice.run(`stop ${node.id}; rm ${dataOf(node)}/mark; start ${node.id}; fails ${node.id}`);
+  expect(said).to.include('CORRUPTION').and.to.include(page);
+  await practice.follow(stepsOf(page), { 3: node });
+  await practice.run(`rm -r ${dataOf(node)}.damaged`);
+};
 
-async function replace(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [dead, a, b, ...others] = shuffled(practice);
-  const added = practice.newNode();
-  await practice.run(blocks, { 1: a, 2: b, 3: dead, 4: added });
-  practice.nodes = [a, b, ...others, added];
-}
-
-async function loseDisk(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [damaged, a, b] = shuffled(practice);
-  await practice.run(blocks, { 1: a, 2: b, 4: damaged });
-}
-
-async function loseMajority(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [survivor, a, b] = shuffled(practice);
-  const [c, d] = [practice.newNode(), practice.newNode()];
+const loseMajority: Day['run'] = async (practice, [survivor, a, b], page) => {
   // The survivor may lack the latest writes, but not those that it had before the day.
   const kept = practice.load.count;
   await practice.check();
-  // The counter is the example of another page.
-  const steps = withoutEnd(blocks).filter((block) => !block.includes('counter.mjs'));
-  const roles = { 1: survivor, 2: a, 4: b, 5: c, 6: d };
-  await practice.run(withoutEnd(steps), roles);
-  await practice.load.stop();
-  practice.load.keepFirst(kept);
-  practice.nodes = [survivor];
-  practice.startClient();
-  await practice.run(steps.slice(-1), roles);
-  // The page says to delete the old directory. The other pages expect a node's directory under that name.
-  await practice.run(['rm -r "$CLUSTER/n1/data"; ln -s recovered "$CLUSTER/n1/data"'], roles);
-  practice.nodes.push(c, d);
-}
-
-async function loseHosts(practice: Practice): Promise<void> {
-  const [survivor, a, b] = shuffled(practice);
-  const [c, d] = [practice.newNode(), practice.newNode()];
-  const roles = { 1: survivor, 2: a, 3: b, 4: c, 5: d };
-  // This section has a store of its own, whose hosts are h1, h2...
-  const [begin = '', recover = '', addHosts = ''] = practice
-    .blocks('losing-a-majority.md', 'With shards')
-    .map((block) => block.replace('h[45]', '\\(h4\\|h5\\)').replaceAll(/\bh(?=\d|\$n)/g, 'n'));
-  const lines = (pattern: RegExp): string[] => begin.match(pattern) ?? [];
-  await practice.run(lines(/^kvs put .*\n/gm));
-  const kept = practice.load.count;
-  await practice.check();
-  await practice.run(lines(/^.*kill -KILL.*\n/gm), roles);
+  await practice.run(`crash ${a.id}; crash ${b.id}; rm -r ${dataOf(a)} ${dataOf(b)}`);
   // The client goes on, as the page promises.
   practice.load.keepFirst(kept);
-  await practice.run([recover, addHosts], roles);
-  practice.nodes = [survivor, c, d];
-}
+  await practice.follow(stepsOf(page), as(survivor, a, b));
+};
 
-async function restore(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [a, b, c] = [practice.newNode(), practice.newNode(), practice.newNode()];
+/** Takes a backup, restores it by `steps`, and restarts the client. */
+async function withBackup(practice: Practice, steps: () => Promise<string>): Promise<void> {
+  const token = async () => Number(await practice.run(`lock run last -- sh -c 'echo $LOL_LOCK_TOKEN'`));
   const kept = practice.load.count;
-  await practice.run(withoutEnd(blocks), { 11: a, 12: b, 13: c });
-  await practice.load.stop();
+  await practice.follow(stepsOf('backup-and-restore.md', 'Take a backup'));
+  const lastToken = practice.kind === KINDS.lock ? await token() : undefined;
+  expect(await steps()).to.include('is created from a backup');
   practice.load.keepFirst(kept);
-  await practice.run(['for n in n1 n2 n3; do stop "$n"; done']);
-  practice.nodes = [a, b, c];
-  practice.startClient();
+  await practice.restartClient();
+  if (lastToken !== undefined) expect(await token()).to.be.above(lastToken);
 }
 
-async function changeAddresses(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const [a, b, c] = shuffled(practice);
-  const moved = ({ id }: PracticeNode): PracticeNode => ({ id, number: practice.newNode().number });
-  const [x, y, z] = [moved(a), moved(b), moved(c)];
-  await practice.run(blocks, { 1: a, 2: b, 3: c, 14: x, 15: y, 16: z });
-  await practice.load.stop();
-  practice.nodes = [x, y, z];
-  practice.startClient();
+const restore: Day['run'] = async (practice, nodes, page) => {
+  await withBackup(practice, () => practice.follow(stepsOf(page, 'Restore')));
+  for (const node of nodes) await practice.run(`rm -r ${dataOf(node)}.before-restore`);
+};
+
+const upgrade: Day['run'] = async (practice, nodes, page) => {
+  await practice.follow(stepsOf(page, 'Before'));
+  for (const node of nodes) await practice.follow(stepsOf(page, 'For each node'), as(node));
+  await practice.follow(stepsOf(page, 'Afterwards'));
+};
+
+async function showsNewCertificate(practice: Practice, { id, port }: PracticeNode): Promise<boolean> {
+  const socket = connect({ host: '127.0.0.1', port, ca: practice.read('ca.pem') });
+  try {
+    await once(socket, 'secureConnect');
+    return socket.getPeerCertificate().raw.equals(new X509Certificate(practice.read(`${id}.pem`)).raw);
+  } finally {
+    socket.destroy();
+  }
 }
+
+const changeAuthority: Day['run'] = async (practice, nodes, page) => {
+  const steps = stepsOf(page, 'A new authority');
+  await practice.follow(steps.slice(0, 2), as(...nodes));
+  await practice.restartClient();
+  for (const node of nodes) {
+    await practice.follow(stepsOf(page, 'For each node'), as(node));
+    await until(() => showsNewCertificate(practice, node), `${node.id} shows its new certificate`);
+  }
+  await practice.follow(steps.slice(2), as(...nodes));
+};
+
+const changeAddresses: Day['run'] = async (practice, [a, b, c], page) => {
+  const moved = ({ id }: PracticeNode): PracticeNode => ({ ...practice.newNode(), id });
+  const [x, y, z] = [moved(a), moved(b), moved(c)];
+  await practice.run(`stop ${a.id}; stop ${b.id}; stop ${c.id}`);
+  await practice.follow(stepsOf(page), { ...as(a, b, c), 11: x, 12: y, 13: z });
+  await practice.setNodes([x, y, z]);
+  await practice.restartClient();
+};
 
 /** On one machine, a client reaches every node. This one reaches only the tunnel. */
-function through(tunnel: string, { transport }: Connection): Connection {
-  const connect = transport.connect.bind(transport);
+function through(tunnel: string, connection: Connection): Connection {
+  const { transport } = connection;
+  const dial = transport.connect.bind(transport);
   transport.connect = (address, ...rest) =>
     address === tunnel
-      ? connect(address, ...rest)
+      ? dial(address, ...rest)
       : Promise.reject(new UnavailableError(`no route to ${address}`, 'not_applied'));
-  return { transport, endpoints: [tunnel] };
+  return { ...connection, endpoints: [tunnel] };
 }
 
-async function useProxy(practice: Practice, blocks: readonly string[]): Promise<void> {
-  const roles = { 2: practice.random.pick(practice.nodes), 17: practice.newNode() };
-  const outside = (): Connection => through(practice.address(roles[17]), practice.connection());
-  await practice.run(withoutEnd(blocks), roles);
-  await practice.load.stop();
-  practice.startClient(outside());
+const useProxy: Day['run'] = async (practice, [node], page) => {
+  const tunnel = practice.newNode();
+  const outside = (): Connection => through(practice.address(tunnel), practice.connection());
+  await practice.follow(stepsOf(page), { 0: tunnel, 2: node });
+  await practice.restartClient(outside());
   await practice.load.reachAllShards();
   await practice.verify(outside());
-  await practice.load.stop();
-  practice.startClient();
-  await practice.run(blocks.slice(-1));
-}
+  await practice.restartClient();
+};
 
-const asPrinted: Day['run'] = (practice, blocks) => practice.run(blocks);
+const breakLock: Day['run'] = async (practice, _, page) => {
+  await practice.run('lock run nightly -- sleep 600 & holder=$!; until lock info nightly; do sleep 0.2; done');
+  const { holders } = JSON.parse(await practice.run('lock info nightly --json')) as { holders: [{ token: number }] };
+  const token = String(holders[0].token);
+  const steps = stepsOf(page).map((step) => ({ ...step, text: step.text.replace('4711', token) }));
+  expect(await practice.follow(steps)).to.include(token);
+  await practice.run('code=0; wait $holder || code=$?; [ $code = 76 ]; lock run nightly --try -- true');
+};
 
-const ALL_DAYS = {
-  add: { page: 'adding-a-node.md', run: add },
-  remove: { page: 'removing-a-node.md', nodes: 4, run: remove },
+const renewByHand: Day['run'] = async (practice, [node], page) => {
+  const { id } = node;
+  await practice.run(`crash ${id}; rm -r ${dataOf(node)}; echo KVS_AUTO_RENEW=false >> "$CLUSTER"/${id}/kvs.env`);
+  const inBackground = stepsOf(page, 'Renewing by hand').map((step) => ({ ...step, text: `${step.text.trim()} &` }));
+  if (practice.kind.hasShards) await practice.run('raftctl shards pause');
+  await practice.follow(inBackground, { 3: node });
+  await practice.run('renewing=$!');
+  if (!practice.kind.hasShards) await practice.run(`until raftctl members | grep '^${id} .*learner'; do sleep 1; done`);
+  await practice.run(`start ${id}; wait $renewing; sed -i /AUTO_RENEW/d "$CLUSTER"/${id}/kvs.env`);
+  if (practice.kind.hasShards) await practice.run('raftctl shards resume');
+};
+
+const trustOriginal: Day['run'] = async (practice, [a, b, node], page) => {
+  const [id, data] = [node.id, dataOf(node)];
+  const said = await practice.run(`
+    raftctl transfer ${a.id}
+    stop ${id}; cp -r ${data} ${data}.original; start ${id}; ready ${id}; stop ${id}
+    stop ${b.id}
+    rm -r ${data}; mv ${data}.original ${data}; start ${id}; fails ${id}`);
+  expect(said).to.include('is an old copy, or was run twice');
+  expect(await practice.follow(stepsOf(page, 'A wrong refusal'), { 3: node })).to.include('is trusted');
+  await practice.run(`ready ${id}; start ${b.id}`);
+};
+
+const recoverOffline: Day['run'] = async (practice, [survivor], page) => {
+  const kept = practice.load.count;
+  await practice.check();
+  const said = await practice.follow(stepsOf(page, 'From one data directory'), as(survivor));
+  expect(said).to.include('all of it is sound').and.to.include('!! UNSAFE');
+  practice.load.keepFirst(kept);
+  const added = [practice.newNode(), practice.newNode()];
+  for (const node of added) await practice.install(node, { withCertificate: true });
+  await practice.setNodes([survivor, ...added]);
+  await practice.restartClient();
+  await practice.run(`ready ${survivor.id}`);
+  for (const node of added) await practice.run(`start ${node.id}; raftctl add ${node.id} ${practice.address(node)}`);
+};
+
+const restoreFromNode: Day['run'] = async (practice, nodes, page) => {
+  const steps = stepsOf(page, "Restoring from a node's file");
+  const machine = `"$CLUSTER"/${nodes[0].id}`;
+  await withBackup(practice, async () => {
+    for (const node of nodes) await practice.run(`stop ${node.id}; rm -r ${dataOf(node)}`);
+    await practice.run(`cp daily.backup ${machine}`);
+    await practice.follow(steps.slice(0, 1), as(...nodes));
+    for (const { id } of nodes) await practice.run(`start ${id}`);
+    return await practice.follow(steps.slice(1), as(...nodes));
+  });
+  await practice.run(`sed -i /RESTORE/d ${machine}/kvs.env`);
+};
+
+export const DAYS = {
+  status: { page: 'README.md', run: (practice, nodes, page) => practice.follow(stepsOf(page), as(...nodes)) },
+  upgrade: { page: 'rolling-upgrade.md', run: upgrade },
+  'add and remove': { page: 'removing-a-node.md', run: addAndRemove },
+  'returning name': { page: 'adding-a-node.md', run: returnName },
   replace: { page: 'replacing-a-dead-node.md', run: replace },
-  'lost disk': { page: 'damaged-directory.md', section: 'One node', run: loseDisk },
-  'lost majority': {
-    page: 'losing-a-majority.md',
-    section: '',
-    nodes: 3,
-    run: (practice, blocks) => (practice.kind.hasShards ? loseHosts(practice) : loseMajority(practice, blocks)),
-  },
-  restore: { page: 'backup-and-restore.md', section: 'The key-value server', run: restore },
-  upgrade: { page: 'rolling-upgrade.md', run: asPrinted },
-  certificates: { page: 'rotating-certificates.md', section: 'The steps', run: asPrinted },
-  addresses: { page: 'changing-addresses.md', nodes: 3, run: changeAddresses },
+  'lost disk': { page: 'damaged-directory.md', run: damage },
+  'lost majority': { page: 'losing-a-majority.md', run: loseMajority },
+  restore: { page: 'backup-and-restore.md', run: restore },
+  certificates: { page: 'rotating-certificates.md', run: changeAuthority },
+  addresses: { page: 'changing-addresses.md', run: changeAddresses },
   proxy: { page: 'one-proxy.md', run: useProxy },
+  // Here the disks have space. `full-disk.release.ts` fills them.
+  'full disk': {
+    page: 'full-disk.md',
+    isFor: (kind) => kind === KINDS.kvs || kind === KINDS['kvs with shards'],
+    run: (practice, _, page) => practice.follow(stepsOf(page)),
+  },
+  'stuck lock': { page: 'lock.md', isFor: (kind) => kind === KINDS.lock, run: breakLock },
+  renew: { page: REFERENCE, run: renewByHand },
+  trust: { page: REFERENCE, isFor: (kind) => kind === KINDS.kvs || kind === KINDS.lock, run: trustOriginal },
+  'offline recovery': { page: REFERENCE, run: recoverOffline },
+  'restore from a node': { page: REFERENCE, run: restoreFromNode },
 } satisfies Record<string, Day>;
 
-export type DayName = keyof typeof ALL_DAYS;
-
-export const DAYS: Readonly<Record<DayName, Day>> = ALL_DAYS;
-
-/** Does a day, and checks the cluster. Nodes are added or removed first if its page begins with another number. */
-export async function runDay(practice: Practice, name: DayName, onBegin: (name: DayName) => void): Promise<void> {
-  const { page, section, nodes, run } = DAYS[name];
-  while (nodes !== undefined && practice.nodes.length < nodes) await runDay(practice, 'add', onBegin);
-  while (nodes === 3 && practice.nodes.length > nodes) await runDay(practice, 'remove', onBegin);
-  onBegin(name);
-  await run(practice, practice.blocks(page, section));
-  await practice.check();
-}
+export type DayName = keyof typeof DAYS;

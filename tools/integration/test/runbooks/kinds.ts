@@ -27,7 +27,7 @@ export interface Kind {
   readonly prepare?: () => Promise<void>;
   /** More environment variables of its servers. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Changes commands as "Other services" on the first page says. */
+  /** Changes commands as "Your cluster" on the first page says. */
   readonly translate: (commands: string) => string;
   readonly open: (connection: Connection) => Store;
 }
@@ -77,16 +77,10 @@ function tallyStore(client: TallyClient): Store {
   };
 }
 
-/** Only kvs has keys to put and get. The load checks the data of every kind. */
-const withoutKeys = (commands: string): string => commands.replaceAll(/^kvs (get|put) .*\n/gm, '');
-
 const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
 
 function forApp(commands: string): string {
-  return withoutKeys(commands)
-    .replaceAll('kvs serve', `node '${APP_MAIN}'`)
-    .replaceAll('kvs snapshot', 'raftctl snapshot')
-    .replaceAll('KVS_', 'APP_');
+  return commands.replaceAll('kvs serve', `node '${APP_MAIN}'`).replaceAll('KVS_', 'APP_');
 }
 
 export const KINDS = {
@@ -94,7 +88,7 @@ export const KINDS = {
   'kvs with shards': { hasShards: true, translate: (commands) => commands, open: openKvs },
   lock: {
     hasShards: false,
-    translate: (commands) => withoutKeys(commands).replaceAll('kvs ', 'lock ').replaceAll('KVS_', 'LOCK_'),
+    translate: (commands) => commands.replaceAll('kvs serve', 'lock serve').replaceAll('KVS_', 'LOCK_'),
     open: openLock,
   },
   app: {

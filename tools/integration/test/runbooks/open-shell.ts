@@ -31,15 +31,17 @@ export class OpenShell {
       stream.setEncoding('utf8').on('data', (text: string) => (this.transcript += text));
   }
 
-  /** @throws if a command fails. That ends the shell. */
-  async run(commands: string): Promise<void> {
+  /** Returns the output. @throws if a command fails. That ends the shell. */
+  async run(commands: string): Promise<string> {
     const mark = `[block ${++this.#blocks} is done]`;
     this.transcript += `${commands.trimEnd().replaceAll(/^/gm, '$ ')}\n`;
+    const from = this.transcript.length;
     // From a file, so that no command reads the next ones as its input.
     writeFileSync(path.join(this.#folder, 'block.sh'), commands);
     this.#bash.stdin.write(`. ./block.sh < /dev/null 2>&1; echo '${mark}'\n`);
     await until(() => this.transcript.includes(mark) || this.#bash.exitCode !== null, commands, TIMEOUT);
     if (this.#bash.exitCode !== null) throw new Error(`exit code ${this.#bash.exitCode} of:\n${commands}`);
+    return this.transcript.slice(from, this.transcript.indexOf(mark));
   }
 
   async close(): Promise<void> {

@@ -5,15 +5,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 import { ShardAdmin } from '@lolraft/sharding';
-import { freePortRange, type Random } from '@lolraft/tool-process-kit';
+import { freePortRange } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
+import type { Block } from '../support/pages/pages.js';
 import { type Connection, type Kind, SHARDS } from './kinds.js';
 import { Load } from './load.js';
 import { OpenShell } from './open-shell.js';
-import { blocksOf, type PracticeNode, type Roles, withNodes } from './pages.js';
+import { MACHINES, type PracticeNode, type Roles, scriptOf } from './scripts.js';
 
-/** The practice functions serve HTTP 20 ports above a node. */
+/** A node serves HTTP this many ports above its first one. */
 const NUMBERS = 20;
 const REPLICAS = 3;
 /** Milliseconds after a day until the replicas must be complete, and between two checks. */
@@ -23,88 +24,131 @@ const SHOWN = { transcript: 4_000, log: 1_000 };
 
 const GONE = ['GROUP_NOT_FOUND', 'GROUP_REMOVED', 'REMOVED'];
 
-const nameOf = ({ id }: PracticeNode): string => `n${id}`;
-
-/** The practice cluster of the runbooks, with a client that writes all the time. */
+/** The cluster of the runbooks on one machine, with certificates, tokens, and a client that writes all the time. */
 export class Practice {
-  nodes: PracticeNode[] = [];
+  nodes: readonly PracticeNode[] = [];
   readonly load = new Load();
   readonly kind: Kind;
-  readonly random: Random;
+  /** Stands for the operator's computer. */
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'lol-days-'));
-  readonly #cluster = path.join(this.#folder, 'practice');
+  readonly #cluster = path.join(this.#folder, 'machines');
+  readonly #followed = new Set<string>();
   readonly #shell: OpenShell;
   readonly #port: number;
-  readonly #hasTls: boolean;
   #lastNumber = 0;
 
-  private constructor(kind: Kind, random: Random, hasTls: boolean, port: number) {
+  private constructor(kind: Kind, port: number) {
     this.kind = kind;
-    this.random = random;
-    this.#hasTls = hasTls;
     this.#port = port;
-    this.#shell = new OpenShell(this.#folder, { ...kind.env, CLUSTER: this.#cluster, PORT: String(port) });
+    this.#shell = new OpenShell(this.#folder, { ...kind.env, CLUSTER: this.#cluster });
   }
 
-  static async create(kind: Kind, random: Random, hasTls: boolean): Promise<Practice> {
+  static async create(kind: Kind): Promise<Practice> {
     await kind.prepare?.();
-    return new Practice(kind, random, hasTls, (await freePortRange(2 * NUMBERS)) - 1);
+    return new Practice(kind, (await freePortRange(2 * NUMBERS)) - 1);
   }
 
   async start(): Promise<void> {
-    const [functions = '', ...bootstrap] = this.blocks('README.md');
-    const tls = this.#hasTls ? this.blocks('rotating-certificates.md', 'A cluster with TLS') : [];
-    const shards = this.kind.hasShards ? [`export KVS_SHARDS=${SHARDS}`] : [];
-    const [a, b, c] = [this.newNode(), this.newNode(), this.newNode()];
-    this.nodes = [a, b, c];
-    await this.run([functions, ...tls, ...shards, ...bootstrap], { 1: a, 2: b, 3: c });
-    this.startClient();
-    await this.load.reachAllShards();
-    await this.#untilComplete();
+    await this.run(MACHINES);
+    await this.run(`
+      umask 077
+      raftctl cert create-ca
+      raftctl token create ops --role admin --expires 90d --append access > ops.token
+      export {RAFTCTL_,KVS_}TLS_CA=ca.pem {RAFTCTL_,KVS_}TOKEN_FILE=ops.token`);
+    const nodes = [this.newNode(), this.newNode(), this.newNode()];
+    for (const node of nodes) await this.install(node, { withCertificate: true });
+    await this.setNodes(nodes);
+    await this.run(`${nodes.map(({ id }) => `start ${id}; `).join('')}raftctl init`);
+    await this.restartClient();
+    await this.check();
   }
 
   newNode(): PracticeNode {
     if (++this.#lastNumber > NUMBERS) throw new Error(`the practice cluster has ports for ${NUMBERS} nodes`);
-    return { id: this.#lastNumber, number: this.#lastNumber };
+    return { id: `n${this.#lastNumber}`, port: this.#port + this.#lastNumber };
   }
 
-  blocks(page: string, section?: string): string[] {
-    return blocksOf(page, { hasShards: this.kind.hasShards, section });
+  /** Prepares a machine as docs/first-cluster.md and the unit do, except for the list of members. */
+  async install({ id, port }: PracticeNode, { withCertificate = false } = {}): Promise<void> {
+    const machine = `"$CLUSTER"/${id}`;
+    const files = { DATA_DIR: 'data', TLS_CA: 'ca.pem', TLS_CERT: 'node.pem', TLS_KEY: 'node.key', ACCESS_FILE: 'access' };
+    const settings = [
+      `ID=${id}`,
+      'BOOTSTRAP=manual',
+      `HTTP_LISTEN=127.0.0.1:${port + NUMBERS}`,
+      ...Object.entries(files).map(([name, file]) => `${name}=${machine}/${file}`),
+      ...(this.kind.hasShards ? [`SHARDS=${SHARDS}`, 'SHARD_TOKEN_FILE=ops.token'] : []),
+    ];
+    await this.run(`mkdir -p ${machine}; cp ca.pem access ${machine}`);
+    await this.run(`printf 'KVS_%s\\n' ${settings.join(' ')} > ${machine}/kvs.env`);
+    if (!withCertificate) return;
+    await this.run(`raftctl cert create-node ${id} --host 127.0.0.1`);
+    await this.run(`cp ${id}.pem ${machine}/node.pem; cp ${id}.key ${machine}/node.key`);
   }
 
-  /** Runs blocks of a page. In a page's loops, `n1 n2 n3` stands for all nodes. */
-  async run(blocks: readonly string[], roles: Roles = {}): Promise<void> {
-    const all = this.nodes.map(nameOf).join(' ');
-    for (const block of blocks) {
-      const parts = block.split('n1 n2 n3').map((part) => withNodes(part, roles));
-      await this.#shell.run(this.kind.translate(parts.join(all)));
+  /** Updates the members in each node's settings, and the operator's endpoints, as the pages say in words. */
+  async setNodes(nodes: readonly PracticeNode[]): Promise<void> {
+    this.nodes = nodes;
+    const members = nodes.map((node) => `${node.id}=${this.address(node)}`).join(',');
+    for (const { id } of nodes) await this.run(`echo KVS_MEMBERS=${members} >> "$CLUSTER"/${id}/kvs.env`);
+    await this.run(`export {RAFTCTL_,KVS_}ENDPOINTS=${nodes.map((node) => this.address(node)).join(',')}`);
+  }
+
+  /** Runs commands of the test, and returns their output. */
+  run(commands: string): Promise<string> {
+    return this.#shell.run(this.kind.translate(commands));
+  }
+
+  /** Runs blocks of a page, and returns their output. */
+  async follow(steps: readonly Block[], roles: Roles = {}): Promise<string> {
+    let output = '';
+    for (const step of steps) {
+      output += await this.run(scriptOf(step, roles, this.nodes));
+      this.#followed.add(`${step.page}:${step.line}`);
     }
+    return output;
   }
 
-  address({ number }: PracticeNode): string {
-    return `${this.#hasTls ? 'wss' : 'ws'}://127.0.0.1:${this.#port + number}`;
+  hasFollowed({ page, line }: Block): boolean {
+    return this.#followed.has(`${page}:${line}`);
+  }
+
+  /** Reads a file of the operator. */
+  read(file: string): string {
+    return readFileSync(path.join(this.#folder, file), 'utf8');
+  }
+
+  address({ port }: PracticeNode): string {
+    return `wss://127.0.0.1:${port}`;
   }
 
   connection(): Connection {
-    const tls = this.#hasTls ? { tls: { ca: readFileSync(path.join(this.#cluster, 'ca.pem'), 'utf8') } } : {};
-    return { transport: new WsClientTransport(tls), endpoints: this.nodes.map((node) => this.address(node)) };
+    return {
+      transport: new WsClientTransport({ tls: { ca: this.read('ca.pem') } }),
+      endpoints: this.nodes.map((node) => this.address(node)),
+      credential: this.read('ops.token').trim(),
+    };
   }
 
-  startClient(connection = this.connection()): void {
+  async restartClient(connection = this.connection()): Promise<void> {
+    await this.load.stop();
     this.load.start(this.kind.open(connection));
   }
 
   /** What must hold after each day. */
   async check(): Promise<void> {
-    const endpoints = this.connection().endpoints.join(',');
-    await this.#shell.run(this.kind.translate(`export KVS_ENDPOINTS=${endpoints} RAFTCTL_ENDPOINTS=${endpoints}`));
     await this.#untilComplete();
-    const victim = { 1: this.random.pick(this.nodes) };
-    await this.#takeSnapshots(victim[1]);
-    await this.run(['kill -KILL "$(cat "$CLUSTER/n1/pid")"; wait "$(cat "$CLUSTER/n1/pid")" || true'], victim);
     await this.load.reachAllShards();
     await this.verify();
-    await this.run(['start n1; ready n1'], victim);
+  }
+
+  /** The others must serve all data without this node, and it must come back. */
+  async checkCrashOf(node: PracticeNode): Promise<void> {
+    await this.#takeSnapshots(node);
+    await this.run(`crash ${node.id}`);
+    await this.load.reachAllShards();
+    await this.verify();
+    await this.run(`start ${node.id}; ready ${node.id}`);
     await this.#untilComplete();
   }
 
@@ -148,7 +192,7 @@ export class Practice {
   async #groupsOf(node: PracticeNode): Promise<(string | undefined)[]> {
     if (!this.kind.hasShards) return [undefined];
     await using admin = new ShardAdmin(this.connection());
-    return (await admin.health()).groups.filter(({ live }) => live.includes(nameOf(node))).map(({ id }) => id);
+    return (await admin.health()).groups.filter(({ live }) => live.includes(node.id)).map(({ id }) => id);
   }
 
   async #untilComplete(): Promise<void> {
@@ -163,7 +207,7 @@ export class Practice {
   }
 
   #members(): string[] {
-    return this.nodes.map((node) => `${nameOf(node)} ${this.address(node)}`);
+    return this.nodes.map((node) => `${node.id} ${this.address(node)}`);
   }
 
   async #expectCompleteGroup(): Promise<void> {

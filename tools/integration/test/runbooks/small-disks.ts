@@ -6,7 +6,8 @@ import { mountSmallDisk } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach } from 'mocha';
 import { type Kind, KINDS } from './kinds.js';
-import { blocksOf } from './pages.js';
+import { stepsOf } from './pages.js';
+import { MACHINES, scriptOf } from './scripts.js';
 import { runShell } from '../support/shell.js';
 
 const DISK_MIB = 400;
@@ -16,7 +17,15 @@ export const RESTART = 'for step in stop start ready; do for n in n1 n2 n3; do $
 const AWAIT_SPACE = `for n in n1 n2 n3; do
   until (( $(df -m --output=avail "$CLUSTER/$n" | tail -1) > 320 )); do sleep 0.2; done
 done`;
-const commandsOf = (page: string): string => blocksOf(page, { hasShards: false }).join('\n');
+const BOOTSTRAP = `members=n1=$(address 1),n2=$(address 2),n3=$(address 3)
+for n in 1 2 3; do settings "n$n" "$n" "KVS_MEMBERS=$members"; start "n$n"; done
+export {RAFTCTL_,KVS_}ENDPOINTS=$(address 1),$(address 2),$(address 3)
+raftctl init
+for n in n1 n2 n3; do ready "$n"; done`;
+/** These nodes have no certificates or tokens. */
+const DELETE_KEYS = stepsOf('full-disk.md', 'Delete keys of kvs')
+  .map((step) => scriptOf(step, {}, []).replaceAll(/ KVS_(TLS_CA|TOKEN_FILE)=\S+/g, ''))
+  .join('');
 
 /** Gives each test of the suite three nodes on small disks. */
 export function useSmallDisks() {
@@ -38,14 +47,16 @@ export function useSmallDisks() {
   async function run(kind: Kind, steps: readonly string[], env: Record<string, string> = {}) {
     await kind.prepare?.();
     const end = `trap '[ $? = 0 ] || { df -m "$CLUSTER"/n?; tail "$CLUSTER"/n?/log; }; kill $(jobs -p); wait' EXIT`;
-    const script = kind.translate([end, commandsOf('README.md'), ...steps].join('\n'));
+    const greeting = kind === KINDS.kvs ? 'kvs put greeting hello' : '';
+    const script = kind.translate([end, MACHINES, BOOTSTRAP, greeting, ...steps].join('\n'));
     const port = (await freePortRange(24)) - 1;
     return runShell(script, folder, 570_000, { ...kind.env, ...env, CLUSTER: folder, PORT: String(port) });
   }
 
   async function fillAndFreeKvs(env: Record<string, string> = {}) {
     const large = 'head -c 16384 /dev/zero | kvs put large';
-    const steps = [`${CLIENT} kvs fill`, RESTART, 'kvs get greeting', commandsOf('full-disk.md'), AWAIT_SPACE, large];
+    const get = 'kvs get greeting';
+    const steps = [`${CLIENT} kvs fill`, RESTART, get, DELETE_KEYS, large, get, AWAIT_SPACE];
     const { code, out, err } = await run(KINDS.kvs, steps, env);
     expect(code, out + err).to.equal(0);
     expect(out.match(/^hello$/gm)).to.have.length(2);
