@@ -23,7 +23,7 @@ function secureTransports() {
   }
   process.on('SIGHUP', () => {
     first?.reload({ tls: tls(), access });
-    clientTransport.reload({ tls: tls() });
+    clientTransport.reload(tls());
   });
   return { transport, clientTransport };
 }

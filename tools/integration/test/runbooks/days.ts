@@ -145,6 +145,12 @@ const useProxy: Day['run'] = async (practice, [node], page) => {
   await practice.restartClient();
 };
 
+/** Here the disks have space. `full-disk.release.ts` fills them. */
+const deleteKeys: Day['run'] = async (practice, _, page) => {
+  await practice.run('kvs put old/1 unused');
+  await practice.follow(stepsOf(page));
+};
+
 const breakLock: Day['run'] = async (practice, _, page) => {
   await practice.run('lock run nightly -- sleep 600 & holder=$!; until lock info nightly; do sleep 0.2; done');
   const { holders } = JSON.parse(await practice.run('lock info nightly --json')) as { holders: [{ token: number }] };
@@ -217,11 +223,10 @@ export const DAYS = {
   certificates: { page: 'rotating-certificates.md', run: changeAuthority },
   addresses: { page: 'changing-addresses.md', run: changeAddresses },
   proxy: { page: 'one-proxy.md', run: useProxy },
-  // Here the disks have space. `full-disk.release.ts` fills them.
   'full disk': {
     page: 'full-disk.md',
     isFor: (kind) => kind === KINDS.kvs || kind === KINDS['kvs with shards'],
-    run: (practice, _, page) => practice.follow(stepsOf(page)),
+    run: deleteKeys,
   },
   'stuck lock': { page: 'lock.md', isFor: (kind) => kind === KINDS.lock, run: breakLock },
   renew: { page: REFERENCE, run: renewByHand },
