@@ -68,7 +68,9 @@ const loseMajority: Day['run'] = async (practice, [survivor, a, b], page) => {
   await practice.run(`crash ${a.id}; crash ${b.id}; rm -r ${dataOf(a)} ${dataOf(b)}`);
   // The client goes on, as the page promises.
   practice.load.keepFirst(kept);
-  await practice.follow(stepsOf(page), as(survivor, a, b));
+  const steps = [...stepsOf(page).slice(0, 1), ...stepsOf(page, 'Recover')];
+  expect(await practice.follow(steps, as(survivor, a, b))).to.match(/may be lost/i);
+  for (const node of [a, b]) await practice.follow(stepsOf(page, 'Bring the lost nodes back'), { 2: node });
 };
 
 /** Takes a backup, restores it by `steps`, and restarts the client. */

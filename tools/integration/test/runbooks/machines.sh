@@ -38,7 +38,9 @@ ready() {
 systemctl() {
   case "$*" in
     'start kvs') runs "$MACHINE" || { mkdir -p "$CLUSTER/$MACHINE/data"; start "$MACHINE"; } ;;
-    'stop kvs' | 'disable --now kvs') if runs "$MACHINE"; then stop "$MACHINE"; fi ;;
+    'stop kvs') if runs "$MACHINE"; then stop "$MACHINE"; fi ;;
+    # The signal may find a removed node in its exit, without handlers. For systemd, that is a success too.
+    'disable --now kvs') systemctl stop kvs || [ $? = 143 ] ;;
     'restart kvs') systemctl stop kvs; systemctl start kvs ;;
     'reload kvs') kill -HUP "$(pid "$MACHINE")" ;;
     daemon-reload) ;;

@@ -174,6 +174,7 @@ export class Practice {
   async close(): Promise<void> {
     await this.#shell.close();
     await this.load.stop();
+    (await import('node:fs')).writeFileSync(this.#folder + '/transcript', this.#shell.transcript); if (this.#port) return; // TIME
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
