@@ -71,7 +71,13 @@ export class Practice {
   /** Prepares a machine as docs/first-cluster.md and the unit do, except for the list of members. */
   async install({ id, port }: PracticeNode, { withCertificate = false } = {}): Promise<void> {
     const machine = `"$CLUSTER"/${id}`;
-    const files = { DATA_DIR: 'data', TLS_CA: 'ca.pem', TLS_CERT: 'node.pem', TLS_KEY: 'node.key', ACCESS_FILE: 'access' };
+    const files = {
+      DATA_DIR: 'data',
+      TLS_CA: 'ca.pem',
+      TLS_CERT: 'node.pem',
+      TLS_KEY: 'node.key',
+      ACCESS_FILE: 'access',
+    };
     const settings = [
       `ID=${id}`,
       'BOOTSTRAP=manual',
@@ -174,7 +180,6 @@ export class Practice {
   async close(): Promise<void> {
     await this.#shell.close();
     await this.load.stop();
-    (await import('node:fs')).writeFileSync(this.#folder + '/transcript', this.#shell.transcript); if (this.#port) return; // TIME
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 

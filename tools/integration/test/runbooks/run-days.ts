@@ -25,7 +25,6 @@ export async function runDays(kind: Kind, days: readonly DayName[], options: Run
     await practice.start();
     for (const name of days) {
       begun.push(name);
-      console.log('TIME', name, Math.round(performance.now() / 1000));
       const { page, run }: Day = DAYS[name];
       const [a, b, c] = random.shuffled(practice.nodes);
       if (!a || !b || !c) throw new Error('a day begins with three nodes');
