@@ -58,7 +58,7 @@ export class Practice {
     const nodes = [this.newNode(), this.newNode(), this.newNode()];
     for (const node of nodes) await this.install(node, { withCertificate: true });
     await this.setNodes(nodes);
-    await this.run(`${nodes.map(({ id }) => `start ${id}; `).join('')}raftctl init`);
+    await this.run(`${nodes.map(({ id }) => `start ${id}; `).join('')}raftctl init --timeout 100s`);
     await this.restartClient();
     await this.check();
   }
