@@ -127,14 +127,16 @@ describe('raftctl with the hosts of a sharded service', function () {
         await service.succeeds('plan', file, '--exit-code');
       }
       declare(2);
-      expect((await service.raftctl(['apply', file, '--yes'])).err).to.include('3 replicas need more hosts than 2');
+      expect((await service.raftctl(['apply', '--hosts', file, '--yes'])).err).to.include(
+        '3 replicas need more hosts than 2',
+      );
       declare(3);
-      await service.succeeds('plan', file, '--exit-code', '--group', 'main');
+      await service.succeeds('plan', file, '--exit-code');
       for (const count of [3, 5, 3, 5]) {
         declare(count);
         for (const id of nodeIds(count).slice(3)) await service.startHost(id, 'existing');
-        await service.succeeds('apply', file, '--yes');
-        expect(await service.succeeds('apply', file)).to.equal('the membership is as declared');
+        await service.succeeds('apply', '--hosts', file, '--yes');
+        expect(await service.succeeds('apply', '--hosts', file)).to.equal('the membership is as declared');
         const { hosts } = JSON.parse(await service.succeeds('shards', 'ls', '--json')) as Record<string, object>;
         expect(hosts).to.have.all.keys(nodeIds(count));
         for (const id of nodeIds(5).slice(count)) await service.stop(id);

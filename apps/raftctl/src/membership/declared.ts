@@ -1,6 +1,6 @@
 import { parseJson } from '@lolraft/cli';
 import { clusterId, type Configuration, InvalidArgumentError, MAX_PRIORITY, type NodeId } from '@lolraft/raft-core';
-import { errorMessage, hostOfReplica, memberId } from '@lolraft/raft-core/internal';
+import { errorMessage, memberId } from '@lolraft/raft-core/internal';
 
 export interface DeclaredMember {
   readonly id: NodeId;
@@ -10,10 +10,7 @@ export interface DeclaredMember {
 }
 
 /** Formats a configuration as a membership file for `raftctl plan` and `apply`. Defaults are omitted. */
-export function declarationOf(
-  cluster: string,
-  { voters, learners }: Pick<Configuration, 'voters' | 'learners'>,
-): string {
+export function declarationOf(cluster: string, { voters, learners }: Configuration): string {
   const members = [
     ...voters.map((one) => [one, {}] as const),
     ...learners.map((one) => [one, { role: 'learner' }] as const),
@@ -33,8 +30,6 @@ export interface DeclaredMembership {
   /** The cluster id, if the file has one. */
   readonly cluster: string | undefined;
   readonly members: readonly DeclaredMember[];
-  /** The file is the output of `members --json`. */
-  readonly hasIndex?: true;
 }
 
 const MAX_ADDRESS = 512;
@@ -57,21 +52,14 @@ export function parseDeclared(text: string): DeclaredMembership {
   } catch (error) {
     throw new InvalidArgumentError(`it is not valid JSON: ${errorMessage(error)}`);
   }
-  const { cluster, members, index } = fields(value, 'the file', ['cluster', 'members'], STATUS_FIELDS.file);
+  const { cluster, members } = fields(value, 'the file', ['cluster', 'members'], STATUS_FIELDS.file);
   if (cluster !== undefined) withLocation('cluster', () => clusterId(cluster as string));
   if (!Array.isArray(members)) throw invalid('members', 'must be a list', members);
   const declared = members.map((member, i) => parseMember(member, `members[${i}]`));
   rejectDuplicates(declared, 'id');
   rejectDuplicates(declared, 'address');
   if (!declared.some(({ role }) => role === 'voter')) throw invalid('members', 'must have at least one voter');
-  return { cluster: cluster as string | undefined, members: declared, ...(index !== undefined && { hasIndex: true }) };
-}
-
-/** Whether the file has something that only a group has. It cannot mean the hosts of a service with shards then. */
-export function isOfGroup({ hasIndex, members }: DeclaredMembership): boolean {
-  return (
-    hasIndex ?? members.some(({ id, role, priority }) => role === 'learner' || priority > 0 || hostOfReplica(id) !== id)
-  );
+  return { cluster: cluster as string | undefined, members: declared };
 }
 
 const FIELDS = ['id', 'address', 'role', 'priority'] as const;

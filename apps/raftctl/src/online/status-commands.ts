@@ -10,7 +10,7 @@ import {
   statusWarnings,
   table,
 } from '@lolraft/cli';
-import { type MemberStatus, nodeId, type NodeStatus } from '@lolraft/raft-core';
+import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { failsStatus, type Problem, replicationOf } from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
@@ -19,7 +19,7 @@ import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
-import { hasShards, healthIfSharded } from './shards/has-shards.js';
+import { hasShards } from './shards/has-shards.js';
 import { surveyNodes, requireResponse } from './nodes.js';
 import { type Status, statusOf } from './service-nodes.js';
 
@@ -45,13 +45,7 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
   const { membership, leader, id } = best;
   if (best.role !== 'leader') call.terminal.note(`raftctl: no leader responds; this is what ${id} knows`);
   if (call.options.asFile === true) {
-    // With shards, `apply` would remove the hosts that this group lacks.
-    const health = call.namedGroup === undefined ? await healthIfSharded(call.connection) : undefined;
-    const voters = Object.entries(health?.map.hosts ?? {}).map(([host, { address }]) => ({
-      id: nodeId(host),
-      address,
-    }));
-    call.terminal.print(declarationOf(best.clusterId, health ? { voters, learners: [] } : configurationOf(best)));
+    call.terminal.print(declarationOf(best.clusterId, configurationOf(best)));
     return EXIT.ok;
   }
   call.show(

@@ -13,7 +13,7 @@ function applyMembers(ids) {
   const file = `${mkdtempSync(`${tmpdir()}/resize-`)}/members.json`;
   const members = ids.map((id) => ({ id, address: `wss://${id}.${RELEASE}-peers.${NAMESPACE}.svc:7001` }));
   writeFileSync(file, JSON.stringify({ members }));
-  const args = ['apply', file, '--yes', '--timeout', RESIZE_TIMEOUT];
+  const args = ['apply', file, '--hosts', '--yes', '--timeout', RESIZE_TIMEOUT];
   const { status, error } = spawnSync('raftctl', args, { stdio: 'inherit' });
   if (status !== 0) throw error ?? new Error('the change of members is not complete: mend the cause, and try again');
 }

@@ -5,7 +5,7 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
-import { type DeclaredMembership, isOfGroup, parseDeclared } from '../../membership/declared.js';
+import { type DeclaredMembership, parseDeclared } from '../../membership/declared.js';
 import { changesTo, type Plan } from '../../membership/plan.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
 import { noteOneGroup } from '../shards/has-shards.js';
@@ -25,9 +25,14 @@ FILE lists all members. The default role is voter, and the default priority 0:
 
 "cluster" is optional. If it is there, the file is refused for any other cluster.
 
-With shards, FILE lists all hosts. It is about one group only with --group or --force, or if it has a learner or a
-priority.
+With shards, FILE is about one group, unless you pass --hosts.
 `;
+
+const HOSTS = 'with shards: FILE lists all hosts, and those that it lacks are removed';
+
+interface PlanFlags extends ChangeFlags {
+  readonly hosts?: true;
+}
 
 /** Exit code of `plan --exit-code` if there is a difference. */
 const DIFFERS = 2;
@@ -44,13 +49,16 @@ async function readDeclared(file: string): Promise<DeclaredMembership> {
   }
 }
 
-async function makePlan(call: OnlineCall<ChangeFlags>, file: string): Promise<Plan> {
+async function makePlan(call: OnlineCall<PlanFlags>, file: string): Promise<Plan> {
   const declared = await readDeclared(file);
   const status = await call.client.status();
   if (declared.cluster !== undefined && declared.cluster !== status.clusterId)
     throw new InvalidArgumentError(`${file} is about cluster ${declared.cluster}, and this is ${status.clusterId}`);
   const base = { cluster: status.clusterId, index: status.membership.index };
-  if (call.namedGroup === undefined && call.options.force !== true && !isOfGroup(declared)) {
+  if (call.options.hosts === true) {
+    const hasRoles = declared.members.some(({ role, priority }) => role === 'learner' || priority > 0);
+    if (hasRoles || call.namedGroup !== undefined || call.options.force === true)
+      throw new InvalidArgumentError('--hosts goes with no learner, priority, --group or --force');
     const ofHosts = await (await import('../shards/declared-hosts.js')).planHosts(call, base, declared.members);
     if (ofHosts !== undefined) return ofHosts;
   } else if (call.connection.group !== call.options.group)
@@ -135,6 +143,7 @@ export function planCommands(calls: Calls): Command[] {
       .description('compare the members with those that a file declares, and show the steps to get there')
       .argument('<file>')
       .option('--exit-code', 'exit with 2 if there is a difference, 0 if there is none, 1 on a failure')
+      .option('--hosts', HOSTS)
       .addHelpText('after', HELP)
       .action(calls.online(plan, { anyGroup: true })),
     new Command('apply')
@@ -142,6 +151,7 @@ export function planCommands(calls: Calls): Command[] {
       .argument('<file>')
       .option('--yes', 'do not ask for confirmation')
       .option('--force', 'accept slow learners, and ignore voters that do not respond')
+      .option('--hosts', HOSTS)
       .addHelpText('after', HELP)
       .action(calls.online(apply, { anyGroup: true })),
   ];
