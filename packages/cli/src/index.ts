@@ -46,4 +46,5 @@ export { appendLine, decodeText, fileNamed } from './client/input/text-file.js';
 export { withWaitReports, waitingFor, type WaitingClient } from './client/waits.js';
 /** @internal */
 export { healthReport, STATUS_HELP, statusWarnings } from './client/status/health-report.js';
+/** @internal */
 export { groupStatus, serviceStatus } from './client/status/service-status.js';

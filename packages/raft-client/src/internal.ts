@@ -1,13 +1,13 @@
 // Only for other packages of lol. These exports are not stable.
 export { addAdvice, withAdvice } from './diagnosis/advice.js';
 export { diagnose } from './diagnosis/diagnose.js';
-export { isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
+export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
 export { formatQuotaNote } from './diagnosis/quota-note.js';
 export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
 export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
-export { type NodeResponse, type StatusClient, survey, type Survey } from './diagnosis/survey.js';
+export { type NodeResponse, type StatusClient, statusesOf, survey, type Survey } from './diagnosis/survey.js';
 export { GROUP_CLIENT_OPTIONS } from './options.js';
 export {
   type Backlog,

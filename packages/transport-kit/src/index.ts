@@ -91,8 +91,6 @@ export { isOutOfDate, namesOf } from './security/certificate-names.js';
 /** @internal */
 export { exposureOf, isLoopback } from './security/exposure.js';
 /** @internal */
-/** @internal */
-export { revocationCheck } from './security/revocation.js';
 export { guarded } from './security/gate.js';
 /** @internal */
 export { DEFAULT_NODE_NAME } from './security/node-name.js';

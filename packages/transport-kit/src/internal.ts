@@ -3,4 +3,5 @@ export { certificateEnd, expiryWarning } from './security/expiry.js';
 export { appendLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
 export { certificatesIn } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
+export { revocationCheck } from './security/revocation.js';
 export { connectRenewing } from './client/renewing-connection.js';

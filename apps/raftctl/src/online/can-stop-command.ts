@@ -7,6 +7,7 @@ import {
   stopObstacle,
   withAdvice,
   withoutNote,
+  statusesOf,
 } from '@lolraft/raft-client/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
@@ -37,7 +38,7 @@ async function findObstacle(call: OnlineCall, node: string): Promise<Obstacle | 
   const members = quorums.flatMap((quorum) => quorum.members);
   if (members.length === 0 || shards?.health.map.isInferred === true)
     return { reason: 'the nodes that respond do not know all members', isPermanent: false, problems };
-  const responding = nodes.answers.flatMap((each) => ('status' in each ? each.status : []));
+  const responding = statusesOf(nodes.answers);
   const ids = [...new Set([...members, ...(shards?.health.hosts ?? responding)].map(({ id }) => id))];
   const id = ids.includes(node) ? node : ids.find((each) => hostOfReplica(each) === node);
   if (id === undefined) throw new InvalidArgumentError(`there is no node ${node}: the nodes are ${ids.join(', ')}`);

@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
+import { statusesOf } from '@lolraft/raft-client/internal';
 import { type NodeStatus, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -10,7 +11,7 @@ const POLL_INTERVAL_MS = 200;
 async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): Promise<number> {
   const { answers, best } = await surveyNodes(call);
   const { id, address } = memberOf(best, named);
-  const statuses = answers.flatMap((each) => ('status' in each ? each.status : []));
+  const statuses = statusesOf(answers);
   for (const status of statuses) requireCommand(status, 'keep');
   const { failure, snapshot, divergence } = await call.client.status(address);
   if (failure !== undefined || snapshot.activity === 'unreadable')

@@ -1,4 +1,5 @@
 import { EXIT, table, wholeNumber } from '@lolraft/cli';
+import { statusesOf } from '@lolraft/raft-client/internal';
 import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -40,10 +41,7 @@ async function survey(
   call: OnlineCall,
 ): Promise<{ best: NodeStatus; members: MemberBuild[]; highest: number | undefined }> {
   const { best, answers } = await surveyNodes(call);
-  const members = buildsOf(
-    best,
-    answers.flatMap((response) => ('status' in response ? response.status : [])),
-  );
+  const members = buildsOf(best, statusesOf(answers));
   return { best, members, highest: highestOf(members) };
 }
 

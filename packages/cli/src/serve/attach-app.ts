@@ -1,6 +1,7 @@
 import type { Monitoring, NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
-import { nodeNameOf, revocationCheck } from '@lolraft/transport-kit';
+import { nodeNameOf } from '@lolraft/transport-kit';
+import { revocationCheck } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';

@@ -1,7 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type MemberStatus, MethodNotFoundError } from '@lolraft/raft-core';
-import type { ClusterReport, MemberRow, Problem } from '@lolraft/raft-client/internal';
-import { isRemoteFailure } from '@lolraft/raft-client/internal';
+import { type ClusterReport, isRemoteFailure, type MemberRow, type Problem } from '@lolraft/raft-client/internal';
 import { fetchReport } from '../directory/map-service.js';
 import { diagnoseWithoutMap, memberProblem, NO_MAP } from '../survey/diagnose-on-host.js';
 

@@ -1,4 +1,4 @@
-import { diskHangs } from '@lolraft/raft-client/internal';
+import { diskHangs, isLoading } from '@lolraft/raft-client/internal';
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
 import type { MoveStatus } from '../group/orders.js';
 
@@ -76,13 +76,12 @@ export type Reports = Readonly<Record<string, HostReport | { readonly failure: s
 export function replicaReport(status: NodeStatus): ReplicaReport {
   const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
   const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
-  const isLoading = snapshot.activity === 'fetching' || snapshot.activity === 'installing' || undefined;
   // The time since the last message says nothing, because a quiescent group sends none.
   const isDisconnected = status.peers.some((peer) => peer.id === status.leader && !peer.connected);
   const lacksLeader = status.leader === undefined || isDisconnected || undefined;
   const state = {
     stateProblem: stateProblemOf(status),
-    isLoading,
+    isLoading: isLoading(status) || undefined,
     unfetchedBytes:
       snapshot.activity === 'fetching' && snapshot.total > 0 ? snapshot.total - snapshot.received : undefined,
     lacksLeader,

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withAdvice } from '@lolraft/raft-client/internal';
+import { withAdvice, statusesOf } from '@lolraft/raft-client/internal';
 import { type NodeResponse, survey } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import {
@@ -122,8 +122,7 @@ export class ClusterInit {
   async #findCluster(): Promise<void> {
     const answers = await this.survey();
     const own = this.#result?.created === true ? this.#result : undefined;
-    const statuses = answers
-      .flatMap((response) => ('status' in response ? response.status : []))
+    const statuses = statusesOf(answers)
       .filter(({ membership }) => membership.members.some(({ store }) => store !== undefined))
       .filter(({ clusterId }) => clusterId === (own?.clusterId ?? clusterId));
     const status = statuses.find(({ leader }) => leader !== undefined) ?? statuses[0];

@@ -4,9 +4,9 @@ import {
   type ClientConnection,
   DeadlineExceededError,
   IdentityMismatchError,
-  type NodeStatus,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { isLoading, statusesOf } from '@lolraft/raft-client/internal';
 import { checkAdmits, requestRestore, type RestoreResult, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted, RETRY_MS } from './cluster-init.js';
@@ -105,9 +105,7 @@ export class ClusterRestore {
     const unfinished = `cluster ${clusterId} does not serve the backup`;
     while (!this.#signal.aborted && performance.now() - activeAt < timeout) {
       await sleep(RETRY_MS);
-      const statuses = (await this.#init.survey())
-        .flatMap((response) => ('status' in response ? response.status : []))
-        .filter((status) => status.clusterId === clusterId);
+      const statuses = statusesOf(await this.#init.survey()).filter((status) => status.clusterId === clusterId);
       const failed = statuses.find(({ failure }) => failure !== undefined);
       if (failed !== undefined) throw new UnavailableError(`${unfinished}: ${failed.id}: ${failed.failure}`, 'unknown');
       // Behind a proxy or a forwarded port, only followers may respond.
@@ -127,8 +125,4 @@ export class ClusterRestore {
         'they wait, run this command again',
     );
   }
-}
-
-function isLoading({ snapshot }: NodeStatus): boolean {
-  return snapshot.activity === 'fetching' || snapshot.activity === 'installing';
 }

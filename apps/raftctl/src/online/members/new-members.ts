@@ -1,15 +1,15 @@
 import type { Connection } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { hostOfReplica, memberId, forwarded } from '@lolraft/raft-core/internal';
-import { hostsOf, ShardAdmin } from '@lolraft/sharding';
+import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
+import { hostsOf } from '@lolraft/sharding';
+import { healthIfSharded } from '../shards/has-shards.js';
 
 /**
  * A host creates the replica of a later shard only if the map places it there. Any other member would never get data.
  * @throws {InvalidArgumentError} if one of the hosts would be such a member.
  */
 export async function checkNewMembers(connection: Connection, ids: readonly string[]): Promise<void> {
-  await using admin = new ShardAdmin(forwarded(connection));
-  const { map } = (await admin.healthIfSharded()) ?? {};
+  const { map } = (await healthIfSharded(connection)) ?? {};
   const { group } = connection;
   const record = map !== undefined && group !== map.first && group !== map.directory ? map.groups[group] : undefined;
   const unplaced = ids.find((id) => record !== undefined && !hostsOf(record).includes(hostOfReplica(memberId(id))));

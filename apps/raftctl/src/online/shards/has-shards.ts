@@ -1,5 +1,4 @@
 import type { Connection } from '@lolraft/cli';
-import { PermissionDeniedError } from '@lolraft/raft-core';
 import { type ServiceHealth, ShardAdmin } from '@lolraft/sharding';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
@@ -7,11 +6,7 @@ import type { OnlineCall } from '../../command.js';
 /** Works through any endpoint, even one without a replica of the directory or of the first group. */
 export async function healthIfSharded(connection: Connection): Promise<ServiceHealth | undefined> {
   await using admin = new ShardAdmin(forwarded(connection));
-  return await admin.healthIfSharded().catch((error: unknown) => {
-    // Every role may read the map, but a node tells only administrators that it lacks a method.
-    if (error instanceof PermissionDeniedError) return undefined;
-    throw error;
-  });
+  return await admin.healthIfSharded();
 }
 
 export async function hasShards(connection: Connection): Promise<boolean> {
