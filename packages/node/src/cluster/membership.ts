@@ -107,7 +107,8 @@ export function logWaiting(
     if (membership.members.length > 0) continue;
     const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
     const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join()}`;
-    const ifMember = `if this node is a member that lost its disk: ${autoRenew ? 'the leader renews it in a few seconds' : `raftctl renew ${member}${groupFlag}`}`;
+    const renewal = autoRenew ? 'the leader renews it in a few seconds' : `raftctl renew ${member}${groupFlag}`;
+    const ifMember = `if this node is a member that lost its disk: ${renewal}`;
     notice(log, { group, hint: ifMember }, `waits to be added to the cluster: ${command}`);
   }
 }

@@ -170,7 +170,8 @@ function targetOf(url: string): URL {
 export function certificateOf(socket: Socket): PeerCertificate | undefined {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
   const certificate = socket.getPeerCertificate();
-  return Object.keys(certificate).length > 0 ? certificate : undefined;
+  // Despite the types, a closed socket gives null.
+  return Object.keys({ ...certificate }).length > 0 ? certificate : undefined;
 }
 
 function responseOf(result: HttpResponse, method: string, isLast: boolean): RawHttpResponse {

@@ -8,11 +8,9 @@ const TRUST = 'To mark a directory as trusted, run "raftctl trust DIRECTORY"';
 const RECOVER = 'To recover, run "raftctl recover"';
 const INIT = 'To initialize, run "raftctl init"';
 const RENEW =
-  'With shards, automatic management repairs an empty directory by itself: check "raftctl status" first. ' +
-  'To renew it, run "raftctl renew {node}". While that waits, start {node} with an empty directory, and pass --join ' +
-  'and the address of another member (in an app, join: true; with the manual bootstrap, its usual command). If the ' +
-  'command has ended before, start {node} and run it again (for a voter, with --voter). With shards, one command ' +
-  'repairs all groups of the node. With --groups, each group needs its own, with --group';
+  'With the manual bootstrap or with shards, it is usually enough to start {node} with an empty directory. ' +
+  'If it is refused, run "raftctl renew {node}" (with --groups, for each --group), and start it again; with the ' +
+  'automatic bootstrap, pass --join and the address of another member (in an app, join: true)';
 
 /** The commands and runbooks for what the core's messages say to do, as sentences. */
 const ADVICE: Readonly<Record<Reason, readonly string[]>> = {

@@ -157,7 +157,8 @@ export function securityOf(socket: Socket): ChannelSecurity | undefined {
   return {
     authorized: socket.authorized,
     problem: String(socket.authorizationError),
-    certificate: Object.keys(certificate).length > 0 ? certificate : undefined,
+    // Despite the types, a closed socket gives null.
+    certificate: Object.keys({ ...certificate }).length > 0 ? certificate : undefined,
     get expires() {
       return expiryOf(socket);
     },

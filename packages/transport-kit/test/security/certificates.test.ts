@@ -1,7 +1,9 @@
 import type { ClusterId, NodeId, PeerIdentity } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { PeerCertificate } from 'node:tls';
+import { Socket } from 'node:net';
+import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { securityOf } from '../../src/security/tls.js';
 import {
   type ChannelSecurity,
   DEFAULT_NODE_NAME,
@@ -107,5 +109,12 @@ describe('a peer', () => {
     expect(problem(undefined, { require: 'nobody' })).to.equal(undefined);
     expect(problem(shown('DNS:other', false), { require: 'nobody' })).to.equal(undefined);
     expect(problem(shown('CN:x'), { nodeName: 'DNS:{node}' })).to.match(/not for DNS:n1/);
+  });
+});
+
+describe('securityOf', () => {
+  it('finds no certificate on a socket that has closed', () => {
+    const socket = new TLSSocket(new Socket()).destroy();
+    expect(securityOf(socket)).to.include({ authorized: false, certificate: undefined });
   });
 });
