@@ -11,7 +11,7 @@ const WIDE_CHARACTER = /[\u0100-\uffff]/;
 export async function boundaryKey(
   key: string,
   admin: Pick<ShardAdmin, 'map'>,
-  client: Pick<RaftClient, 'call'>,
+  client: Pick<RaftClient, 'call' | 'addresses'>,
 ): Promise<string> {
   if (!WIDE_CHARACTER.test(key) || (await admin.map()).shards.some(({ from }) => from === key)) return key;
   return (await isKeyValueServer(client)) ? Buffer.from(key).toString('latin1') : key;
