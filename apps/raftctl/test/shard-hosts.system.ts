@@ -114,6 +114,20 @@ describe('raftctl with the hosts of a sharded service', function () {
     expect(JSON.parse(await service.succeeds('add', 'n3', 'mem:n3', '--json'))).to.include({ changed: false });
   });
 
+  it('does not report an added host as done while groups lack the replicas that it should have', async () => {
+    await using service = await started();
+    await service.succeeds('shards', 'policy', 'replicas=4');
+    await service.stop('n4');
+    const quota = { limit: 1e9, used: 1e9 };
+    await service.startNode('n4', { initial: 'existing', quota: () => quota });
+    await service.untilListed(/mem:n4 (?!.*down)/);
+    const { code, err } = await service.raftctl(['add', 'n4', 'mem:n4', '--timeout', '2s']);
+    expect(code).not.to.equal(0);
+    expect(err).to.include('main has 3 of 4 replicas: n4 has no capacity');
+    quota.used = 0;
+    expect(await service.succeeds('add', 'n4', 'mem:n4')).to.include('n4 is a host, with 3 replicas');
+  });
+
   it('shrinks and grows to the hosts of a file', async () => {
     await using service = await started();
     await service.succeeds('cluster-version', 'raise', '--yes');
@@ -146,7 +160,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     }
   });
 
-  it('saves all shards through a host that has no replica, and one group if that is named', async () => {
+  it('saves all shards through a host that has no replica while an endpoint is dead, and a named group', async () => {
     await using service = await started();
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-shard-backup-'));
     const [all, one] = [path.join(folder, 'all'), path.join(folder, 'one')];
@@ -154,6 +168,7 @@ describe('raftctl with the hosts of a sharded service', function () {
       await service.succeeds('snapshot', 'save', one, '--group', 'main');
       expect(await service.succeeds('snapshot', 'info', one)).to.match(/^group +main$/m);
       service.endpoint = 'n4';
+      service.otherEndpoints = ['lost'];
       await service.succeeds('snapshot', 'save', all);
       expect(await service.succeeds('snapshot', 'info', all)).to.match(/^group +all-shards$/m);
     } finally {

@@ -2,7 +2,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT } from '@lolraft/cli';
 import { DeadlineExceededError, InvalidArgumentError, nodeId } from '@lolraft/raft-core';
-import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
+import {
+  hostsOf,
+  plan as planReplicas,
+  recoveryAdvice,
+  type ServiceHealth,
+  ShardAdmin,
+  type ShardMap,
+} from '@lolraft/sharding';
 import { forwarded, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import type { ChangeFlags } from '../members/change.js';
@@ -11,6 +18,7 @@ import { applyPlans, confirmPlan, timeoutOf } from './shard-plans.js';
 /** Milliseconds for which a command waits for a new host, unless `--timeout` is given. */
 const NEW_HOST_TIMEOUT = 60_000;
 const INTERVAL = 250;
+const START = 'start it with shards, and with --join unless it has the manual bootstrap';
 
 /** A change of all replicas of a host. */
 export type HostChange =
@@ -79,7 +87,7 @@ export function changeHosts(admin: ShardAdmin, call: HostCall, health: ServiceHe
     await join(admin, call, health.map, added);
     const moved = { hasAny: false };
     const mayApply = (): Promise<boolean> => Promise.resolve((moved.hasAny = true));
-    if (removed.length === 0) await applyPlans(admin, call, { mayApply, isDone: () => Promise.resolve(true) });
+    if (removed.length === 0) await fill(admin, call, added, mayApply);
     else if (!(await drain(admin, call, health, removed))) return EXIT.failed;
     const lines: string[] = [];
     for (const id of removed) lines.push(await remove(admin, call, health, id));
@@ -140,10 +148,10 @@ async function untilUp(
     if (performance.now() >= deadline)
       throw new DeadlineExceededError(
         'not_applied',
-        `${id} has not joined the service: start it with --join and --shards, then run this again. ` +
+        `${id} has not joined the service: ${START}, then run this again. ` +
           'After a removal, it needs an empty data directory and, with TLS, a new certificate',
       );
-    if (isFirst && !json) terminal.note(`raftctl: waits for ${id}: start it with --join and --shards`);
+    if (isFirst && !json) terminal.note(`raftctl: waits for ${id}: ${START}`);
     await sleep(INTERVAL);
   }
 }
@@ -159,6 +167,42 @@ async function join(admin: ShardAdmin, call: HostCall, before: ShardMap, added: 
     const map = await untilUp(admin, call, host.id);
     checkAddress(map, host);
     if (map.hosts[host.id]?.isLeaving === true) await admin.drain(host.id, false);
+  }
+}
+
+/**
+ * Gives new hosts their replicas. An empty plan does not show that they have them: it skips a host that has missed one
+ * survey, and a group that holds an election.
+ * @throws {DeadlineExceededError} if a group still lacks a replica that one of these hosts should have.
+ */
+async function fill(
+  admin: ShardAdmin,
+  call: HostCall,
+  added: readonly NewHost[],
+  mayApply: () => Promise<boolean>,
+): Promise<void> {
+  const isDone = async (): Promise<boolean> => {
+    const map = await admin.map();
+    const isPlacing = Object.values(map.groups).some(({ wanted }) => wanted !== undefined);
+    return !isPlacing && !planReplicas(map).some(({ to }) => added.some(({ id }) => id === to));
+  };
+  const deadline = performance.now() + (call.namedTimeout ?? NEW_HOST_TIMEOUT);
+  for (;;) {
+    const obstacles = await applyPlans(admin, call, { mayApply, isDone });
+    const { groups, replicas } = await admin.map();
+    const isLacking = Object.values(groups).some(
+      ({ hosts }) => hosts.length < replicas && added.some(({ id }) => !hosts.includes(id)),
+    );
+    if (!isLacking) {
+      if (!call.json) for (const line of obstacles) call.terminal.note(`raftctl: ${line}`);
+      return;
+    }
+    if (performance.now() >= deadline)
+      throw new DeadlineExceededError(
+        'unknown',
+        `${['groups still lack replicas', ...obstacles].join('; ')}. Check "raftctl status", then run this again`,
+      );
+    await sleep(INTERVAL);
   }
 }
 
