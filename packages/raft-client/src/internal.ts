@@ -8,7 +8,7 @@ export { formatQuotaNote } from './diagnosis/quota-note.js';
 export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
 export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
 export { type NodeResponse, type StatusClient, statusesOf, survey, type Survey } from './diagnosis/survey.js';
-export { GROUP_CLIENT_OPTIONS } from './options.js';
+export { checkedOptions, GROUP_CLIENT_OPTIONS } from './options.js';
 export {
   type Backlog,
   type Findings,
@@ -26,3 +26,4 @@ export * from './recovery/losses.js';
 export * from './recovery/recover-groups.js';
 export { groupRecoveryService } from './recovery/recovery-service.js';
 export * from './diagnosis/remedy.js';
+export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';

@@ -1,3 +1,4 @@
+import { AWAITS_RENEWAL, isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { type Log, type LogFields, notice } from './log.js';
@@ -31,6 +32,15 @@ const ROUTINE_OUTAGE = 10_000;
 
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
+  logEvents(host, log, () => false);
+}
+
+/** Like `logHost`, for a host with shards. That restarts an empty replica by itself, so its refusal is not fatal. */
+export function logShardedHost(host: Pick<RaftHost, 'events' | 'groups'>, log: Log): void {
+  logEvents(host, log, (group) => isRefusedBlank(host.groups.get(group)));
+}
+
+function logEvents(host: Pick<RaftHost, 'events'>, log: Log, awaitsRenewal: (group: GroupId) => boolean): void {
   const isNotice = notices();
   const isRepeated = repetitions(host.events);
   for (const line of HOST_LINES as readonly HostLine[])
@@ -44,6 +54,8 @@ export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
         return;
       }
       if (isNotice(line, fields)) notice(log, fields, message);
+      else if (line.event === 'stopped' && awaitsRenewal(fields['group'] as GroupId))
+        log.warn({ group: fields['group'], code: fields['code'], why: AWAITS_RENEWAL.why }, AWAITS_RENEWAL.message);
       // A peer may repeat its fault with every message.
       else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields)) ? 'debug' : level](fields, message);
     });

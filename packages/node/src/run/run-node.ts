@@ -19,7 +19,7 @@ import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '.
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
-import { logHost, logMissingLeader } from '../log/log-host.js';
+import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
 import { expiryReport } from '../security/expiry-report.js';
 import type { NodeSecurity } from '../security/node-security.js';
@@ -116,7 +116,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       problems: monitoring.notes,
       services: (starting) => {
         // A peer may be refused, or a group may stop, before the start resolves.
-        logHost(starting, log);
+        (placed ? logShardedHost : logHost)(starting, log);
         logMissingLeader(starting, groupId(group), log);
         monitoring.notes.push(...(app.notes ?? []));
         return [

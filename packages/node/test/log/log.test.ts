@@ -1,9 +1,17 @@
-import { DEFAULT_GROUP, Events, type HostEvents, RaftError, RemovedError } from '@lolraft/raft-core';
+import {
+  DEFAULT_GROUP,
+  Events,
+  type HostEvents,
+  RaftError,
+  type RaftGroup,
+  StoreRefusedError,
+  RemovedError,
+} from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { createLog, type LogLevel } from '../../src/pino/logger.js';
 import { HOST_LINES } from '../../src/log/host-lines.js';
-import { logHost } from '../../src/log/log-host.js';
+import { logHost, logShardedHost } from '../../src/log/log-host.js';
 import { switchLevelOnSignal } from '../../src/pino/level-switch.js';
 
 type Line = Readonly<Record<string, unknown>>;
@@ -34,6 +42,18 @@ describe('the log', () => {
     const [line] = lines() as [Line];
     expect(line).to.include({ level: 'warn', node: 'n1', group: 'main', msg: 'so it is' });
     expect(new Date(String(line['time'])).toISOString()).to.equal(line['time']);
+  });
+
+  it('only warns of a refused replica of a host with shards, unless the replica has entries', () => {
+    const { log, lines } = capture();
+    const error = new StoreRefusedError('stop n1');
+    for (const isBlank of [true, false]) {
+      const events = new Events<HostEvents>();
+      logShardedHost({ events, groups: new Map([[group, { failure: error, isBlank } as unknown as RaftGroup]]) }, log);
+      events.emit('stopped', { group, error });
+    }
+    expect(lines().map(({ level }) => level)).to.deep.equal(['warn', 'fatal']);
+    expect(JSON.stringify(lines()[0])).to.include('Keep it running').and.not.include('stop n1');
   });
 
   it('redacts secrets in named fields, URLs and error properties', () => {

@@ -1,3 +1,4 @@
+import { isRefusedBlank } from '@lolraft/raft-client/internal';
 import {
   groupId,
   type GroupOptions,
@@ -5,7 +6,6 @@ import {
   type MemberOption,
   type MemberStatus,
   RaftError,
-  type RaftGroup,
   type RaftHost,
 } from '@lolraft/raft-core';
 import { replicaId } from '@lolraft/raft-core/internal';
@@ -198,9 +198,4 @@ export class LocalReplicas {
     if (founders.some(({ initialStore }) => initialStore !== undefined)) return founders;
     return (await standing(map, move.source)).last < move.id ? founders : undefined;
   }
-}
-
-/** Such a replica has promised nothing, so it can start again once its group has forgotten the lost directory. */
-function isRefusedBlank(group: RaftGroup | undefined): boolean {
-  return group?.failure?.code === 'STORE_REFUSED' && group.isBlank;
 }

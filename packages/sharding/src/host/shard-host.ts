@@ -1,6 +1,6 @@
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
-import { type StatusSource, withAdvice } from '@lolraft/raft-client/internal';
+import { type StatusSource, AWAITS_RENEWAL, isRefusedBlank, withAdvice } from '@lolraft/raft-client/internal';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
@@ -108,7 +108,8 @@ export class ShardHost implements AsyncDisposable {
 }
 
 /** A host keeps running if one of its groups stops or diverges, so only the log shows that. */
-function logGroupFailures({ events }: RaftHost, log: ShardRuntimeOptions['log'] = (line) => console.warn(line)): void {
+function logGroupFailures(host: RaftHost, log: ShardRuntimeOptions['log'] = (line) => console.warn(line)): void {
+  const { events } = host;
   events.on('diverged', ({ message }) => log(`lol sharding: ${withAdvice(message)}`));
   events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
   events.on('bootstrapBlocked', ({ group, peer }) =>
@@ -119,6 +120,9 @@ function logGroupFailures({ events }: RaftHost, log: ShardRuntimeOptions['log'] 
   );
   events.on('stopped', ({ group, error }) => {
     // Removal is normal when replicas move.
-    if (error.code !== 'REMOVED') log(`lol sharding: group ${group} has stopped on this host: ${withAdvice(error)}`);
+    if (error.code === 'REMOVED') return;
+    const { message, why } = AWAITS_RENEWAL;
+    const advice = isRefusedBlank(host.groups.get(group)) ? `${message}: ${why}` : withAdvice(error);
+    log(`lol sharding: group ${group} has stopped on this host: ${advice}`);
   });
 }

@@ -118,6 +118,7 @@ describe('an initial member of a store with shards', function () {
     fleet.wipe('n3');
     await fleet.launch('n3');
     await until(() => fleet.log('n3').includes('"group":"main","code":"STORE_REFUSED"'), 'n3 is refused');
+    expect(fleet.log('n3')).to.include('an empty replica waits to be renewed').and.not.include('stop n3');
     await admin.renew('n3');
     const main = fleet.client(...ids);
     await until(async () => {
