@@ -105,15 +105,6 @@ describe('a rotation of certificates under load', function () {
         return cluster.serveCommand(script, id, ...common, '--http-tls', 'off', ...flagsOf(id), ...own);
       });
 
-      // A client of kvs uses a relay only once the store has split.
-      const split = () =>
-        raftctl('shards', 'split', 'i', '--timeout', '1m', '--endpoints', addresses.join(), ...flagsOf('ops'));
-      const isTooEarly = (error: unknown): false => {
-        expect(String(error)).to.include('too few hosts are up');
-        return false;
-      };
-      if (kind === 'kvs with shards') await until(() => split().then(() => true, isTooEarly), 'the store has split');
-
       await issue(`${SECONDS}s`);
       const end = Date.now() + SECONDS * 1000;
       for (const { process: server } of cluster.nodes) process.kill(server!.pid, 'SIGHUP');

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, type NodeStatus, systemClock } from '@lolraft/raft-core';
+import { InvalidArgumentError, type NodeStatus } from '@lolraft/raft-core';
 import {
   RaftClient,
   type Answer,
@@ -8,7 +8,9 @@ import {
   type WatchOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
+import { checkedOptions } from '@lolraft/raft-client/internal';
 import { forwarded, READ_OPTIONS, warnOfUnknownOptions, WRITE_OPTIONS } from '@lolraft/raft-core/internal';
+import { RelayTransport } from '@lolraft/sharding/client';
 import type { KeyValue } from '../model/key-value.js';
 import type {
   Compare,
@@ -90,9 +92,13 @@ export class KvsClient implements AsyncDisposable {
 
   /** @throws {InvalidArgumentError} that says which option is wrong. */
   constructor(options: RaftClientOptions) {
-    this.raft = new RaftClient(options);
-    const clock = options.clock ?? systemClock();
-    this.#router = new Router(this, options, clock);
+    const checked = checkedOptions(options);
+    const { clock } = checked;
+    const relay = new RelayTransport(checked);
+    // Only hosts with shards relay, so the router enables it when it finds a map.
+    relay.isEnabled = false;
+    this.raft = new RaftClient({ ...checked, transport: relay });
+    this.#router = new Router(this, options, clock, relay);
     this.calls = new StoreCalls(this.raft, this.#router);
     this.leases = new Leases(this.calls, options.group ?? '', clock);
   }

@@ -20,6 +20,8 @@ export class Router {
   /** The client of the first group. */
   readonly #raft: RaftClient;
   readonly #options: RaftClientOptions;
+  /** The transport of `#raft`. */
+  readonly #relay: { isEnabled: boolean };
   readonly #watches: StoreWatches;
   /** Created on first use. */
   #shards: ShardClient | undefined;
@@ -28,11 +30,12 @@ export class Router {
   #isClosed = false;
 
   /** @param client May be under construction: only its `raft` is read here. */
-  constructor(client: RoutedClient, options: RaftClientOptions, clock: Clock) {
+  constructor(client: RoutedClient, options: RaftClientOptions, clock: Clock, relay: { isEnabled: boolean }) {
     const group = options.group ?? DEFAULT_GROUP;
     const shards = (): ShardClient => this.shards();
     this.#raft = client.raft;
     this.#options = options;
+    this.#relay = relay;
     this.#watches = new StoreWatches(client, group, shards, clock);
     this.sharded = new ShardRouting(client, group, this.#watches, shards);
     this.#routing = new SingleGroupRouting(client, group, this.#watches, this);
@@ -75,6 +78,7 @@ export class Router {
   #switch(): void {
     // Create the shard client now: `close` would miss one that a later call creates.
     this.shards();
+    this.#relay.isEnabled = true;
     this.#routing = this.sharded;
   }
 
@@ -93,6 +97,7 @@ export class Router {
       this.#switch();
       this.#redirect();
     } else {
+      this.#relay.isEnabled = true;
       // The store may be in the middle of its conversion, so calls stay with the first group. It may have moved.
       this.#raft.setEndpoints([...this.#options.endpoints, ...addressesOf(map, map.first)]);
     }

@@ -13,6 +13,8 @@ export { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 /** @internal */
 export { addressesOf, mapAt } from './host-maps.js';
 /** @internal */
+export { RelayTransport } from '../relay/relay-transport.js';
+/** @internal */
 export { nameGroup } from '../backup/name-group.js';
 /** @internal */
 export {

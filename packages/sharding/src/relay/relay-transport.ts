@@ -22,6 +22,8 @@ export interface RelayTransportOptions {
 
 /** A transport that connects through a host that it has reached before, if it cannot dial an address itself. */
 export class RelayTransport implements ClientTransport {
+  /** While false, it only dials directly, and notes which addresses it has reached. */
+  isEnabled = true;
   readonly #transport: ClientTransport;
   readonly #credential: string | undefined;
   readonly #clock: Clock;
@@ -47,6 +49,7 @@ export class RelayTransport implements ClientTransport {
 
   /** Resolves with the first connection that opens. If neither does, it rejects as the direct dial has. */
   async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    if (!this.isEnabled) return this.#dial(address, signal);
     const [directEnd, relayEnd] = [new AbortController(), new AbortController()];
     const unlink = linkSignal(signal, directEnd, relayEnd);
     const direct = this.#dial(address, directEnd.signal);
@@ -78,9 +81,9 @@ export class RelayTransport implements ClientTransport {
     await Promise.all([relayed.close(), connection.close()]);
   }
 
-  async #dial(address: string, signal: AbortSignal): Promise<ClientConnection> {
+  async #dial(address: string, signal: AbortSignal | undefined): Promise<ClientConnection> {
     try {
-      const connection = await this.#transport.connect(address, { signal });
+      const connection = await this.#transport.connect(address, signal && { signal });
       this.#reachable.add(address);
       return connection;
     } catch (error) {

@@ -1,4 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
+import { type ClientTransport, UnavailableError } from '@lolraft/raft-core';
 import { mapAt } from '@lolraft/sharding/client';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -9,7 +10,7 @@ import { ShardedStore } from '../support/sharded-store.js';
 describe('a new node of a store with shards', function () {
   this.timeout(120_000);
 
-  it('joins by a host that has no replica', async () => {
+  it('joins by a host that has no replica, and relays for a client while there is one shard', async () => {
     const fleet = await Fleet.bootstrap(['n1'], ['--shards', '1', '--replicas', '1']);
     await using store = new ShardedStore(fleet, ['n1']);
     await store.waitForShards(1);
@@ -17,6 +18,18 @@ describe('a new node of a store with shards', function () {
     await fleet.join('n3', ['n2']);
     await until(async () => 'n3' in (await store.admin.map()).hosts, 'the map has n3');
     expect((await store.admin.map()).groups['directory']?.hosts).to.deep.equal(['n1']);
+
+    const endpoints = fleet.addressesOf('n2');
+    const transport: ClientTransport = {
+      connect: (address, options) =>
+        endpoints.includes(address)
+          ? fleet.transport.connect(address, options)
+          : Promise.reject(new UnavailableError('no route', 'not_applied')),
+    };
+    // A follower names its leader, so no error shows the client that the store has a map.
+    await store.admin.apply([{ group: 'main', to: 'n2', hosts: ['n1', 'n2'], reason: 'load' }]);
+    await using client = new KvsClient({ transport, endpoints, timeout: 30_000 });
+    await client.put('a', 'relayed');
   });
 });
 
