@@ -26,4 +26,17 @@ describe('raftctl recover --host', function () {
     expect((await service.raftctl(['recover', '--into', 'x'])).err).to.include('give either a data directory');
     expect((await service.raftctl(['recover', '--yes-i-know'])).err).to.include('nothing to recover');
   });
+
+  it('leaves a sole survivor unhealthy, and lets the lost hosts be removed', async () => {
+    await using service = await new ShardService().startAll();
+    await service.untilListed(/n4 .*mem:n4/);
+    const lost = ['n2', 'n3', 'n4'];
+    for (const id of lost) await service.stop(id);
+    expect(await service.succeeds('recover', ...lost.flatMap((id) => ['--host', id]), '--yes-i-know')).to.include(
+      'raftctl add',
+    );
+    await service.untilListed(/1\/3/);
+    expect((await service.raftctl(['status'])).code).to.equal(1);
+    await service.succeeds('remove', 'n2');
+  });
 });

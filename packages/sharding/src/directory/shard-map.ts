@@ -129,9 +129,12 @@ export const EMPTY_MAP: ShardMap = {
   replicas: 3,
 };
 
-/** A service on one host is not meant to have redundancy, whatever the default number of replicas says. */
-export function replicasWanted({ replicas }: Pick<ShardMap, 'replicas'>, usableHosts: number): number {
-  return usableHosts > 1 ? replicas : usableHosts;
+/** A service on one host is not meant to have redundancy, unless a recovery has left it so. */
+export function replicasWanted(
+  { replicas, lostMembers = {} }: Pick<ShardMap, 'replicas' | 'lostMembers'>,
+  usableHosts: number,
+): number {
+  return usableHosts > 1 || Object.keys(lostMembers).length > 0 ? replicas : usableHosts;
 }
 
 /** A shard with its end. */

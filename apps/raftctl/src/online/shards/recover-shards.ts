@@ -49,7 +49,11 @@ function linesOf(
       : ['The service does not repair itself: run "raftctl shards resume", or "raftctl renew" for each emptied host.']),
     ...(recovered.length === 0
       ? []
-      : ['Each recovered group has one replica. "raftctl shards apply" adds the others now.']),
+      : [
+          'Each recovered group has one replica. "raftctl shards apply" adds more, if there are other hosts.',
+          'To bring a lost host back, start it with an empty directory, and run "raftctl add ID ADDRESS".',
+          'Its certificates stay valid, unless you run "raftctl remove ID" first.',
+        ]),
   ];
 }
 
