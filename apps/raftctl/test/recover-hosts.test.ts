@@ -28,4 +28,21 @@ describe('raftctl recover --host without shards', function () {
     expect(group('n2').configuration.removed).to.have.members(['n3', 'n4']);
     expect((await recover('n3,n4')).err).to.include('The last recovery has ended');
   });
+
+  it('does not overlook a member that was added while the survivor was down', async () => {
+    await using cluster = await TestCluster.start('unseen', 3, undefined, { build: BUILD_VERSIONS });
+    const { clusterId } = cluster.node('n1');
+    await cluster.until(() => cluster.node('n1').group('main').status().appliedIndex > 1, 'n1 has data');
+    await cluster.stop('n1');
+    await cluster.startNode('n4', { cluster: clusterId });
+    expect((await cluster.ctl(['add', 'n4', 'mem:n4', '--endpoints', 'mem:n2'])).code).to.equal(0);
+    for (const id of ['n2', 'n3']) await cluster.node(id).close();
+    await cluster.startNode('n1');
+    await cluster.until(() => cluster.node('n1').group('main').connectedPeers.length === 1, 'n4 has dialled n1');
+    const recover = (endpoints: string) =>
+      cluster.ctl(['recover', '--host', 'n2,n3', '--yes-i-know', '--endpoints', endpoints]);
+    expect((await recover('mem:n1')).err).to.include('n4 is connected to n1, and may have newer data');
+    expect((await recover('mem:n1,mem:n4')).code).to.equal(0);
+    await cluster.until(() => cluster.node('n1').group('main').configuration.voters.length === 2, 'both vote');
+  });
 });

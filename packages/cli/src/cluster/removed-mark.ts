@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { RemovedError } from '@lolraft/raft-core';
 import type { Settings } from '../settings/settings.js';
@@ -12,7 +12,10 @@ type DataDirSettings = Pick<Settings, 'id' | 'dataDir' | 'storage'>;
 
 /** @throws {RemovedError} if the directory is that of a node that was removed. */
 export function checkNotRemoved({ id, dataDir, storage }: DataDirSettings): void {
-  if (storage !== 'memory' && existsSync(path.join(dataDir, MARK))) throw new RemovedError(id);
+  const mark = path.join(dataDir, MARK);
+  if (storage === 'memory' || !existsSync(mark)) return;
+  const byRecovery = new RemovedError(id, true);
+  throw readFileSync(mark, 'utf8').startsWith(byRecovery.message) ? byRecovery : new RemovedError(id);
 }
 
 /** Records that the node was permanently removed. @throws {Error} from the file system. */

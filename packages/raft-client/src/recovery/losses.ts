@@ -47,6 +47,12 @@ export function checkDeclared(
     refuseRecovery(
       `no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`,
     );
+  // A survivor that lags does not know the members that were added since.
+  for (const { id, peers } of hosts) {
+    const unseen = peers.find((peer) => !responds(peer) && !lost.includes(peer));
+    if (unseen !== undefined)
+      refuseRecovery(`${unseen} is connected to ${id}, and may have newer data: add its address to the endpoints`);
+  }
   for (const id of lost) {
     const witness = responds(id) ? undefined : hosts.find(({ peers }) => peers.includes(id));
     if (witness !== undefined) refuseRecovery(`${id} is not lost: it is connected to ${witness.id}`);

@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { Random } from '../../src/consensus/random.js';
 import { type FencedSurvivor, planFence, planRecovery } from '../../src/consensus/recovery/forced-recovery.js';
 import { eraOf } from '../../src/model/era.js';
-import { nodeId } from '../../src/model/ids.js';
+import { nodeId, storeId } from '../../src/model/ids.js';
 import type { ConfigurationChange } from '../../src/model/membership.js';
 import { Net } from '../support/net.js';
 
@@ -104,6 +104,17 @@ describe('rule 26: a forced recovery', () => {
     net.advance(30_000);
     net.heal();
     expectUnharmed(net, ['c', 'd', 'e']);
+  });
+
+  it('does not stop a restored cluster that has the same ids, and other stores', () => {
+    const net = split();
+    const message = { type: 'memberRemoved', term: 2 ** 40 } as const;
+    const notify = (store: string) =>
+      net.step('d', { type: 'message', now: net.now, from: nodeId('a'), store: storeId(store), message });
+    notify('7'.repeat(32));
+    expect(stopsOf(net, 'd')).to.deep.equal([]);
+    notify(net.node('a').store);
+    expect(net.node('d').of('stop')[0]?.error.message).to.include('keep it');
   });
 
   it('stops a leader that the old majority has added', () => {

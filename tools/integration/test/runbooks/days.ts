@@ -71,6 +71,10 @@ const loseMajority: Day['run'] = async (practice, [survivor, a, b], page) => {
   const steps = [...stepsOf(page).slice(0, 1), ...stepsOf(page, 'Recover')];
   expect(await practice.follow(steps, as(survivor, a, b))).to.match(/may be lost/i);
   for (const node of [a, b]) await practice.follow(stepsOf(page, 'Bring the lost nodes back'), { 2: node });
+  if (!practice.kind.hasShards) return;
+  // With shards, the survivor then finds only replicas with numbers.
+  await practice.run(`until raftctl status; do sleep 0.2; done; crash ${survivor.id}`);
+  await practice.follow(stepsOf('damaged-directory.md', 'One node').slice(1), { 3: survivor });
 };
 
 /** Takes a backup, restores it by `steps`, and restarts the client. */

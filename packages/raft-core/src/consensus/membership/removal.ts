@@ -74,9 +74,10 @@ function isOwnRemoval(s: ConsensusState, generation: number): boolean {
 /**
  * Applies the committed entries before stopping, unless a snapshot is due to replace the app's state: they might then
  * never be applied.
+ * @param generation `Infinity` if a later era has left this node behind.
  */
 export function onMemberRemoved(s: ConsensusState, generation: number): void {
   if (!isOwnRemoval(s, generation)) return;
   const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
-  s.stop(new RemovedError(s.identity.node), replacing ? s.appliedIndex : s.commitIndex);
+  s.stop(new RemovedError(s.identity.node, generation === Infinity), replacing ? s.appliedIndex : s.commitIndex);
 }

@@ -2,7 +2,7 @@ import { eraOf } from '../../model/era.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
 import type { ConsensusMessage } from '../../model/messages.js';
 import { onStoreRefused } from '../identity/identity.js';
-import { seatOf } from '../identity/seats.js';
+import { isImpostor, seatOf } from '../identity/seats.js';
 import { onMemberRemoved } from '../membership/removal.js';
 import type { ConsensusState } from '../state.js';
 
@@ -24,7 +24,8 @@ export function rejectOtherEra(s: ConsensusState, from: NodeId, store: StoreId, 
 
 /** A node with a seat never adopts such a term: its next election would pass for one of the recovered group. */
 function rejectLaterEra(s: ConsensusState, from: NodeId, store: StoreId, m: ConsensusMessage): boolean {
-  if (m.type === 'memberRemoved') onMemberRemoved(s, Infinity);
+  // A restore may have reused the id of a recovered cluster, whose nodes must not stop the restored one.
+  if (m.type === 'memberRemoved' && !isImpostor(s, from, store)) onMemberRemoved(s, Infinity);
   if (m.type === 'storeRefused') onStoreRefused(s, from, store, m);
   // Rule 22 rejects a sender that does not know this store, without adopting its term.
   return !('seat' in m && m.seat === 'none');

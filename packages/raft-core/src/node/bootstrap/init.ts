@@ -16,6 +16,7 @@ import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option
 import { sha256Hex } from '../../model/sha256.js';
 import { BUILD_VERSIONS } from '../../model/versions.js';
 import { withReason } from '../../model/reason.js';
+import { hostOfReplica } from '../../model/replica-ids.js';
 import type { Clock } from '../../ports/clock.js';
 import type { MountedService } from '../../ports/mounted-service.js';
 import type { RaftStorage, StoredGroup } from '../../ports/storage.js';
@@ -414,7 +415,7 @@ class InitWaiter {
       const response = await this.#call(peer, (connection, options) =>
         connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
       );
-      return response.type === 'status' && response.status.id === peer.id ? response.status : undefined;
+      return response.type === 'status' && hostOfReplica(response.status.id) === peer.id ? response.status : undefined;
     } catch (error) {
       // The member is down, or waits too. An init request reports other causes.
       if (error instanceof RaftError) return undefined;

@@ -2,6 +2,7 @@ import type { NodeStatus } from '../../model/service.js';
 import { IdentityMismatchError } from '../../model/errors.js';
 import { sha256Hex } from '../../model/sha256.js';
 import { withReason } from '../../model/reason.js';
+import { hostOfReplica } from '../../model/replica-ids.js';
 import type { WaitingNode } from './init-service.js';
 import { RESTORE_GAP } from './restore.js';
 
@@ -24,7 +25,7 @@ export function clusterIdWithBackup(random: string, restored: string): string {
  */
 export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMismatchError | undefined {
   const { id, restored } = node;
-  const member = peer.membership.members.find((each) => each.id === id);
+  const member = peer.membership.members.find((each) => hostOfReplica(each.id) === id);
   // An operator is adding or replacing this node.
   if (member?.role === 'learner' && member.store === undefined) return undefined;
   const isBound = member?.store === node.store;
