@@ -1,18 +1,24 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { RaftError } from '@lolraft/raft-core';
+import { RaftError, systemClock, type Timer } from '@lolraft/raft-core';
 import { fetchRoutes } from '../directory/map-service.js';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 
 /** The number of hosts that one round polls. The next round polls the next ones. */
 const HOSTS_PER_ROUND = 8;
 const TIMEOUT_MS = 2_000;
+/**
+ * How long connections wait for the next round. The directory may be slow because its hosts are overloaded, and new TLS
+ * handshakes in each round would keep them so.
+ */
+const IDLE_MS = 5_000;
 
 /** Polls hosts for their cached maps. That needs no majority of any group, but the maps may be stale. */
 export class HostMaps {
   readonly #options: RaftClientOptions;
   readonly #onMap: (map: ShardMap) => void;
-  /** Lives for one round, so that no connections stay open to hosts that are not needed. */
+  /** Closed when idle, so that no connections stay open to hosts that are not needed. */
   #client: RaftClient | undefined;
+  #idle: Timer | undefined;
   #round: Promise<void> | undefined;
   #offset = 0;
   #isClosed = false;
@@ -33,12 +39,13 @@ export class HostMaps {
   }
 
   async #poll(known: ShardMap): Promise<void> {
-    const { endpoints } = this.#options;
+    const { endpoints, clock = systemClock() } = this.#options;
     const all = [...new Set([...endpoints, ...Object.values(known.hosts).map(({ address }) => address)])];
     const first = this.#offset % all.length;
     const addresses = [...all.slice(first), ...all.slice(0, first)].slice(0, HOSTS_PER_ROUND);
     this.#offset = first + addresses.length;
-    const client = new RaftClient({ ...this.#options, timeout: TIMEOUT_MS, maxDials: HOSTS_PER_ROUND });
+    this.#idle?.cancel();
+    const client = this.#client ?? new RaftClient({ ...this.#options, timeout: TIMEOUT_MS, maxDials: HOSTS_PER_ROUND });
     this.#client = client;
     const pollHost = async (address: string): Promise<void> => {
       const map = await mapAt(client, address);
@@ -47,13 +54,22 @@ export class HostMaps {
     try {
       await Promise.all(addresses.map(pollHost));
     } finally {
-      await client.close();
+      // With more hosts, the next round polls other ones.
+      if (this.#isClosed || all.length > HOSTS_PER_ROUND) await this.#disconnect();
+      else this.#idle = clock.setTimer(IDLE_MS, () => void this.#disconnect());
     }
   }
 
-  async close(): Promise<void> {
+  async #disconnect(): Promise<void> {
+    const client = this.#client;
+    this.#client = undefined;
+    this.#idle?.cancel();
+    await client?.close();
+  }
+
+  close(): Promise<void> {
     this.#isClosed = true;
-    await this.#client?.close();
+    return this.#disconnect();
   }
 }
 
