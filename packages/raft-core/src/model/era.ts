@@ -1,8 +1,7 @@
 /** An era has this many terms. Each forced recovery begins a new era. Elections and restores never get that far. */
 export const RECOVERY_TERMS = 2 ** 40;
-const POSITIONS_PER_ERA = 2 ** 44;
-/** The era wraps here, so that positions remain safe integers. */
-const ERAS = 256;
+/** More than the entries that a recovery loses. A restore skips 2^40 indexes, which is beyond 15 later recoveries. */
+const POSITIONS_PER_ERA = 2 ** 36;
 /** The cluster version since which all builds keep eras apart (rule 26). */
 export const ERAS_SINCE = 7;
 
@@ -15,7 +14,7 @@ export function eraOf(term: number): number {
  * indexes of lost entries again, so the positions skip ahead.
  */
 export function positionAt(index: number, term: number): number {
-  return index + (eraOf(term) % ERAS) * POSITIONS_PER_ERA;
+  return index + eraOf(term) * POSITIONS_PER_ERA;
 }
 
 /** The entry at a position has this index, or a higher one. */

@@ -1,7 +1,7 @@
 import { ItemSplitter, TimeSlicer } from '@lolraft/app/parts';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
-import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS } from './format.js';
+import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS, VERSION_WITHOUT_RECOVERY } from './format.js';
 import { StateBuilder } from './state-builder.js';
 
 /**
@@ -17,6 +17,7 @@ export async function decodeState(
   const items = new ItemSplitter((version) => {
     checkVersion(version);
     if (version > VERSION_WITHOUT_CHECKPOINTS) builder.expectCheckpoints();
+    if (version > VERSION_WITHOUT_RECOVERY) builder.markRecovered();
   }, MAX_ITEM_BYTES);
   for await (const chunk of source) {
     for (const item of items.add(chunk)) {

@@ -14,6 +14,7 @@ import {
   STATE_VERSION,
   stakeItem,
   VERSION_WITHOUT_CHECKPOINTS,
+  VERSION_WITHOUT_RECOVERY,
 } from './format.js';
 
 /**
@@ -21,8 +22,8 @@ import {
  * iteration, so pass a clone.
  */
 export function encodeState(store: Store): Generator<Uint8Array, void, undefined> {
-  const version = store.trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : STATE_VERSION;
-  return itemPieces(version, itemsOf(store));
+  const version = store.trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : VERSION_WITHOUT_RECOVERY;
+  return itemPieces(store.isRecovered ? STATE_VERSION : version, itemsOf(store));
 }
 
 function item<T>(shape: Shape<T>, value: T): Uint8Array {
@@ -31,7 +32,7 @@ function item<T>(shape: Shape<T>, value: T): Uint8Array {
   return writer.finish();
 }
 
-function* itemsOf({ trees, clock }: Store): Generator<Uint8Array, void, undefined> {
+function* itemsOf({ trees, clock, isRecovered }: Store): Generator<Uint8Array, void, undefined> {
   const { namespaces, sessions, objects, stakes, claims, checkpoints } = trees;
   yield item(head, {
     namespaces: namespaces.size,
@@ -40,7 +41,7 @@ function* itemsOf({ trees, clock }: Store): Generator<Uint8Array, void, undefine
     stakes: stakes.size,
     claims: claims.size,
   });
-  if (checkpoints.size > 0) yield item(clockItem, { clock, checkpoints: checkpoints.size });
+  if (checkpoints.size > 0 || isRecovered) yield item(clockItem, { clock, checkpoints: checkpoints.size });
   for (const namespace of namespaces.values()) yield item(namespaceItem, namespace);
   for (const session of sessions.values()) yield item(sessionItem, session);
   for (const object of objects.values()) yield item(objectItem, object);

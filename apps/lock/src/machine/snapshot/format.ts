@@ -25,7 +25,12 @@ import type { Claim } from '../state/records.js';
  * All other state (counts, queues) is derived from these items. The encoding depends only on the state: members that
  * have the same state write the same bytes, regardless of their history.
  */
-export const STATE_VERSION = 2;
+export const STATE_VERSION = 3;
+/**
+ * Only a recovered state has version 3, which allows a clock item without checkpoints. Builds before cluster version 7
+ * must refuse that state, because they would grant lower tokens.
+ */
+export const VERSION_WITHOUT_RECOVERY = 2;
 /** A state without checkpoints is written in this version, which builds before cluster version 5 read too. */
 export const VERSION_WITHOUT_CHECKPOINTS = 1;
 

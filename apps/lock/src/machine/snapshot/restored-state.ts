@@ -14,6 +14,8 @@ import { encodeState } from './encode-state.js';
 export async function* restoredState(backup: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   const backedUp = await decodeState(backup);
   const store = Store.empty();
+  // The new cluster continues in the era of the backup.
+  store.isRecovered = backedUp.isRecovered;
   for (const { name, quotas } of backedUp.trees.namespaces.values())
     if (quotas !== undefined) store.putNamespace({ ...store.namespace(name), quotas });
   yield* encodeState(store);

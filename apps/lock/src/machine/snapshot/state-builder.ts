@@ -41,6 +41,10 @@ export class StateBuilder {
     this.#checkpoints = undefined;
   }
 
+  markRecovered(): void {
+    this.#store.isRecovered = true;
+  }
+
   /** @param checksum The checksum of all bytes before the item. */
   add(item: Uint8Array, checksum: number): void {
     const reader = new ByteReader(item, damaged);
@@ -138,7 +142,7 @@ export class StateBuilder {
 
   #addClock(reader: ByteReader): void {
     const { clock, checkpoints } = clockItem.read(reader);
-    check(checkpoints > 0, 'it has a clock without checkpoints');
+    check(checkpoints > 0 || (this.#store.isRecovered && clock === 0), 'it has a clock without checkpoints');
     this.#store.clock = clock;
     this.#checkpoints = checkpoints;
   }

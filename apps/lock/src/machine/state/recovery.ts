@@ -21,6 +21,7 @@ export function isRecoveryCommand(payload: Uint8Array): boolean {
 
 /** Ends all sessions, for the reason that `restoredState` gives. Watchers get the whole state again. */
 export function applyRecovery(store: Store, { index, term }: EntryPosition): LockEvent[] {
+  store.isRecovered = true;
   const step = new Step(store, index, term);
   endSessions(step, [...store.trees.sessions.values()], 'expired');
   return [...step.events, { type: 'reset' }];

@@ -48,6 +48,8 @@ function emptyTrees(): Trees {
 export class Store {
   /** Callers only read these. Changes go through the methods. */
   readonly trees: Trees;
+  /** Whether tokens are above log indexes, as they are after a forced recovery. */
+  isRecovered = false;
   #clock: number;
 
   private constructor(trees: Trees, clock: number) {
@@ -74,7 +76,9 @@ export class Store {
       held: trees.held.clone(),
       ofSession: trees.ofSession.clone(),
     };
-    return new Store(clones, this.#clock);
+    const copy = new Store(clones, this.#clock);
+    copy.isRecovered = this.isRecovered;
+    return copy;
   }
 
   // ---- namespaces ----
