@@ -67,8 +67,8 @@ export interface Identity {
   readonly initialMembers?: readonly NodeId[] | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
-  /** See `Clock.date`. Default: 0. */
-  readonly date?: () => number;
+  /** The date for a removal of this member: see `Clock.date`. Default: 0. */
+  readonly date?: (removed: NodeId) => number;
   /** See `HostOptions.autoRenew`. */
   readonly autoRenew?: boolean | undefined;
 }

@@ -33,18 +33,18 @@ export function undatedRemovals({ removed = [], removals = [] }: Configuration):
 
 /**
  * Dates the removals that have no time yet, also those of older builds.
- * @param date Milliseconds since 1970.
+ * @param dateOf Milliseconds since 1970.
  */
 export function dateRemovals(
   after: Configuration,
-  date: number,
+  dateOf: ((id: NodeId) => number) | undefined,
   storeOf: (id: NodeId) => StoreId | undefined,
 ): Configuration {
   const undated = undatedRemovals(after);
   if (undated.length === 0) return after;
   const removals = new Map(after.removals?.map((removal) => [removal.id, removal]));
   for (const id of undated) {
-    const time = Math.max(Math.floor(date), removals.get(id)?.time ?? 0);
+    const time = Math.max(Math.floor(dateOf?.(id) ?? 0), removals.get(id)?.time ?? 0);
     const generation = generationOf(after, id, undefined);
     const store = storeOf(id);
     removals.set(id, { id, time, ...(generation > 0 && { generation }), ...(store !== undefined && { store }) });

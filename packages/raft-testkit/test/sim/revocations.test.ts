@@ -54,6 +54,19 @@ describe('a node whose certificate is revoked', () => {
     expect(findMember(configuration(), node.id)?.store).to.equal(node.disk.store);
   });
 
+  it('is removed after its newest certificate, even if the clock of the leader is behind', async () => {
+    const cluster = await withCertificates();
+    const node = othersOf(cluster, leaderOf(cluster))[0]!;
+    const issued = Date.UTC(2100, 0);
+    for (const date of [issued, -1_000]) {
+      restart(node, date);
+      await pass(cluster);
+    }
+    node.crash();
+    await change(cluster, { type: 'remove', id: node.id });
+    expect(stateOf(leaderOf(cluster)).configuration.removals?.[0]?.time).to.equal(issued + 1_000);
+  });
+
   it('still hands its leadership over', async () => {
     const cluster = await withCertificates();
     const leader = leaderOf(cluster);

@@ -166,7 +166,7 @@ function append(s: ConsensusState, l: Leadership, configuration: Configuration):
 }
 
 function dated(s: ConsensusState, configuration: Configuration): Configuration {
-  return dateRemovals(configuration, s.identity.date?.() ?? 0, (id) => {
+  return dateRemovals(configuration, s.identity.date, (id) => {
     const member = findMember(s.configuration, id);
     // After an earlier removal, the connected store may be a new one that waits to be added.
     return member && (member.store ?? s.peerStores.get(id));

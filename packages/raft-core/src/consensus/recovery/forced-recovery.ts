@@ -86,7 +86,7 @@ export function planRecovery(s: Readonly<ConsensusState>, address: string, recov
     removed: [...removed].slice(-MAX_REMOVED),
     clusterVersion: Math.max(former.clusterVersion, recovery.clusterVersion),
   };
-  const dated = dateRemovals(next, identity.date?.() ?? 0, (id) => findMember(former, id)?.store);
+  const dated = dateRemovals(next, identity.date, (id) => findMember(former, id)?.store);
   const configuration = validateConfiguration(dated);
   const commands = recovery.commands.map((payload) => ({ kind: EntryKind.Command, session: 0, sequence: 0, payload }));
   return {

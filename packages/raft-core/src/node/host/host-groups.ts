@@ -38,6 +38,7 @@ import type { ReplicaStorage } from '../disk/replica-storage.js';
 import { divergedOwnerOf } from '../snapshots/diverged-state.js';
 import { partOwnerOf } from '../snapshots/parts/manifest.js';
 import { dateOf } from '../system-clock.js';
+import { RemovalDates } from './revocations.js';
 
 /** A group that the storage of a host holds. */
 export interface HostedGroup {
@@ -123,7 +124,7 @@ export class HostGroups {
   readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
-  readonly #date = (): number => dateOf(this.#deps.options.clock);
+  readonly #removalDates = new RemovalDates(() => dateOf(this.#deps.options.clock));
   #listenUntil = 0;
   #isClosed = false;
   #rejectClosed: (error: ClosedError) => void = () => undefined;
@@ -190,6 +191,7 @@ export class HostGroups {
   }
 
   peerUp(peer: PeerIdentity): void {
+    this.#removalDates.peerUp(peer);
     const build = buildOf(peer);
     this.#peers.set(peer.node, { identity: peer, build });
     for (const driver of this.drivers.values()) driver.peerUp(peer, build);
@@ -392,7 +394,7 @@ export class HostGroups {
         precedence: precedenceOf(id),
         initialMembers,
         commandAfterRestore,
-        date: this.#date,
+        date: this.#removalDates.of,
         autoRenew: this.#deps.options.autoRenew,
       },
       settings,

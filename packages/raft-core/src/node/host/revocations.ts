@@ -33,13 +33,30 @@ function isLeaving({ configuration, leader, leadership }: State, node: NodeId): 
 function reasonOf(node: NodeId, time: number): string {
   return (
     `the certificate of ${node} is revoked: ${node} was removed at ${formatDate(time)}. ` +
-    'Stop it, or issue a new certificate'
+    'Stop it, or issue a new certificate after that time'
   );
 }
 
 /** Whether this message of an error says that the certificate of `node` is revoked. */
 export function isRevocation(message: string, node: NodeId): boolean {
   return message.includes(`the certificate of ${node} is revoked`);
+}
+
+/** Dates a removal so that it revokes each certificate that this host has seen, even if its clock is behind. */
+export class RemovalDates {
+  readonly #earliest = new Map<NodeId, number>();
+  readonly #now: () => number;
+
+  constructor(now: () => number) {
+    this.#now = now;
+  }
+
+  peerUp({ node, certificateDate }: PeerIdentity): void {
+    if (certificateDate !== undefined)
+      this.#earliest.set(node, Math.max(certificateDate + 1_000, this.#earliest.get(node) ?? 0));
+  }
+
+  readonly of = (node: NodeId): number => Math.max(this.#now(), this.#earliest.get(node) ?? 0);
 }
 
 /** Decides which certificates a host refuses: in one group, or altogether. */
