@@ -33,6 +33,18 @@ describe('raftctl can-stop and status', () => {
     expect((await cluster.ctl(['can-stop', second])).code).to.equal(1);
   });
 
+  it('cover all groups, unless one is named', async () => {
+    await using cluster = await TestCluster.start('can-stop', 3, undefined, { groups: ['main', 'other'] });
+    await until(async () => (await cluster.ctl(['can-stop', 'n1'])).code === 0, 'both groups work');
+    await cluster.json(['remove', 'n3', '--group', 'other']);
+    const { code, err } = await cluster.ctl(['can-stop', 'n1']);
+    expect(code).to.equal(1);
+    expect(err).to.include('group other has fewer than 3 voters');
+    expect(JSON.parse((await cluster.ctl(['status', '--json'])).out)).to.include({ mayFail: 0 });
+    expect(await cluster.json(['status', '--group', 'main'])).to.include({ healthy: true, mayFail: 1 });
+    expect((await cluster.ctl(['can-stop', 'n1', '--group', 'main'])).code).to.equal(0);
+  });
+
   it('does not wait for a cluster that is too small', async () => {
     await using cluster = await TestCluster.start('can-stop', 1);
     const { code, err } = await cluster.ctl(['can-stop', 'n1', '--wait']);

@@ -24,6 +24,6 @@ export { findHosts, type HostSearch } from './recovery/find-hosts.js';
 export * from './recovery/host-state.js';
 export * from './recovery/losses.js';
 export * from './recovery/recover-groups.js';
-export { groupRecoveryService } from './recovery/recovery-service.js';
+export { callRecovery, groupRecoveryService } from './recovery/recovery-service.js';
 export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';

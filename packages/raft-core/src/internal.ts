@@ -18,6 +18,7 @@ export {
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export { eraOf, ERAS_SINCE, positionAt } from './model/era.js';
+export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored } from './node/bootstrap/restore.js';
 export {

@@ -14,6 +14,7 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { requireResponse } from './nodes.js';
+import { withOtherGroups } from './other-groups.js';
 import { statusOf } from './service-nodes.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
 
@@ -22,7 +23,7 @@ const WAIT = { timeout: 300_000, pause: 500 };
 
 const HELP = `
 A node can stop if, in each group in which it votes, a majority of voters without it follows the leader and has caught
-up. With shards, all groups are checked, unless --group names one. Nothing is reserved: stop one node at a time.
+up. All groups are checked, unless --group names one. Nothing is reserved: stop one node at a time.
 
 Exit codes: 0 it can stop; 1 it cannot; 2 there is no such node.
 `;
@@ -31,7 +32,7 @@ type Obstacle = StopObstacle & { readonly problems?: readonly string[] };
 
 /** @throws {InvalidArgumentError} for an unknown node, so that a misspelled id is no permission. */
 async function findObstacle(call: OnlineCall, node: string): Promise<Obstacle | undefined> {
-  const found = await healthReport(() => statusOf(call));
+  const found = await healthReport(async () => withOtherGroups(call, await statusOf(call)));
   const { nodes, shards, quorums } = found;
   if (shards === undefined) requireResponse(nodes);
   const problems = found.problems.filter(failsStatus).map((problem) => problemLine(withoutNote(problem)));

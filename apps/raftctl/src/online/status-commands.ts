@@ -21,6 +21,7 @@ import { tolerance } from '../membership/steps.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
 import { hasShards } from './shards/has-shards.js';
 import { surveyNodes, requireResponse } from './nodes.js';
+import { withOtherGroups } from './other-groups.js';
 import { type Status, statusOf } from './service-nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
@@ -90,7 +91,9 @@ function warnOfOwnCertificate({ options: { tlsCert }, terminal }: OnlineCall): v
 
 async function status(call: OnlineCall): Promise<number> {
   warnOfOwnCertificate(call);
-  const found = await healthReport(async () => withoutOtherHosts(call, await statusOf(call)));
+  const found = await healthReport(async () =>
+    withoutOtherHosts(call, await withOtherGroups(call, await statusOf(call))),
+  );
   const { nodes, shards, isHealthy, mayFail, summary } = found;
   if (shards === undefined) requireResponse(nodes);
   call.show(

@@ -80,6 +80,8 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
   storage: StorageName | undefined;
   /** Makes the app of a node from its data directory. */
   app: (directory: string) => RaftApp = listApp;
+  /** The groups of nodes that are started from now on. */
+  groups: readonly string[] = ['main'];
   #endpoints: string[] = [];
 
   /** @param folder Where the nodes keep their data, each in a directory of its name; undefined: in memory. */
@@ -87,13 +89,19 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
     name: string,
     size = 3,
     folder?: string,
-    { build = FIRST_BUILD, storage, app = listApp }: Partial<Pick<TestCluster, 'build' | 'storage' | 'app'>> = {},
+    {
+      build = FIRST_BUILD,
+      storage,
+      app = listApp,
+      groups = ['main'],
+    }: Partial<Pick<TestCluster, 'build' | 'storage' | 'app' | 'groups'>> = {},
   ): Promise<TestCluster> {
     const cluster = new TestCluster({ name, ids: nodeIds(size), clock: systemClock() });
     cluster.#folder = folder;
     cluster.build = build;
     cluster.storage = storage;
     cluster.app = app;
+    cluster.groups = groups;
     await cluster.start();
     cluster.pointTo(...cluster.ids);
     await until(() => cluster.running.every(isSettled), 'all know each other’s directories');
@@ -122,7 +130,7 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
     const options: MountingHostOptions = {
       ...defaults,
       ...(cluster !== undefined && { cluster: { id: cluster }, initial: 'existing', members: [] }),
-      groups: { main: { app: this.app(directory ?? '') } },
+      groups: Object.fromEntries(this.groups.map((group) => [group, { app: this.app(directory ?? '') }])),
       consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },
       storage: directory === undefined ? defaults.storage : await this.#open(directory),
       services: (host) => [new MetricsService(host).mounted, groupRecoveryService(host)],

@@ -8,6 +8,8 @@ export interface InspectedHost {
   readonly store: string;
   /** Older builds do not report it. */
   readonly cluster?: string;
+  /** Its clock, in milliseconds since 1970. Older builds do not report it. */
+  readonly date?: number;
   /** The hosts that are connected to it. */
   readonly peers: readonly string[];
   readonly replicas: readonly InspectedReplica[];
@@ -36,5 +38,5 @@ export function inspectHost(host: RaftHost): InspectedHost {
     return { group, id: replicaId(host.id, replica.replica), term, ...end, configuration, failure: failure?.code };
   });
   const { id, address, storeId: store, clusterId: cluster } = host;
-  return { id, address, store, cluster, peers: [...peers], replicas };
+  return { id, address, store, cluster, date: Date.now(), peers: [...peers], replicas };
 }

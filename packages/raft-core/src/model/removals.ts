@@ -5,6 +5,8 @@ import { isNumbered } from './replica-ids.js';
 
 /** The cluster version since which a removed id can return. An older build would forget its removal. */
 const RETURNS_SINCE = 7;
+/** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
+export const MAX_CLOCK_SKEW = 300_000;
 
 export function removalOf({ removals }: Configuration, id: NodeId): Removal | undefined {
   return removals?.find((removal) => removal.id === id);

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, requireClusterVersion } from '@lolraft/raft-core';
+import { MAX_CLOCK_SKEW } from '@lolraft/raft-core/internal';
 import type { MapChange } from './changes.js';
 import { checkPolicy } from './policy.js';
 
@@ -8,8 +9,6 @@ export const STORES_SINCE = 4;
 export const MAP_ID_SINCE = 5;
 /** The cluster version since which the map has the removals of hosts. */
 export const REMOVALS_SINCE = 7;
-/** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
-const MAX_CLOCK_SKEW = 300_000;
 
 type Check = (value: unknown) => boolean;
 type Fields = Readonly<Record<string, Check>>;

@@ -16,6 +16,7 @@ import type { OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
+import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
 
@@ -82,6 +83,7 @@ export async function makeChange(
   expected = call.options.expected === undefined ? undefined : wholeNumber(call.options.expected, 'expected'),
 ): Promise<number> {
   const { client, terminal, namedTimeout } = call;
+  await checkRemovalDates(call, changes);
   const force = call.options.force === true;
   if (force)
     terminal.note(

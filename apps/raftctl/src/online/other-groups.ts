@@ -1,0 +1,60 @@
+// Without shards, no map lists the groups. The metrics of the nodes do, also in older builds and for a reader.
+import { RaftClient } from '@lolraft/raft-client';
+import { diagnose, failsStatus, type Findings, survey, withoutNote } from '@lolraft/raft-client/internal';
+import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
+import { readMetrics } from '@lolraft/raft-metrics/client';
+import type { OnlineCall } from '../command.js';
+import type { Status } from './service-nodes.js';
+import { isGroupElsewhere } from './shards/group-hosts.js';
+
+const TIMEOUT_MS = 2_000;
+
+async function groupsAt(client: RaftClient, node: string): Promise<string[] | RaftError> {
+  try {
+    const { families } = await readMetrics(client, { node, prefixes: ['lol_raft_term'], timeout: TIMEOUT_MS });
+    return families.flatMap(({ series }) => series.flatMap(({ labels }) => labels['group'] ?? []));
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    // A host that is composed by hand may have no metrics.
+    return error instanceof MethodNotFoundError ? [] : error;
+  }
+}
+
+/** The endpoints that run each group. @throws {RaftError} if no node lists its groups. */
+async function findGroups(client: RaftClient, endpoints: readonly string[]): Promise<Map<string, string[]>> {
+  const groups = new Map<string, string[]>();
+  const errors: RaftError[] = [];
+  const lists = await Promise.all(endpoints.map(async (node) => [node, await groupsAt(client, node)] as const));
+  for (const [node, list] of lists)
+    if (list instanceof RaftError) errors.push(list);
+    else for (const group of list) groups.set(group, [...(groups.get(group) ?? []), node]);
+  if (errors[0] !== undefined && groups.size === 0) throw errors[0];
+  return groups;
+}
+
+async function findingsOf({ connection }: OnlineCall, group: string, endpoints: string[]): Promise<Findings> {
+  await using client = new RaftClient({ ...connection, group, endpoints });
+  return diagnose((await survey(client, endpoints)).answers, undefined, ` in group ${group}`);
+}
+
+/** Adds the findings of all other groups that the nodes run, unless a group is named. */
+export async function withOtherGroups(call: OnlineCall, found: Status): Promise<Status> {
+  if (call.namedGroup !== undefined || found.shards !== undefined || found.nodes.best === undefined) return found;
+  const responding = found.nodes.answers.flatMap((each) =>
+    'status' in each || isGroupElsewhere(each.error) ? each.endpoint : [],
+  );
+  const groups = await findGroups(call.client, responding);
+  groups.delete(call.connection.group);
+  const others = await Promise.all([...groups].map(([group, endpoints]) => findingsOf(call, group, endpoints)));
+  const problems = [...found.problems];
+  // Each group repeats the problems of a node. A note belongs in the table, which shows only the first group.
+  for (const problem of others.flatMap((each) => each.problems))
+    if (!problems.some(({ text }) => text === problem.text)) problems.push(withoutNote(problem));
+  return {
+    ...found,
+    problems,
+    quorums: [found, ...others].flatMap(({ quorums }) => quorums),
+    backlogs: [found, ...others].flatMap(({ backlogs }) => backlogs),
+    isHealthy: !problems.some(failsStatus),
+  };
+}
