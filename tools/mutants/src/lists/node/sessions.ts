@@ -9,8 +9,8 @@ export const SESSIONS: readonly Mutant[] = [
     'a-recovered-group-gives-a-session-id-out-again',
     'rule 15',
     'model/era',
-    'return index + (eraOf(term) % ERAS) * POSITIONS_PER_ERA;',
-    'return index + (eraOf(term) % ERAS) * 0;',
+    'return index + eraOf(term) * POSITIONS_PER_ERA;',
+    'return index + eraOf(term) * 0;',
   ),
   core(
     'the-sessions-of-a-recovered-group-are-unreadable',
