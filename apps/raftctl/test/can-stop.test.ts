@@ -11,6 +11,7 @@ describe('raftctl can-stop and status', () => {
     expect(await cluster.json(['status'])).to.deep.include({ healthy: true, mayFail: 1, problems: [] });
     expect(await cluster.ctl(['can-stop', leader])).to.include({ code: 0, out: `${leader} can stop` });
     expect((await cluster.ctl(['can-stop', 'n9', '--wait'])).code).to.equal(2);
+    expect((await cluster.ctl(['can-stop', 'n2.2000019'])).code).to.equal(0);
 
     await cluster.stop(first);
     expect((await cluster.ctl(['can-stop', first])).code).to.equal(0);
@@ -43,6 +44,20 @@ describe('raftctl can-stop and status', () => {
     expect(JSON.parse((await cluster.ctl(['status', '--json'])).out)).to.include({ mayFail: 0 });
     expect(await cluster.json(['status', '--group', 'main'])).to.include({ healthy: true, mayFail: 1 });
     expect((await cluster.ctl(['can-stop', 'n1', '--group', 'main'])).code).to.equal(0);
+  });
+
+  it('advise an add for an endpoint that is no member, which can be repeated', async () => {
+    await using cluster = await TestCluster.start('can-stop', 1);
+    cluster.pointTo('n1', 'n2');
+    expect((await cluster.ctl(['status'])).err).to.match(/not a member.*: drop it from the endpoints$/);
+    await cluster.join('n2');
+    expect((await cluster.ctl(['status'])).err).to.match(/n2 is not a member: drop .* "raftctl add n2 mem:n2"/);
+    await cluster.json(['add', 'n2', 'mem:n2']);
+    expect(await cluster.json(['add', 'n2', 'mem:n2'])).to.include({ changed: false });
+    for (const other of [['mem:other'], ['mem:n2', '--learner']])
+      expect((await cluster.ctl(['add', 'n2', ...other])).code).to.equal(2);
+    await cluster.stop('n2');
+    expect((await cluster.ctl(['status'])).out).to.match(/not healthy: writes fail without a majority$/);
   });
 
   it('does not wait for a cluster that is too small', async () => {

@@ -1,5 +1,8 @@
 // Only for other packages of lol. These exports are not stable.
 export { addAdvice, withAdvice } from './diagnosis/advice.js';
+export { formatDialNote, refusalRemedy, reissueRemedy } from './diagnosis/certificates.js';
+export * from './diagnosis/merge.js';
+export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
 export { diagnose } from './diagnosis/diagnose.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';

@@ -1,7 +1,7 @@
 import type { MemberRole } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type Findings, followBacklogs, mayFail, stopObstacle } from '../src/internal.js';
+import { connectionProblems, type Findings, followBacklogs, mayFail, stopObstacle } from '../src/internal.js';
 
 const ROLES: Readonly<Record<string, MemberRole>> = { v: 'voter', l: 'learner', i: 'incoming', o: 'outgoing' };
 
@@ -37,6 +37,18 @@ describe('the nodes that may fail', () => {
     it(`are ${count} of ${groups}`, () => {
       expect([mayFail(findingsOf(groups)), stoppable(findingsOf(groups))]).to.deep.equal([count, ids]);
     });
+
+  it('leave a majority whose voters are connected to each other', () => {
+    const results = ['VVV', 'VVVVV', 'VVLV'].map((group) => {
+      const quorums = findingsOf(group).quorums.map((quorum) => ({
+        ...quorum,
+        members: quorum.members.map((member) => (member.id === '0' ? { ...member, unreached: ['2'] } : member)),
+      }));
+      const found = { quorums, problems: connectionProblems(quorums), backlogs: [] };
+      return `${mayFail(found)} ${stoppable(found)}`;
+    });
+    expect(results).to.deep.equal(['0 02', '1 01234', '1 0123']);
+  });
 
   it('include no demoted voter before the change is committed', () => {
     expect(stoppable(findingsOf('VVVL', false))).to.equal('');

@@ -518,6 +518,11 @@ export class FrameTransport implements Transport {
     return this.#peers?.traffic() ?? new Map<NodeId, PeerTraffic>();
   }
 
+  /** @internal */
+  certificateFailures(): ReadonlyMap<NodeId, string> {
+    return this.#peers?.certificateFailures() ?? new Map<NodeId, string>();
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -25,6 +25,8 @@ const HELP = `
 A node can stop if, in each group in which it votes, a majority of voters without it follows the leader and has caught
 up. All groups are checked, unless --group names one. Nothing is reserved: stop one node at a time.
 
+Those voters must also be connected to each other.
+
 Exit codes: 0 it can stop; 1 it cannot; 2 there is no such node.
 `;
 
@@ -41,7 +43,7 @@ async function findObstacle(call: OnlineCall, node: string): Promise<Obstacle | 
     return { reason: 'the nodes that respond do not know all members', isPermanent: false, problems };
   const responding = statusesOf(nodes.answers);
   const ids = [...new Set([...members, ...(shards?.health.hosts ?? responding)].map(({ id }) => id))];
-  const id = ids.includes(node) ? node : ids.find((each) => hostOfReplica(each) === node);
+  const id = ids.includes(node) ? node : ids.find((each) => hostOfReplica(each) === hostOfReplica(node));
   if (id === undefined) throw new InvalidArgumentError(`there is no node ${node}: the nodes are ${ids.join(', ')}`);
   const obstacle = stopObstacle(found, id);
   return obstacle && { ...obstacle, problems };

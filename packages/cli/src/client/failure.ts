@@ -21,10 +21,13 @@ export function isUserFacing(error: unknown): error is UserFacingError {
   );
 }
 
+/** How OpenSSL says that it does not trust the issuer of a server's certificate. */
+const UNKNOWN_CA = /self.signed certificate|unable to (verify the first|get (local )?issuer) certificate/;
+
 /** Formats an error as one line of text or JSON. */
 export function describeFailure(program: string, error: UserFacingError, json: boolean): string {
   const { code, outcome, retryable } = error;
-  const message = withAdvice(error);
+  const message = withAdvice(error) + (UNKNOWN_CA.test(error.message) ? ". Pass the cluster's CA with --tls-ca" : '');
   if (json) return JSON.stringify({ error: { code, message, outcome, retryable } });
   return `${program}: ${message}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
 }

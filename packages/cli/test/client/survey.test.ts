@@ -279,6 +279,16 @@ describe('a status survey', () => {
     expect(problems.at(-1)).to.include({ kind: 'waiting', command: 'raftctl renew n3' });
   });
 
+  it('warns once of an expiry, outside the table', async () => {
+    const problems = [{ name: 'tokens', text: 'the token ops expires at 2030-01-01T00:00:00Z: renew it' }];
+    const nodes = Object.entries(ALL).map(([at, each]) => [at, { ...each, problems }] as const);
+    const found = await survey(client(Object.fromEntries(nodes)), ['ws://n1:1']);
+    expect(statusTable(found)).not.to.include('expires');
+    expect(statusWarnings(groupStatus(found)).filter((line) => line.includes('expires'))).to.deep.equal([
+      `n1, n2, n3: ${problems[0]?.text}`,
+    ]);
+  });
+
   it('is not healthy while a learner is meant to vote', async () => {
     const members = MEMBERS.map((each) => (each.role === 'learner' ? { ...each, promoting: true as const } : each));
     const n1 = status('n1', { role: 'leader', membership: { ...status('n1').membership, members } });

@@ -1,4 +1,4 @@
-import { withAdvice } from '@lolraft/raft-client/internal';
+import { refusalRemedy, withAdvice } from '@lolraft/raft-client/internal';
 import {
   AbortedError,
   type ClusterOption,
@@ -82,6 +82,11 @@ export async function waitForCluster(
     clusterId,
     clients,
     onConflict: ({ code, message }) => log.error({ code }, withAdvice(message)),
+    onRefused: (peer, reason) =>
+      log.warn(
+        { peer, why: `${reason}: ${refusalRemedy(reason, id, peer).advice}` },
+        'cannot ask a member for its cluster',
+      ),
     onWaiting: () => notice(log, {}, waiting),
     signal: AbortSignal.any([signal, joined.signal]),
   }).catch((error: unknown) => {

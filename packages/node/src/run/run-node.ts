@@ -21,6 +21,7 @@ import { groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
+import { dialCheck } from '../security/dial-check.js';
 import { expiryReport } from '../security/expiry-report.js';
 import type { NodeSecurity } from '../security/node-security.js';
 import type { AppParts, Composition } from './composition.js';
@@ -76,7 +77,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   let host: RaftHost | undefined;
   let spool: BackupSpool | undefined;
   try {
-    security.watch(log);
+    security.watch(id, log);
     const expiry = expiryReport(id, security);
     monitoring.notes.push({ name: 'files', problem: () => security.problem }, ...expiry.notes);
     if (storage.tornEnd !== undefined)
@@ -126,6 +127,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         ];
       },
     });
+    if (security.tls !== undefined) monitoring.notes.push(dialCheck(host, composition.host.transport));
     const detach = await composition.attach(host);
     await spool.clear();
     monitoring.attach(host, app, { transport: clients, credential });

@@ -1,3 +1,4 @@
+import { reissueRemedy } from '@lolraft/raft-client/internal';
 import type { MetricSource, ValueDescription } from '@lolraft/raft-metrics';
 import type { TokenRecord } from '@lolraft/transport-kit';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
@@ -26,7 +27,7 @@ export function expiryReport(node: string, security: NodeSecurity): { notes: Che
   security.onAccess((policy) => {
     tokens = policy.tokens.filter(({ expires }) => expires < Infinity).sort((a, b) => a.expires - b.expires);
   });
-  const renew = `run "raftctl cert create-node ${node}" in the folder of ca.key, and copy both files to the node`;
+  const renew = reissueRemedy(node).advice;
   const change = 'run "raftctl cert create-ca --dir new", and change the authority as docs/security.md says';
   const read: MetricSource['read'] = () => {
     const series = [

@@ -12,7 +12,7 @@ import {
   type TlsOptions,
   WatchedFiles,
 } from '@lolraft/transport-kit';
-import { fileNamed, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
+import { fileNamed, lostNodeName, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
 import type { Log } from '../log/log.js';
 
 /** Fixed values, or the files that have them. */
@@ -83,12 +83,12 @@ export class NodeSecurity {
    * Reloads the files when one changes, and on SIGHUP. Invalid certificates are logged, and the previous ones stay in
    * use. If the access file is invalid, only those previous grants remain that it still lists.
    */
-  watch(log: Log): void {
+  watch(node: string, log: Log): void {
     const files = this.#files;
     if (files.length === 0) return;
     const reload = async (): Promise<void> => {
       // Reload independently, so that an invalid certificate cannot keep a revoked token valid.
-      const problems = [() => this.#readAccess(), () => this.#readTls()].flatMap(problemsOf);
+      const problems = [() => this.#readAccess(), () => this.#readTls(node)].flatMap(problemsOf);
       this.problem = problems.length === 0 ? undefined : problems.join('; ');
       if (this.problem !== undefined) throw new InvalidArgumentError(this.problem);
       log.info({ files }, 'certificates and access file read anew');
@@ -105,7 +105,8 @@ export class NodeSecurity {
     await this.#watched?.close();
   }
 
-  #readTls(): void {
+  /** @param node At a reload, the id that the certificate must keep. */
+  #readTls(node?: string): void {
     const { tlsCert, tlsKey, tlsCa, tlsNodeName, tlsRequire = 'peers' } = this.#options;
     if (tlsCert === undefined || tlsKey === undefined) return;
     const own = { cert: readPemFile(tlsCert, 'tlsCert'), key: readPemFile(tlsKey, 'tlsKey') };
@@ -113,6 +114,11 @@ export class NodeSecurity {
     const trusted = tlsCa === undefined ? undefined : { ca: readPemFile(tlsCa, 'tlsCa') };
     checkTls('tlsCa', trusted);
     const tls = { ...own, ...trusted, require: tlsRequire, nodeName: tlsNodeName };
+    const lost = node === undefined ? undefined : this.tls && lostNodeName(node, this.tls, tls);
+    if (lost !== undefined)
+      throw new InvalidArgumentError(
+        `tlsCert is not for ${lost}, so the previous one stays in use: restore the files of ${node} before it restarts`,
+      );
     for (const listener of this.#tlsListeners) listener(tls);
     this.tls = tls;
   }

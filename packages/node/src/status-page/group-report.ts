@@ -4,6 +4,8 @@ import {
   divergenceProblem,
   isRefusal,
   isWaiting,
+  mergeDetails,
+  nodeList,
   lagOf,
   type Member,
   type MemberRow,
@@ -13,7 +15,6 @@ import {
   withoutNote,
 } from '@lolraft/raft-client/internal';
 import type { NodeStatus } from '@lolraft/raft-core';
-import { mergeDetails, nodeList } from './merge.js';
 
 /**
  * Describes one group by the responses of its members.

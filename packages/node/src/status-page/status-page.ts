@@ -4,6 +4,7 @@ import {
   byHand,
   type ClusterReport,
   type MemberRow,
+  mergeProblems,
   noteProblem,
   Progress,
   stallProblems,
@@ -15,7 +16,6 @@ import type { Check } from '../health/check.js';
 import type { Health } from '../health/health.js';
 import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../http/route.js';
 import { Activity } from './activity.js';
-import { mergeProblems } from './merge.js';
 import { SharedSurvey } from './shared-survey.js';
 import { pageHeaders, renderPage } from './view/page.js';
 

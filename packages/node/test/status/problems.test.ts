@@ -1,9 +1,8 @@
 import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
-import { type ClusterReport, noteProblem, Progress, stallProblems } from '@lolraft/raft-client/internal';
+import { type ClusterReport, mergeProblems, noteProblem, Progress, stallProblems } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupReport } from '../../src/status-page/group-report.js';
-import { mergeProblems } from '../../src/status-page/merge.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 

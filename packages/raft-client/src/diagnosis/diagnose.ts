@@ -1,5 +1,6 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { DAMAGED } from './advice.js';
+import { connectionProblems, unreachedPeers } from './connections.js';
 import {
   findOriginal,
   follows,
@@ -70,7 +71,12 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const working = members.filter((member) => leader !== undefined && stateOf(member) === 'up' && follows(member, best));
   const quorum = {
     group: best.group,
-    members: members.map((member) => ({ id: member.id, role: member.role, follows: working.includes(member) })),
+    members: members.map((member) => ({
+      id: member.id,
+      role: member.role,
+      follows: working.includes(member),
+      unreached: member.status && unreachedPeers(member.status),
+    })),
     isConfirmed: best.membership.committed,
   };
   const backlogs = members.flatMap((member) => backlogOf(member, best));
@@ -78,7 +84,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     best,
     members,
     leader,
-    problems: [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined)],
+    problems: [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined), ...connectionProblems([quorum])],
     quorums: [quorum],
     backlogs,
   };

@@ -1,6 +1,7 @@
 import type { NodeStatus, RaftError } from '@lolraft/raft-core';
-import { DEFAULT_GROUP } from '@lolraft/raft-core/client/internal';
+import { DEFAULT_GROUP, hostOfReplica } from '@lolraft/raft-core/client/internal';
 import { DAMAGED, withAdvice } from './advice.js';
+import { refusalRemedy } from './certificates.js';
 import { failsHandshake, follows, isLoading, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
 import {
   diskFullProblem,
@@ -23,6 +24,7 @@ import { byCommand, byHand, type Remedy } from './remedy.js';
 export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
+const DROP = 'drop it from the endpoints';
 const READ_WHY = byHand('read why in its log');
 
 export function groupFlag({ group }: NodeStatus): string {
@@ -57,8 +59,16 @@ export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader:
   }
   // An error explains why the node is behind.
   if (problems.some(({ severity }) => severity === 'error')) return problems;
-  if (best.role === 'leader' && !follows(node, best))
-    return [warningOf('notFollowing', `${id} does not follow the leader`, byHand(CONNECTION_ADVICE)), ...problems];
+  if (best.role === 'leader' && !follows(node, best)) {
+    const problem = isOutside(id, best)
+      ? warningOf(
+          'notMember',
+          `${id} is not a member`,
+          status.clusterId === best.clusterId ? addRemedy(node, best) : byHand(DROP),
+        )
+      : warningOf('notFollowing', `${id} does not follow the leader`, byHand(CONNECTION_ADVICE));
+    return [problem, ...problems];
+  }
   if (isLoading(status)) return [...problems, loadingProblem(id)];
   const lag = Math.max(lagOf(node, best) ?? 0, commitIndex - appliedIndex);
   return lag > MAX_LAG ? [...problems, lagProblem(id)] : problems;
@@ -103,12 +113,9 @@ function obstacleProblem({ id, obstacle }: SurveyedNode, best: NodeStatus, canRe
 }
 
 /** The problems that a node's response shows by itself. Except for `noReplica`, all of its groups have the same. */
-export function hostProblems(
-  { id, status, error }: SurveyedNode,
-  best: NodeStatus | undefined,
-  hasLeader: boolean,
-): Problem[] {
-  if (status === undefined) return [requestProblem(id, error) ?? absenceProblem(id, error, best, hasLeader)];
+export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem[] {
+  const { id, status, error } = node;
+  if (status === undefined) return [requestProblem(id, error) ?? absenceProblem(node, best, hasLeader)];
   const { disk, settings } = status;
   // Released builds send their problems only as settings.
   const notes =
@@ -128,13 +135,11 @@ function requestProblem(id: string, error: RaftError | undefined): Problem | und
   const note = error?.code === 'UNAUTHENTICATED' ? `${detail}: pass a token (--token-file)` : detail;
   if (lacksGroup(error))
     return errorOf('noReplica', `${id} runs no replica`, byHand('start it with this group among its groups'), { note });
-  if (failsHandshake(error)) {
-    const advice =
-      'with TLS, check that both nodes trust the same CA, and that their certificates are signed by it, have not ' +
-      'expired and name their hosts (docs/security.md). Also check that no other program or transport uses that ' +
-      'address';
-    return errorOf('handshake', `the handshake with ${id} fails`, byHand(advice), { detail, note });
-  }
+  if (failsHandshake(error))
+    return errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(detail ?? '', undefined, id), {
+      detail,
+      note,
+    });
   if (error === undefined || isRefusal(error)) {
     const advice =
       error === undefined || error.code === 'OVERLOADED'
@@ -146,29 +151,40 @@ function requestProblem(id: string, error: RaftError | undefined): Problem | und
   return undefined;
 }
 
-function absenceProblem(
-  id: string,
-  error: RaftError | undefined,
-  best: NodeStatus | undefined,
-  hasLeader: boolean,
-): Problem {
-  const isMember = best?.membership.members.some((member) => member.id === id) === true;
-  const flags = best === undefined ? '' : groupFlag(best);
-  if (isWaiting(error?.message)) {
-    const ofNew: Remedy =
-      best === undefined
-        ? byCommand('raftctl init', 'only for a new cluster, run')
-        : byCommand(`raftctl add ID ${id}${flags}`);
-    return {
-      ...waitingProblem(id, isMember ? renewalRemedy(id, hasLeader, flags) : ofNew),
-      note: 'it runs without data',
-    };
+/** False if the status has no members, as that of a node that waits to be added. */
+function isOutside(id: string, { membership: { members } }: NodeStatus): boolean {
+  return members.length > 0 && members.every((member) => hostOfReplica(member.id) !== hostOfReplica(id));
+}
+
+function addRemedy({ id, endpoint = 'ADDRESS' }: SurveyedNode, best: NodeStatus): Remedy {
+  return byCommand(`raftctl add ${id === endpoint ? 'ID' : id} ${endpoint}${groupFlag(best)}`, `${DROP}, or run`);
+}
+
+function waitingNodeProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
+  const message = node.error?.message ?? '';
+  const id = /([\w-]+) has no cluster yet/.exec(message)?.[1] ?? node.id;
+  if (best === undefined) return waitingProblem(id, byCommand('raftctl init', 'only for a new cluster, run'), message);
+  if (!isOutside(id, best)) return waitingProblem(id, renewalRemedy(id, hasLeader, groupFlag(best)), message);
+  const { advice, command } = addRemedy({ ...node, id }, best);
+  return waitingProblem(id, { advice: `it is not a member: ${advice}`, command }, message);
+}
+
+function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
+  const { id, endpoint, error } = node;
+  if (isWaiting(error?.message)) return { ...waitingNodeProblem(node, best, hasLeader), note: 'it runs without data' };
+  const detail = error && withAdvice(error);
+  if (best !== undefined && isOutside(id, best)) {
+    // An endpoint may be a tunnel to a member.
+    const text = `${id} does not respond, and is not a member${id === endpoint ? "'s address" : ''}`;
+    return errorOf('notMember', text, byHand(DROP), { detail, note: detail });
   }
   const start = 'start it. If it exits or runs already, read its log, and check the network';
   const remedy =
-    isMember && hasLeader
-      ? byCommand(`raftctl replace ${id} --with ID --address ADDRESS${flags}`, `${start}. If its machine is lost, run`)
+    best !== undefined && hasLeader
+      ? byCommand(
+          `raftctl replace ${id} --with ID --address ADDRESS${groupFlag(best)}`,
+          `${start}. If its machine is lost, run`,
+        )
       : byHand(start);
-  const detail = error && withAdvice(error);
   return errorOf('down', `${id} is down`, remedy, { detail, note: detail });
 }

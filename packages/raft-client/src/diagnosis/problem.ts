@@ -1,5 +1,6 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { withAdvice } from './advice.js';
+import { parseDialNote, refusalRemedy } from './certificates.js';
 import { parseQuotaNote, quotaState } from './quota-note.js';
 import { asStated, byCommand, byHand, type Remedy } from './remedy.js';
 
@@ -18,6 +19,8 @@ const KINDS = {
       'notSurveyed',
       'waiting',
       'promoting',
+      'certificate',
+      'notConnected',
     ] as const),
     // Found by sharding.
     ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
@@ -42,6 +45,8 @@ export interface Problem extends Remedy {
   readonly node?: string;
   /** The node that does not count towards a majority because of it. */
   readonly impairs?: string;
+  /** Pairs of nodes that do not count towards the same majority because of it. */
+  readonly separates?: readonly (readonly [string, string])[];
   /** Such as the error of a connection. */
   readonly detail?: string | undefined;
   /** The endpoint whose response shows the problem. */
@@ -100,8 +105,12 @@ export function isWaiting(message: string | undefined): boolean {
   return /NOT_INITIALIZED|waits to be initialized/.test(message ?? '');
 }
 
-export function waitingProblem(node: string, remedy: Remedy): Problem {
-  return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
+/** @param message The node's error. If a member refuses the node, `remedy` cannot help yet. */
+export function waitingProblem(node: string, remedy: Remedy, message = ''): Problem {
+  const [, peer, reason = ''] = /It cannot ask (\S+): (.*)/.exec(message) ?? [];
+  if (peer === undefined) return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
+  const text = `${node} runs without data, and cannot ask ${peer} for its cluster (${reason})`;
+  return errorOf('waiting', text, refusalRemedy(reason, node, peer));
 }
 
 /** @param isAvailable Whether the cluster has a majority, which a renewal needs. */
@@ -130,8 +139,13 @@ export function lagProblem(node: string): Problem {
 
 /** A failed check of a node. */
 export function noteProblem(node: string, note: string): Problem {
+  const text = `${node}: ${note}`;
+  const separates = parseDialNote(note)?.map((peer) => [node, peer] as const);
+  if (separates !== undefined) return errorOf('certificate', text, asStated(note), { separates });
+  // Not for the tables, where it is overlooked, and would stand in every row.
+  if (/ expire[sd] at \d/.test(note)) return warningOf('check', text, asStated(note), { node });
   const quota = parseQuotaNote(note);
-  if (quota === undefined) return warningOf('check', `${node}: ${note}`, asStated(note), { node, note });
+  if (quota === undefined) return warningOf('check', text, asStated(note), { node, note });
   const { isFull, size: detail, advice } = quota;
   return (isFull ? errorOf : warningOf)('quota', `${node}: ${quotaState(isFull)}`, byHand(advice), {
     node,

@@ -1,5 +1,6 @@
 // How many nodes may fail, and whether a certain one may. All commands and the page use this, with and without shards.
 import type { MemberRole } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/client/internal';
 import type { Problem } from './problem.js';
 
 interface QuorumMember {
@@ -8,6 +9,8 @@ interface QuorumMember {
   readonly role: MemberRole;
   /** Whether it is known to be the leader, or to follow it. */
   readonly follows: boolean;
+  /** See `unreachedPeers`. */
+  readonly unreached?: readonly string[] | undefined;
 }
 
 export interface Quorum {
@@ -55,14 +58,42 @@ export function worksDespite(problems: readonly Problem[]): (member: QuorumMembe
   return ({ id, follows }) => follows && !impaired.has(id);
 }
 
+/** The first two of these members that a problem separates. */
+function separatedPair(members: readonly QuorumMember[], problems: readonly Problem[]): QuorumMember[] | undefined {
+  return problems
+    .flatMap(({ separates = [] }) => separates)
+    .map((pair) => members.filter(({ id, role }) => role !== 'learner' && includesHost(pair, id)))
+    .find(({ length }) => length > 1);
+}
+
+function includesHost(ids: readonly string[], id: string): boolean {
+  return ids.some((each) => hostOfReplica(each) === hostOfReplica(id));
+}
+
+/** `spareVoters` of the best subset of `working` whose members are all connected to each other. */
+function spareConnected(
+  members: readonly QuorumMember[],
+  working: readonly QuorumMember[],
+  problems: readonly Problem[],
+): number {
+  const spare = spareVoters(members, (member) => working.includes(member));
+  const pair = spare < 0 ? undefined : separatedPair(working, problems);
+  if (pair === undefined) return spare;
+  const subsets = pair.map((omitted) => working.filter((member) => member !== omitted));
+  return Math.max(...subsets.map((subset) => spareConnected(members, subset, problems)));
+}
+
 /** How many more nodes may fail, whichever they are, so that every group still commits. */
 export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): number {
   const works = worksDespite(problems);
-  const spare = quorums.map(({ members }) => spareVoters(members, works));
+  const spare = quorums.map(({ members }) => spareConnected(members, members.filter(works), problems));
   return spare.length === 0 ? 0 : Math.max(0, Math.min(...spare));
 }
 
-export function mayFailText(count: number): string {
+export function mayFailText(found: Omit<Findings, 'backlogs'>): string {
+  if (found.problems.some(({ kind }) => kind === 'noMajority'))
+    return `writes fail${found.quorums.length > 1 ? ' in the groups' : ''} without a majority`;
+  const count = mayFail(found);
   return `${count === 0 ? 'no' : count} more ${count === 1 ? 'node' : 'nodes'} may fail`;
 }
 
@@ -74,7 +105,7 @@ export interface StopObstacle {
 
 /**
  * Undefined if every group in which the node votes commits without it. The node's own state does not matter: one that
- * seems down may only be cut off from the caller.
+ * seems down may only be cut off from the caller. But a node must not stop while it depends on its old connections.
  */
 export function stopObstacle({ quorums, problems }: Findings, node: string): StopObstacle | undefined {
   const works = worksDespite(problems);
@@ -82,7 +113,11 @@ export function stopObstacle({ quorums, problems }: Findings, node: string): Sto
     const own = members.filter(({ id }) => id === node);
     const others = members.filter(({ id }) => id !== node);
     const votes = own.some(({ role }) => role !== 'learner');
-    if (!votes || spareVoters(members, (member) => member.id !== node && works(member)) >= 0) {
+    const remaining = others.filter(works);
+    if (!votes || spareConnected(members, remaining, problems) >= 0) {
+      const failures = problems.filter(({ kind }) => kind === 'certificate');
+      if (remaining.some((other) => separatedPair([...own.filter(works), other], failures) !== undefined))
+        return [{ reason: 'its new connections fail on a certificate, so it may not rejoin', isPermanent: false }];
       const reason = `the members of group ${group} are changing`;
       return isConfirmed || own.length === 0 ? [] : [{ reason, isPermanent: false }];
     }
@@ -91,6 +126,8 @@ export function stopObstacle({ quorums, problems }: Findings, node: string): Sto
       return [{ reason, isPermanent: members.every(({ role }) => role === 'voter') }];
     }
     const missing = others.filter((member) => member.role !== 'learner' && !works(member)).map(({ id }) => id);
+    const pair = separatedPair(remaining, problems);
+    if (pair !== undefined) missing.push(`a connection between ${pair.map(({ id }) => id).join(' and ')}`);
     const reason = members.some(({ follows }) => follows)
       ? `group ${group} would have no majority, because it cannot count on ${missing.join(', ')}`
       : `group ${group} has no leader with a majority`;

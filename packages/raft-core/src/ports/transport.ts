@@ -216,6 +216,9 @@ export interface Transport {
   /** Optional: the traffic of each known peer across all its connections, for metrics. */
   traffic?(): ReadonlyMap<NodeId, PeerTraffic>;
 
+  /** @internal The peers whose latest dial has failed on a certificate, and why. They may still be connected. */
+  certificateFailures?(): ReadonlyMap<NodeId, string>;
+
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
   close(): Promise<void>;
 }

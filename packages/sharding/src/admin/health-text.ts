@@ -1,4 +1,4 @@
-import { failsStatus, type Problem, problemLine } from '@lolraft/raft-client/internal';
+import { failsStatus, mergeChecks, type Problem, problemLine } from '@lolraft/raft-client/internal';
 import { type ShardMap, shardsWith } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
@@ -97,7 +97,7 @@ export function recoveryAdvice(health: ServiceHealth): string[] {
 
 /** A warning must not begin with the id of a host: scripts find its row by that. */
 export function linesOf(problems: readonly Problem[]): string[] {
-  return problems.flatMap((problem) =>
+  return mergeChecks(problems).flatMap((problem) =>
     failsStatus(problem) ? problemLine(problem).split('\n') : `warning: ${problemLine(problem)}`,
   );
 }

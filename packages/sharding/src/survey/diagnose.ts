@@ -63,7 +63,7 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
   const { id, problem, isExcluded, isDiskFull, quota, divergence, failedChecks = [] } = host;
-  if (isWaiting(problem)) return [waitingProblem(id, renewalRemedy(id, !isDirectoryDown(health)))];
+  if (isWaiting(problem)) return [waitingProblem(id, renewalRemedy(id, !isDirectoryDown(health)), problem)];
   if (problem !== undefined) {
     const detail = withAdvice(problem);
     const [advice, note] = isExcluded ? [asStated(detail), detail] : [downAdvice(health, id)];

@@ -3,6 +3,7 @@ import {
   type Backlog,
   byCommand,
   byHand,
+  connectionProblems,
   diskHangsProblem,
   type Findings,
   lagProblem,
@@ -35,16 +36,18 @@ export function findingsOf(
     ({ id }) => map.moves.some(({ target }) => target === id) && view.isAvailable(id),
   );
   const inContact = new ServiceView(map, reports, { needsContact: true });
+  const quorums = [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group));
   return {
     problems: [
       ...diagnoseShards(health),
       ...stalled.loads,
       ...health.hosts.flatMap(({ id }) => voterProblems(view, id)),
+      ...connectionProblems(quorums),
       ...drainProblems(view, health),
       ...stallProblems(stalled.moves),
       ...(unconverted === undefined ? [] : [unconverted]),
     ],
-    quorums: [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group)),
+    quorums,
     backlogs: backlogsOf(view, health),
   };
 }
@@ -59,7 +62,10 @@ function quorumOf(view: ServiceView, { id: group, state }: GroupHealth): Quorum 
     view.replica(group, host)?.term === leader?.term;
   return {
     group,
-    members: members.map(({ id, role }) => ({ id: hostOfReplica(id), role, follows: follows(hostOfReplica(id)) })),
+    members: members.map(({ id, role }) => {
+      const host = hostOfReplica(id);
+      return { id: host, role, follows: follows(host), unreached: view.replica(group, host)?.unreached };
+    }),
     isConfirmed: membership?.committed ?? false,
   };
 }

@@ -1,4 +1,4 @@
-import { diskHangs, isLoading } from '@lolraft/raft-client/internal';
+import { diskHangs, isLoading, unreachedPeers } from '@lolraft/raft-client/internal';
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
 import type { MoveStatus } from '../group/orders.js';
 
@@ -47,6 +47,8 @@ export interface ReplicaReport {
   readonly unfetchedBytes?: number | undefined;
   /** Whether it knows no leader, or has no connection to it. Absent on a host with an older build. */
   readonly lacksLeader?: boolean | undefined;
+  /** The hosts of the voters to which it has no connection, if any. Absent on a host with an older build. */
+  readonly unreached?: readonly string[] | undefined;
   /** Whether a write has been pending for seconds. Absent on a host with an older build. */
   readonly diskHangs?: boolean | undefined;
   readonly term: number;
@@ -79,12 +81,14 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
   // The time since the last message says nothing, because a quiescent group sends none.
   const isDisconnected = status.peers.some((peer) => peer.id === status.leader && !peer.connected);
   const lacksLeader = status.leader === undefined || isDisconnected || undefined;
+  const unreached = unreachedPeers(status);
   const state = {
     stateProblem: stateProblemOf(status),
     isLoading: isLoading(status) || undefined,
     unfetchedBytes:
       snapshot.activity === 'fetching' && snapshot.total > 0 ? snapshot.total - snapshot.received : undefined,
     lacksLeader,
+    unreached: unreached.length > 0 ? unreached : undefined,
     diskHangs: diskHangs(status) || undefined,
     divergence: status.divergence?.message,
   };

@@ -79,6 +79,7 @@ describe('the status page of a sharded service', () => {
     };
     expect(await resultOf({})).to.deep.equal([1, false]);
     expect(await resultOf({ down: ['h4'] }), 'it has no replica').to.deep.equal([1, true]);
+    expect(await resultOf(onHost('h2', { unreached: ['h3'] }))).to.deep.equal([0, true]);
     for (const fault of ['diskHangs', 'isLoading', 'lacksLeader'])
       expect(await resultOf(onHost('h2', { [fault]: true })), fault).to.deep.equal([0, true]);
     expect(await resultOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.deep.equal([0, true]);

@@ -94,6 +94,8 @@ export class PeerLink implements PeerSessionEvents {
   #former: PeerIdentity | undefined;
   #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
+  /** @internal Why the latest dial has failed, if on a certificate. An older connection may still work. */
+  certificateFailure: string | undefined;
   #traffic = 0;
   #idleSince = 0;
   #closed = false;
@@ -126,6 +128,7 @@ export class PeerLink implements PeerSessionEvents {
     const hasMoved = addresses.configured !== undefined;
     const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.advertised;
     addresses.configure(address);
+    this.certificateFailure = undefined;
     // The peer was found at this address before the configuration named it.
     if (hasMoved && address !== undefined && address === reached) return;
     // The advertised address may be stale. But a new member is dialled by its leader before it has a configuration.
@@ -175,6 +178,7 @@ export class PeerLink implements PeerSessionEvents {
         onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
         onFailed: (reason, refused) => {
           this.#dial = undefined;
+          this.#recordFailure(reason, refused);
           if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address, clusterOfRefusal(reason));
           if (refused !== undefined && !TRANSIENT_REFUSALS.has(refused)) this.#backoff.exhaust();
           this.#onDialFailed(`dialling ${this.id} failed: ${reason}`, address);
@@ -184,6 +188,14 @@ export class PeerLink implements PeerSessionEvents {
       this.#backoff.exhaust();
       this.#onDialFailed(errorMessage(error), address);
     }
+  }
+
+  #recordFailure(reason: string, refused: RefusalReason | undefined): void {
+    const isSecured = this.#primary?.connection.channel.security !== undefined;
+    // A server that requires a certificate of everybody ends the connection without giving a reason.
+    const failsTls = /certificate|unknown ca/i.test(reason) || (isSecured && /hang up|ECONNRESET/.test(reason));
+    if (refused === undefined ? failsTls : refused === 'unauthenticated') this.certificateFailure = reason;
+    else if (this.#primary === undefined) this.certificateFailure = undefined;
   }
 
   #onDialFailed(reason: string, address: string): void {
@@ -205,9 +217,9 @@ export class PeerLink implements PeerSessionEvents {
     }, pause);
   }
 
-  /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
+  /** Whether there is no connection, a certificate has failed, or the address of the connected process is unknown. */
   get #needsDial(): boolean {
-    if (this.#primary === undefined) return true;
+    if (this.#primary === undefined || this.certificateFailure !== undefined) return true;
     return this.#mayHaveMoved && !isSameProcess(this.#primary.peer, this.#responder);
   }
 
@@ -230,9 +242,8 @@ export class PeerLink implements PeerSessionEvents {
     }
     if (reply.identity.cluster !== this.#context.local.cluster)
       this.#context.onOtherCluster?.(this.id, address, reply.identity.cluster);
-    const problem =
-      checkHelloReply(reply, this.id, this.#context.local) ??
-      this.#context.certificateProblem(reply.identity, connection);
+    this.certificateFailure = this.#context.certificateProblem(reply.identity, connection);
+    const problem = checkHelloReply(reply, this.id, this.#context.local) ?? this.certificateFailure;
     if (problem !== undefined) {
       this.#refuse(address, connection, problem);
       return;
@@ -457,6 +468,8 @@ export class PeerLink implements PeerSessionEvents {
       this.#standby.close(CloseCode.Superseded, 'you should have closed this connection');
       this.#standby = undefined;
     }
+    // A dial of the peer cancels our retry, but does not check the host names in its certificate.
+    if (this.certificateFailure !== undefined && this.#dial === undefined) this.#connectLater();
     this.#closeIfIdle(now);
     this.#advanceChecks();
   }

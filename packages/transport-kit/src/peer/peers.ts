@@ -43,6 +43,13 @@ export class Peers implements Flushable {
     return new Map([...this.#links].map(([id, { counts }]) => [id, { ...counts }]));
   }
 
+  /** @internal */
+  certificateFailures(): ReadonlyMap<NodeId, string> {
+    return new Map(
+      [...this.#links].flatMap(([id, { certificateFailure: why }]) => (why === undefined ? [] : [[id, why]])),
+    );
+  }
+
   /** A peer has dialled us and was accepted. */
   accept(connection: Connection, peer: PeerIdentity, hello: PeerHello): void {
     // The link needs the peer's address to look for an original.

@@ -206,3 +206,18 @@ export function peerProblem(
   const shown = names.length === 0 ? 'nobody' : names.join(', ').slice(0, MAX_SHOWN);
   return `the certificate is for ${shown}, not for ${expected}`;
 }
+
+/** The name by which the previous certificate authenticates `node`, if the next one lacks it. */
+export function lostNodeName(node: string, previous: TlsOptions, next: TlsOptions): string | undefined {
+  if (previous.require === 'nobody') return undefined;
+  const namesIn = ({ cert }: TlsOptions): string[] =>
+    certificatesIn(cert)
+      .slice(0, 1)
+      .flatMap((leaf) => namesOf(leaf.toLegacyObject()));
+  const pattern = (previous.nodeName ?? DEFAULT_NODE_NAME).replace('{node}', node);
+  // A waiting node does not know its cluster id.
+  const own = namesIn(previous).filter((name) =>
+    [name, name.replaceAll(/[0-9a-f]{32}/g, '{cluster}')].includes(pattern),
+  );
+  return namesIn(next).some((name) => own.includes(name)) ? undefined : own[0];
+}

@@ -5,6 +5,7 @@ import {
   type Configuration,
   DeadlineExceededError,
   goalOf,
+  InvalidArgumentError,
   type MemberChange,
   type NodeId,
   type NodeStatus,
@@ -19,6 +20,7 @@ import { stepsOf, tolerance } from '../../membership/steps.js';
 import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
+const SEE_STATUS = 'raftctl: if the node runs, "raftctl status" says why it does not join, such as its certificate';
 
 export interface ChangeFlags {
   readonly expected?: string;
@@ -107,9 +109,25 @@ export async function makeChange(
   } catch (error) {
     watching.abort();
     await watch;
+    if (error instanceof InvalidArgumentError && (await showIfAdded(call, changes))) return EXIT.ok;
     if (error instanceof DeadlineExceededError) await explainTimeout(call, changes);
+    if (error instanceof RaftError && error.code === 'LEARNER_BEHIND' && !call.json) terminal.note(SEE_STATUS);
     throw error;
   }
+}
+
+/** An `add` that has timed out may have finished since. Repeating it must succeed. */
+async function showIfAdded(call: OnlineCall, [change, ...others]: readonly MemberChange[]): Promise<boolean> {
+  if (change?.type !== 'add' || others.length > 0) return false;
+  const { members, committed, index } = (await call.client.status()).membership;
+  const member = members.find(({ id }) => id === resolveMember(members, change.id));
+  if (!committed || member?.address !== change.address || member.role !== change.role || member.promoting === true)
+    return false;
+  call.show(
+    () => `nothing was changed: ${change.id} is a ${change.role} already`,
+    () => ({ index, changed: false }),
+  );
+  return true;
 }
 
 /** Explains what the change is waiting for, which the timeout error does not say. */
@@ -117,6 +135,7 @@ async function explainTimeout({ client, terminal }: OnlineCall, changes: readonl
   const line = await progress(client, changes);
   if (line === undefined) return;
   terminal.note(`raftctl: the change is not finished: ${line}`);
+  terminal.note(SEE_STATUS);
   terminal.note('raftctl: if an address is wrong, correct it with "raftctl move ID ADDRESS". Then repeat this command');
 }
 

@@ -61,6 +61,8 @@ export class ClusterInit {
   /** Why the command is not finished. */
   #problem: RaftError | undefined;
   #hasNoted = false;
+  /** The nodes at which the last search has found a cluster. */
+  holders: readonly string[] = [];
 
   constructor(call: OnlineCall) {
     this.#call = call;
@@ -125,6 +127,7 @@ export class ClusterInit {
     const statuses = statusesOf(answers)
       .filter(({ membership }) => membership.members.some(({ store }) => store !== undefined))
       .filter(({ clusterId }) => clusterId === (own?.clusterId ?? clusterId));
+    this.holders = [...new Set(statuses.map(({ id }) => id))];
     const status = statuses.find(({ leader }) => leader !== undefined) ?? statuses[0];
     if (status === undefined) return;
     const { clusterId, leader, lastIndex, membership } = status;

@@ -48,10 +48,11 @@ export class ClusterRestore {
           created = { address, node, result: await this.#send(node, connection, options) };
         },
       });
+      const holders = this.#init.holders.join(', ') || 'a host with shards';
       if (created === undefined)
         throw new IdentityMismatchError(
-          'a cluster exists already, so nothing was restored: see "raftctl status". To replace it with the backup, ' +
-            'start every member with an empty data directory and the manual bootstrap',
+          `a cluster exists already, so nothing was restored. Its data is on ${holders}: see "raftctl status". ` +
+            'To replace it with the backup, start every member with an empty data directory and the manual bootstrap',
         );
       const { address, node, result } = created;
       for (const text of result.warnings) this.#call.terminal.note(`raftctl: warning: ${text}`);

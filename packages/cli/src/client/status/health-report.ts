@@ -3,6 +3,7 @@ import {
   followBacklogs,
   mayFail,
   mayFailText,
+  mergeChecks,
   problemLine,
   withoutNote,
 } from '@lolraft/raft-client/internal';
@@ -24,16 +25,19 @@ interface HealthReport {
 export async function healthReport<S extends ServiceStatus>(survey: () => Promise<S>): Promise<S & HealthReport> {
   const found = await followBacklogs(survey);
   const isHealthy = !found.problems.some(failsStatus);
-  const count = mayFail(found);
-  return { ...found, isHealthy, mayFail: count, summary: `${isHealthy ? '' : 'not '}healthy: ${mayFailText(count)}` };
+  return {
+    ...found,
+    isHealthy,
+    mayFail: mayFail(found),
+    summary: `${isHealthy ? '' : 'not '}healthy: ${mayFailText(found)}`,
+  };
 }
 
 /** @internal The problems and advice that the tables lack, for standard error: scripts search those for "leader". */
 export function statusWarnings({ problems, shards }: ServiceStatus): string[] {
-  return problems
+  const missing = problems
     .filter((problem) => shards?.findings?.problems.includes(problem) !== true)
     .filter(({ note, advice }) => note?.includes(advice) !== true)
-    .map((problem) =>
-      problemLine(problem.note === undefined ? problem : { ...withoutNote(problem), detail: undefined }),
-    );
+    .map((problem) => (problem.note === undefined ? problem : { ...withoutNote(problem), detail: undefined }));
+  return mergeChecks(missing).map(problemLine);
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type ClusterReport, mayFail, mayFailText, type Problem, type Severity } from '@lolraft/raft-client/internal';
+import { type ClusterReport, mayFailText, type Problem, type Severity } from '@lolraft/raft-client/internal';
 import { type Chart, POINT_MS, POINTS } from '../activity.js';
 import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
@@ -89,7 +89,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 
 function tolerance({ quorums, problems }: ClusterReport): Content {
   if (quorums === undefined || problems.some(({ severity }) => severity === 'unknown')) return undefined;
-  return html`<p>${mayFailText(mayFail({ quorums, problems }))}</p>`;
+  return html`<p>${mayFailText({ quorums, problems })}</p>`;
 }
 
 function headlineOf(problems: readonly Problem[]): string {

@@ -6,6 +6,7 @@ import {
   IdentityMismatchError,
   InvalidArgumentError,
   MethodNotFoundError,
+  ProtocolError,
   RaftError,
   StorageFullError,
   UnavailableError,
@@ -73,6 +74,8 @@ export interface InitOptions {
    * error says what to do. The node keeps waiting.
    */
   readonly onConflict?: ((error: IdentityMismatchError) => void) | undefined;
+  /** @internal Called if a member runs, but the handshake or the access check fails. `onWaiting` is delayed then. */
+  readonly onRefused?: ((peer: string, reason: string) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly clock?: Clock | undefined;
 }
@@ -91,6 +94,7 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   restore: true,
   spool: true,
   onWaiting: true,
+  onRefused: true,
   signal: true,
   clock: true,
 };
@@ -153,6 +157,8 @@ class InitWaiter {
    * Connected nodes with the wanted cluster id, and whether each was reported. Used only if this node has a backup.
    */
   readonly #connected = new Map<string, boolean>();
+  /** Why the last search at a member has failed, although that runs. */
+  readonly #refusals = new Map<string, string>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
@@ -168,7 +174,8 @@ class InitWaiter {
   }
 
   async run(store: StoreId): Promise<Initialized> {
-    const { signal, members, onWaiting } = this.#options;
+    const { signal, members, onRefused } = this.#options;
+    let { onWaiting } = this.#options;
     const abort = (): void => this.#end.abort();
     const transport = await this.#options.transport();
     const ended = new Promise<void>((resolve) => onAbort(this.#end.signal, () => resolve()));
@@ -180,7 +187,10 @@ class InitWaiter {
       this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-        if (searches === 1 && this.#conflicts.size === 0) onWaiting?.();
+        if (searches > 0 && (onRefused === undefined || this.#refusals.size === 0)) {
+          if (this.#conflicts.size === 0) onWaiting?.();
+          onWaiting = undefined;
+        }
         const callers = this.#recentCallers().flatMap(([id, { address }]) =>
           address === undefined ? [] : { id, address },
         );
@@ -228,11 +238,14 @@ class InitWaiter {
     const { id } = this.#own;
     const { clusterId: wanted, members } = this.#options;
     const mounts = new Mounts([this.#service()]);
-    const waiting = (): RaftError =>
-      new UnavailableError(
-        withReason(`${id} has no cluster yet, and waits to be initialized`, 'NOT_INITIALIZED'),
+    const waiting = (): RaftError => {
+      const text = `${id} has no cluster yet, and waits to be initialized`;
+      const [refusal] = this.#refusals;
+      return new UnavailableError(
+        refusal === undefined ? withReason(text, 'NOT_INITIALIZED') : `${text}. It cannot ask ${refusal.join(': ')}`,
         'not_applied',
       );
+    };
     const ignore = (): void => undefined;
     return transport.start(
       {
@@ -415,11 +428,17 @@ class InitWaiter {
       const response = await this.#call(peer, (connection, options) =>
         connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
       );
+      this.#refusals.delete(peer.id);
       return response.type === 'status' && hostOfReplica(response.status.id) === peer.id ? response.status : undefined;
     } catch (error) {
-      // The member is down, or waits too. An init request reports other causes.
-      if (error instanceof RaftError) return undefined;
-      throw error;
+      if (!(error instanceof RaftError)) throw error;
+      // Otherwise the member is down, or waits too.
+      const isRefused = error instanceof ProtocolError || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code);
+      if (isRefused && this.#peers.includes(peer)) {
+        if (this.#refusals.get(peer.id) !== error.message) this.#options.onRefused?.(peer.id, error.message);
+        this.#refusals.set(peer.id, error.message);
+      } else this.#refusals.delete(peer.id);
+      return undefined;
     }
   }
 

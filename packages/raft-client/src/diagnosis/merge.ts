@@ -1,4 +1,4 @@
-import type { Problem } from '@lolraft/raft-client/internal';
+import type { Problem } from './problem.js';
 
 type OfNode = Pick<Problem, 'node' | 'detail'>;
 
@@ -38,4 +38,13 @@ export function mergeProblems(problems: readonly Problem[]): Problem[] {
     }),
   );
   return [...distinct.filter(({ node }) => node === undefined), ...merged];
+}
+
+/** For a command line. A check that fails on several nodes gets one line, at the end. */
+export function mergeChecks(problems: readonly Problem[]): Problem[] {
+  const checks = mergeProblems(problems.filter(({ kind }) => kind === 'check'));
+  return [
+    ...problems.filter(({ kind }) => kind !== 'check'),
+    ...checks.map((each) => ({ ...each, detail: undefined })),
+  ];
 }
