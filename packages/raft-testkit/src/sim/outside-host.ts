@@ -6,6 +6,7 @@ import { clockOf, type SimClock } from './kernel/sim-clock.js';
 import type { SimCluster } from './sim-cluster.js';
 import { QUICK_DISK, SimDisk } from './storage/sim-disk.js';
 import type { SimNode } from './sim-node.js';
+import type { SimSnapshotStorage } from './storage/sim-snapshots.js';
 import { SimStorage } from './storage/sim-storage.js';
 import { SimTransport } from './network/sim-transport.js';
 
@@ -24,6 +25,8 @@ export function outsideDisk({ kernel, network }: SimCluster): SimDisk {
 
 export interface OutsideOptions {
   readonly disk: SimDisk;
+  /** Default: an empty store that ends with the process. */
+  readonly snapshots?: SimSnapshotStorage;
   /** The index of its address on the network. */
   readonly address: number;
   /** Wraps the handlers of the host, to see what its transport reports. */
@@ -39,9 +42,12 @@ export class OutsideHost {
   readonly transport: SimTransport;
   readonly #disk: SimDisk;
   readonly #clock: SimClock;
-  #host: RaftHost | undefined;
+  readonly #snapshots: SimSnapshotStorage | undefined;
+  host: RaftHost | undefined;
+  startError: unknown;
 
-  constructor({ kernel, network, ledgers }: SimCluster, node: SimNode, { disk, address, observe }: OutsideOptions) {
+  constructor({ kernel, network, ledgers }: SimCluster, node: SimNode, options: OutsideOptions) {
+    const { disk, snapshots, address, observe } = options;
     const process = new SimProcess(kernel, { turnMin: 0, turnMax: 0 });
     const transport = new SimTransport(
       network,
@@ -57,6 +63,7 @@ export class OutsideHost {
     this.process = process;
     this.transport = transport;
     this.#disk = disk;
+    this.#snapshots = snapshots;
     this.#clock = clockOf(process, { rate: 1, origin: 0, slack: 0 });
     const { compaction } = node.settings;
     kernel.stir();
@@ -66,21 +73,23 @@ export class OutsideHost {
         transport,
         storage: new SimStorage(kernel, disk, process),
         clock: this.#clock,
-        ...(compaction && { snapshots: new MemorySnapshots(), compaction }),
+        ...(compaction && { snapshots: snapshots?.open(process) ?? new MemorySnapshots(), compaction }),
       },
       node.build,
     ).then(
       (host) => {
-        this.#host = host;
+        this.host = host;
       },
-      // Refusing to start is correct behaviour for this process.
-      () => undefined,
+      // Refusing to start may be correct behaviour for this process.
+      (error: unknown) => {
+        this.startError = error;
+      },
     );
   }
 
   /** The groups that take part. One that has stopped may still wait for its app before it reports a failure. */
   get running(): RaftGroup[] {
-    return [...(this.#host?.groups.values() ?? [])].filter(
+    return [...(this.host?.groups.values() ?? [])].filter(
       (group) => group.failure === undefined && !group.consensusState.stopped,
     );
   }
@@ -90,5 +99,6 @@ export class OutsideHost {
     this.#clock.freeze();
     this.transport.detach();
     this.#disk.powerLoss();
+    this.#snapshots?.powerLoss();
   }
 }

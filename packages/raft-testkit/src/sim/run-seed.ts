@@ -7,6 +7,7 @@ import { DiskLosses } from './actors/disk-losses.js';
 import { drawScenario } from './scenarios/draw-scenario.js';
 import { Duplicates } from './actors/duplicates.js';
 import { DurableRun } from './durable/durable-run.js';
+import { ForcedRecoveryCheck } from './checks/forced-recovery.js';
 import { Growth } from './actors/growth.js';
 import { checkBootstrap, checkFailover, checkLiveness } from './checks/liveness.js';
 import { Nemesis } from './actors/nemesis.js';
@@ -87,6 +88,7 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   await checkRecovered(cluster, scenario, newGroups);
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);
   if (cluster.kernel.violation === undefined) undecided = checkHistories(cluster);
+  if (isRecoveryDue(cluster, scenario)) await new ForcedRecoveryCheck(cluster).run();
   return {
     seed,
     violation: cluster.kernel.violation,
@@ -170,6 +172,12 @@ async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: N
   }
   if (scenario.reserve !== undefined && isSound()) await checkReserve(cluster);
   if (scenario.failover === true && isSound()) await checkFailover(cluster);
+}
+
+/** That phase copies no files of apps, and cannot settle a dispute between replicas. */
+function isRecoveryDue(cluster: SimCluster, { forcedRecovery, durable }: Scenario): boolean {
+  const isSound = cluster.kernel.violation === undefined && cluster.ledger(0).corrupted.size === 0;
+  return forcedRecovery === true && durable === undefined && isSound;
 }
 
 function countCalls(cluster: SimCluster): SeedResult['calls'] {

@@ -30,6 +30,7 @@ function reductions(from: Scenario): Reduction[] {
     { what: 'no second processes', apply: ({ duplicates: _, ...s }) => s },
     { what: 'automatic bootstrap', apply: ({ explicitBootstrap: _, ...s }) => s },
     { what: 'no failover', apply: ({ failover: _, ...s }) => s },
+    { what: 'no forced recovery', apply: ({ forcedRecovery: _, ...s }) => s },
     { what: 'no sessions', apply: ({ sessions: _, ...s }) => s },
     { what: 'one build', apply: ({ upgrades: _, ...s }) => s },
     { what: 'one election timeout', apply: ({ electionTimeouts: _, ...s }) => s },

@@ -45,10 +45,10 @@ export class Administrator {
   /** Continues after `stop`, because a node that was added again must be able to join. */
   #emptyRemovedDisks(): void {
     const { kernel, nodes, ledgers } = this.#cluster;
-    kernel.after(this.#random.between(0, 4 * this.#cluster.consensus.electionTimeoutMax), () => {
+    kernel.after(this.#random.between(0, 2 * this.#cluster.consensus.electionTimeoutMax), () => {
       for (const node of nodes) {
         const hasStopped = node.group(0)?.failure?.code === 'REMOVED';
-        if (!hasStopped && ledgers[0]?.membership.wasRemoved(node.id, node.disk.store) !== true) continue;
+        if (!hasStopped && ledgers[0]?.membership.refuses(node.id, node.disk.store) !== true) continue;
         node.loseDisk();
         node.lost = false;
         node.begins = 'joins';
@@ -106,6 +106,7 @@ export class Administrator {
     const random = this.#random;
     // A node that is joining has no configuration yet.
     if (isBlank(configuration)) return [];
+    if (this.#settings.returns === true && random.chance(0.7)) return [this.#drawTowardsReturn(configuration)];
     const members = new Set<string>(membersOf(configuration).map((m) => m.id));
     if (this.#settings.returns !== true) for (const id of configuration.removed ?? []) members.add(id);
     const outside = random.shuffled(this.#cluster.nodes.filter(({ id }) => !members.has(id)).map(({ id }) => id));
@@ -118,6 +119,15 @@ export class Administrator {
     }
     const count = random.chance(0.3) ? 2 : 1;
     return Array.from({ length: count }, () => this.#drawChange(configuration, outside.pop()));
+  }
+
+  /** Independent draws seldom remove an id and add it again within one run. */
+  #drawTowardsReturn(configuration: Configuration): MemberChange {
+    const { removed = [], voters } = configuration;
+    if (removed.length === 0 || voters.length >= MAX_VOTERS)
+      return { type: 'remove', id: this.#random.pick(membersOf(configuration)).id };
+    const id = this.#random.pick(removed);
+    return { type: 'add', id, address: `sim:${id}`, role: this.#random.chance(0.75) ? 'voter' : 'learner' };
   }
 
   #drawChange(configuration: Configuration, newcomer: SimNode['id'] | undefined): MemberChange {

@@ -45,6 +45,12 @@ export class MembershipLedger {
     return store === undefined ? this.#removed.has(id) : this.#removedSeats.has(`${id} ${store}`);
   }
 
+  /** Whether the store must be emptied before the id returns. It may have been removed before it was bound. */
+  refuses(id: string, store: string): boolean {
+    const removals = this.#committed?.removals ?? [];
+    return this.wasRemoved(id, store) || removals.some((each) => each.id === id && each.store === store);
+  }
+
   /** Whether a committed removal of the id is at least a second later than its certificate. */
   revokes(id: string, certificateDate = Infinity): boolean {
     return this.#committed?.removals?.some((each) => each.id === id && each.time - certificateDate >= 1_000) ?? false;

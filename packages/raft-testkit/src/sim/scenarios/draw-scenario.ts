@@ -25,7 +25,14 @@ export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
   ]);
   const focused = focus(basic, random);
   const scenario = fixedNodes === undefined || focused.nodes === fixedNodes ? focused : basic;
-  return withEmptyReturns(withCommonOptions(scenario, random), random);
+  return withForcedRecovery(withEmptyReturns(withCommonOptions(scenario, random), random), random);
+}
+
+/** Older builds know no eras. */
+function withForcedRecovery(scenario: Scenario, random: SimRandom): Scenario {
+  const { groups, nodes, newGroups, upgrades, restless = 0 } = scenario;
+  const isPossible = groups === 1 && nodes >= 3 && restless === 0 && (newGroups ?? upgrades) === undefined;
+  return isPossible && random.chance(0.25) ? { ...scenario, forcedRecovery: true } : scenario;
 }
 
 /** A duplicate would rightly replace an original that is down, and an older build renews nobody. */
@@ -34,7 +41,15 @@ function withEmptyReturns(scenario: Scenario, random: SimRandom): Scenario {
   if (duplicates !== undefined || restless > 0 || nodes === 1 || !random.chance(0.5)) return scenario;
   if (losses !== undefined) return { ...scenario, losses: { ...losses, autoRenew: true } };
   if (membership === undefined || groups > 1 || (newGroups ?? growth) !== undefined) return scenario;
-  return { ...scenario, membership: { ...membership, returns: true } };
+  // A return takes several commits in a row, so leaders have to last.
+  const timeout = scenario.consensus.electionTimeoutMin;
+  return {
+    ...scenario,
+    membership: { ...membership, every: Math.min(membership.every, timeout), returns: true },
+    duration: Math.max(scenario.duration, timeout * 60),
+    faultEvery: Math.max(scenario.faultEvery, timeout * 6),
+    electionFaults: Math.min(scenario.electionFaults, 0.1),
+  };
 }
 
 function withCommonOptions(scenario: Scenario, random: SimRandom): Scenario {

@@ -197,6 +197,8 @@ export interface Scenario {
   readonly explicitBootstrap?: number;
   /** Whether a leader's host dies at the very end. Each group that keeps a majority must then serve again. */
   readonly failover?: boolean;
+  /** Whether a minority is recovered by force after all other checks (rule 26). Only for one group. */
+  readonly forcedRecovery?: boolean;
 }
 
 function consensusOf(random: SimRandom): ConsensusOptions {
