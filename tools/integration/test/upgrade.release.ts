@@ -1,6 +1,8 @@
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { RaftClient } from '@lolraft/raft-client';
+import { nodeId } from '@lolraft/raft-core';
 import { type Command, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -36,6 +38,7 @@ const SHARD_HOST = `
   for (const [kind, [program, ...flags]] of Object.entries(SERVERS))
     it(`keeps each write of ${kind}`, async () => {
       await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
+      await using spare = await new ProcessCluster().add('n4');
       for (const [build, root] of Object.entries(BUILDS)) {
         const folder = path.join(cluster.folder, build);
         mkdirSync(folder);
@@ -63,13 +66,27 @@ const SHARD_HOST = `
         // The delay limits the write rate, so that a restarted node can catch up on a busy machine.
         while (!isOver) await Promise.all([store.write(++writes), setTimeout(10)]);
       };
+      await using admin = new RaftClient({ ...connection, transport: new WsClientTransport() });
       const operate = async () => {
+        const hasShards = KINDS[kind as keyof typeof SERVERS].hasShards === true;
+        // The released build records this removal without a date or a store.
+        const id = nodeId('n4');
+        const { address } = spare.node(id);
+        if (!hasShards) {
+          await admin.changeMembership([{ type: 'add', id, address, role: 'learner' }]);
+          await admin.changeMembership([{ type: 'remove', id }]);
+        }
         for (const step of ['n1 old', 'n1 new', 'n2 new', 'n1 old', 'n3 new', 'n1 new']) {
           const [id, build] = step.split(' ') as [string, keyof typeof BUILDS];
           await cluster.restart(id, command(id, build));
           const goal = writes + 150;
           await until(() => writes > goal, `writes continue after ${step}`, 120_000);
         }
+        if (hasShards) return;
+        const script = `${BUILDS.new}/apps/${kind}/bin/${kind}.cjs`;
+        await spare.start(id, spare.serveCommand(script, id, '--join', cluster.addresses.join()));
+        await admin.changeMembership([{ type: 'add', id, address, role: 'voter' }]);
+        expect((await admin.status()).clusterVersion).to.equal(7);
       };
       await Promise.all([operate().finally(() => (isOver = true)), write()]);
 
