@@ -16,8 +16,3 @@ export function eraOf(term: number): number {
 export function positionAt(index: number, term: number): number {
   return index + eraOf(term) * POSITIONS_PER_ERA;
 }
-
-/** The entry at a position has this index, or a higher one. */
-export function leastIndexOf(position: number): number {
-  return position % POSITIONS_PER_ERA;
-}

@@ -10,7 +10,7 @@ import {
 import type { GroupSettings } from '../model/group-settings.js';
 import { LinkedList, type Linked } from './linked-list.js';
 import { SequenceMap } from './sequence-map.js';
-import { positionAt } from '../model/era.js';
+import { sessionIdAt } from './session-id.js';
 import { readSessionPayload } from './session-payload.js';
 
 /** The fields of an entry that session tracking needs. */
@@ -145,7 +145,7 @@ export class SessionRegistry {
 
   #operation({ index, term = 0, time, session, sequence, window, payload }: SessionEntry): EntryDecision {
     const operation = readSessionPayload(payload);
-    if (operation === 'open') return this.#open(positionAt(index, term), time);
+    if (operation === 'open') return this.#open(sessionIdAt(index, term), time);
     const known = this.#sessions.get(session);
     if (operation === 'close') {
       if (known !== undefined) this.#end(known);

@@ -1,6 +1,6 @@
 import { CorruptionError, UnknownEntryError } from '../model/errors.js';
 import { readU64, writeU64 } from '../model/u64.js';
-import { leastIndexOf } from '../model/era.js';
+import { leastIndexOf } from './session-id.js';
 import type { FrozenSessions, StoredSession } from './session-table.js';
 
 /**
@@ -9,7 +9,7 @@ import type { FrozenSessions, StoredSession } from './session-table.js';
  *
  * | bytes | field |
  * |---|---|
- * | 8 | id: see `positionAt` |
+ * | 8 | id: see `sessionIdAt` |
  * | 8 | log time of its last activity, in milliseconds |
  * | 8 | floor: all sequence numbers up to this one are acknowledged |
  * | 4 | number of commands above the floor that were applied, and then each, in log order: |

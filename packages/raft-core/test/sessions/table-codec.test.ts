@@ -5,7 +5,7 @@ import { readSessionPayload, sessionPayload } from '../../src/sessions/session-p
 import { SessionTable, type StoredSession } from '../../src/sessions/session-table.js';
 import { decodeSessions, encodeSessions } from '../../src/sessions/table-codec.js';
 import { bytesOf, LogMaker, replay, settings } from '../support/session-model.js';
-import { RECOVERY_TERMS, positionAt } from '../../src/model/era.js';
+import { sessionIdAt } from '../../src/sessions/session-id.js';
 
 const stored = (sessions: readonly StoredSession[]): Uint8Array =>
   Uint8Array.from(
@@ -75,7 +75,8 @@ describe('a session table as bytes', () => {
   });
 
   it('of a recovered group is read, though its ids are above its indexes', () => {
-    const id = positionAt(5, RECOVERY_TERMS);
+    const id = sessionIdAt(5, 2 ** 40);
+    expect(id, 'as in the logs of released builds').to.equal(2 ** 44 + 5);
     const [read] = decodeSessions([stored([session(id, 0, [[1, 6]])])]);
     expect([read?.id, read?.state.applied.get(1)]).to.deep.equal([id, 6]);
     expect(() => [...decodeSessions([stored([session(id, 0, [[1, 4]])])])]).to.throw(CorruptionError);

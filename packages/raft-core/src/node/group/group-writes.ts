@@ -25,7 +25,7 @@ import type { GroupId } from '../../model/ids.js';
 import type { SessionOperation } from '../../model/service.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { CallContext } from '../../ports/transport.js';
-import { positionAt } from '../../model/era.js';
+import { sessionIdAt } from '../../sessions/session-id.js';
 import { sessionPayload } from '../../sessions/session-payload.js';
 import type { Applied } from '../../sessions/session-table.js';
 import type { Applier } from './applier.js';
@@ -233,7 +233,7 @@ export class GroupWrites {
       this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge, { resolve, reject }),
     );
     const { sessionTtl, sessionWindow } = this.#deps.applier.sessions.settings;
-    const id = operation === 'open' ? positionAt(index, this.#deps.consensus.state.term) : session;
+    const id = operation === 'open' ? sessionIdAt(index, this.#deps.consensus.state.term) : session;
     return { session: id, index, ttl: sessionTtl, window: sessionWindow };
   }
 
