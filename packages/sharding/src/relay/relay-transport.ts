@@ -30,6 +30,8 @@ export class RelayTransport implements ClientTransport {
   readonly #connectTimeout: number;
   /** Addresses whose last direct dial has succeeded. They take turns as the relay. */
   readonly #reachable = new Set<string>();
+  /** The relay if no other is left. After one failed dial, callers that are still connected never dial it again. */
+  #lastReached: string | undefined;
 
   constructor({
     transport,
@@ -85,6 +87,7 @@ export class RelayTransport implements ClientTransport {
     try {
       const connection = await this.#transport.connect(address, signal && { signal });
       this.#reachable.add(address);
+      this.#lastReached = address;
       return connection;
     } catch (error) {
       this.#reachable.delete(address);
@@ -103,10 +106,9 @@ export class RelayTransport implements ClientTransport {
       : [waitFor(this.#clock, this.#connectTimeout / 2, delay.signal).then(() => true)];
     const isNeeded = await Promise.race([hasFailed, ...waits]);
     delay.abort();
-    const relay = [...this.#reachable].find((other) => other !== address);
+    const relay = [...this.#reachable, this.#lastReached].find((other) => other !== address);
     if (!isNeeded || relay === undefined || signal.aborted) throw new UnavailableError('no relay', 'not_applied');
-    this.#reachable.delete(relay);
-    this.#reachable.add(relay);
+    if (this.#reachable.delete(relay)) this.#reachable.add(relay);
     // An abort says nothing about the relay, so this dial does not change what is reachable.
     const connection = await this.#transport.connect(relay, { signal });
     return RelayedConnection.open(connection, address, { signal, credential: this.#credential });
