@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { securityOf } from '@lolraft/transport-kit';
 import { announcedBytes } from './body.js';
 import { type HttpResponse, HttpError, type HttpRequest, type Route } from './route.js';
 import { Router } from './router.js';
@@ -168,10 +169,7 @@ function targetOf(url: string): URL {
 }
 
 export function certificateOf(socket: Socket): PeerCertificate | undefined {
-  if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  const certificate = socket.getPeerCertificate();
-  // Despite the types, a closed socket gives null.
-  return Object.keys({ ...certificate }).length > 0 ? certificate : undefined;
+  return socket instanceof TLSSocket && socket.authorized ? securityOf(socket)?.certificate : undefined;
 }
 
 function responseOf(result: HttpResponse, method: string, isLast: boolean): RawHttpResponse {
