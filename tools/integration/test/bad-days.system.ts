@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { type Command, ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { KINDS, type Store } from './runbooks/kinds.js';
+import { bin } from './support/shell.js';
 
-const bin = (name: string) => fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
 const APP = await quickProgram(new URL('bad-days/app-main.js', import.meta.url));
 const SERVERS = { kvs: [bin('kvs')], lock: [bin('lock')], app: [APP], 'app with shards': [APP, '--shards'] } as const;
 const AS_PROCESS_1 = ['--map-root-user', '--pid', '--fork', '--kill-child'];

@@ -5,7 +5,6 @@ import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { Client, credentials } from '@grpc/grpc-js';
 import { type ClientTransport, UnavailableError } from '@lolraft/raft-core';
@@ -15,8 +14,8 @@ import { createToken, WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KINDS } from './runbooks/kinds.js';
+import { bin } from './support/shell.js';
 
-const bin = (name: string) => fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
 const raftctl = (...args: string[]) => promisify(execFile)(process.execPath, [bin('raftctl'), ...args]);
 const APP = await quickProgram(new URL('bad-days/app-main.js', import.meta.url));
 const IDS = ['n1', 'n2', 'n3'];

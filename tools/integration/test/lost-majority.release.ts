@@ -1,31 +1,16 @@
-import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
-import { type Command, ProcessCluster, type ProcessNode, quickProgram, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, type ProcessNode, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type Kind, KINDS } from './runbooks/kinds.js';
+import { commandOf, succeeds } from './runbooks/processes.js';
 
-const bin = (name: string) => fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
-const APP = await quickProgram(new URL('runbooks/app-main.js', import.meta.url));
 const NAMES = ['kvs', 'lock', 'app', 'app in SQLite'] as const;
 const RECOVER = ['recover', '--host', 'n2', '--host', 'n3', '--yes-i-know'];
 
-function raftctl(cluster: ProcessCluster, ...args: string[]): Promise<{ isOk: boolean; text: string }> {
-  const all = [bin('raftctl'), '--endpoints', cluster.node('n1').address, ...args];
-  return new Promise((resolve) => {
-    execFile(process.execPath, all, (error, out, err) => resolve({ isOk: error === null, text: out + err }));
-  });
-}
-
-async function succeeds(cluster: ProcessCluster, ...args: string[]): Promise<string> {
-  const { isOk, text } = await raftctl(cluster, ...args);
-  expect(isOk, text).to.equal(true);
-  return text;
-}
-
+const atN1 = (cluster: ProcessCluster) => ({ addresses: [cluster.node('n1').address] });
 const responds = ({ httpPort }: ProcessNode, page: string) =>
   fetch(`http://127.0.0.1:${httpPort}/${page}`).then(
     ({ ok }) => ok,
@@ -45,16 +30,10 @@ async function startCluster(name: (typeof NAMES)[number], ...flags: string[]): P
   const kind: Kind = KINDS[name];
   await kind.prepare?.();
   const cluster = await new ProcessCluster({ isReady: (node) => responds(node, 'livez') }).add('n1', 'n2', 'n3');
-  const commandOf = ({ id, port, httpPort, dataDir }: ProcessNode): Command => {
-    const http = `127.0.0.1:${httpPort}`;
-    if (name === 'kvs' || name === 'lock')
-      return cluster.serveCommand(bin(name), id, '--bootstrap', 'manual', '--http-listen', http, ...flags);
-    const own = { APP_ID: id, APP_LISTEN: `127.0.0.1:${port}`, APP_HTTP_LISTEN: http, APP_DATA_DIR: dataDir };
-    const env = Object.entries({ ...own, APP_MEMBERS: cluster.members, ...kind.env });
-    return ['env', ...env.map((pair) => pair.join('=')), process.execPath, APP];
-  };
-  return cluster.startAll(commandOf, async () => {
-    await succeeds(cluster, 'init');
+  const command = ({ id, httpPort }: ProcessNode) =>
+    commandOf(cluster, name, id, '--http-listen', `127.0.0.1:${httpPort}`, ...flags);
+  return cluster.startAll(command, async () => {
+    await succeeds(atN1(cluster), 'init');
     await allReady(cluster);
   });
 }
@@ -65,7 +44,7 @@ async function lose<T>(cluster: ProcessCluster, write: () => Promise<T>): Promis
   const result = await write();
   for (const id of ['n2', 'n3']) await cluster.kill(id);
   await cluster.start('n1');
-  await succeeds(cluster, ...RECOVER);
+  await succeeds(atN1(cluster), ...RECOVER);
   return result;
 }
 
@@ -78,15 +57,15 @@ describe('raftctl recover --host', function () {
       const store = KINDS[name].open(connection(cluster));
       try {
         await store.write(1);
-        await succeeds(cluster, 'transfer', 'n1');
+        await succeeds(atN1(cluster), 'transfer', 'n1');
         for (const id of ['n2', 'n3']) await cluster.kill(id);
         for (const id of ['n2', 'n3']) cluster.wipe(id);
         await cluster.start('n2');
-        const text = await succeeds(cluster, ...RECOVER);
+        const text = await succeeds(atN1(cluster), ...RECOVER);
         await store.write(2);
         await cluster.start('n3');
         for (const [, command = ''] of text.matchAll(/^ {2}raftctl (.*)$/gm))
-          await succeeds(cluster, ...command.split(' '));
+          await succeeds(atN1(cluster), ...command.split(' '));
         await allReady(cluster);
         await cluster.kill('n1');
         await store.write(3);
@@ -124,7 +103,7 @@ describe('raftctl recover --host', function () {
   for (const flags of [[], ['--shards', '1']])
     it(`ends a watch that is open at the survivor of ${['kvs', ...flags].join(' ')}`, async () => {
       await using cluster = await startCluster('kvs', ...flags);
-      await succeeds(cluster, 'transfer', 'n1');
+      await succeeds(atN1(cluster), 'transfer', 'n1');
       await using client = new KvsClient({ ...connection(cluster), endpoints: [cluster.node('n1').address] });
       const { revision } = await client.put('key', 'kept');
       const watched: unknown[] = [];
@@ -134,7 +113,7 @@ describe('raftctl recover --host', function () {
       })().catch((error: unknown) => (end = error));
       await until(async () => (await client.put('key', 'next')).revision > revision && watched.length > 0, 'an event');
       for (const id of ['n2', 'n3']) await cluster.kill(id);
-      await succeeds(cluster, ...RECOVER);
+      await succeeds(atN1(cluster), ...RECOVER);
       await client.put('key', 'new');
       await until(() => end !== undefined, 'the watch ends');
     });
@@ -143,7 +122,7 @@ describe('raftctl recover --host', function () {
     await using cluster = await startCluster('lock');
     await using client = new LockClient(connection(cluster));
     let hold = await client.acquire('job');
-    await succeeds(cluster, 'transfer', 'n1');
+    await succeeds(atN1(cluster), 'transfer', 'n1');
     const lostToken = await lose(cluster, async () => {
       for (let i = 0; i < 20; i++) {
         await hold.release();

@@ -1,14 +1,13 @@
 import { execFile } from 'node:child_process';
 import { request } from 'node:https';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
 import { type Command, freePort, ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { bin } from './support/shell.js';
 
-const bin = (name: string) => fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
 const APP = await quickProgram(new URL('bad-days/app-main.js', import.meta.url));
 const SERVERS = {
   kvs: [bin('kvs')],

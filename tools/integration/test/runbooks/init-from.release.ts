@@ -1,57 +1,24 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { type Command, ProcessCluster, quickProgram, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type Kind, type KindName, KINDS, SHARDS, type Store } from './kinds.js';
+import { root } from '../support/pages/root.js';
+import { type Kind, type KindName, KINDS, type Store } from './kinds.js';
+import { commandOf, raftctl, succeeds } from './processes.js';
 
-const inRepository = (file: string): string => fileURLToPath(new URL(`../../../../../${file}`, import.meta.url));
-const binOf = (name: string): string => inRepository(`apps/${name}/bin/${name}.cjs`);
-const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
-const OTHER_APP = inRepository('tools/compatibility/fixtures/121e1bc/backups/declared-app.backup');
+const OTHER_APP = path.join(root, 'tools/compatibility/fixtures/121e1bc/backups/declared-app.backup');
 const WRITES = [1, 2, 3, 4, 5, 6, 7, 8];
-
-function raftctl({ addresses }: ProcessCluster, ...args: string[]): Promise<{ failed: boolean; output: string }> {
-  return new Promise((resolve) => {
-    execFile(process.execPath, [binOf('raftctl'), '--endpoints', addresses.join(), ...args], (error, out, err) =>
-      resolve({ failed: error !== null, output: out + err }),
-    );
-  });
-}
-
-async function succeeds(cluster: ProcessCluster, ...args: string[]): Promise<void> {
-  const { failed, output } = await raftctl(cluster, ...args);
-  expect(failed, output).to.equal(false);
-}
 
 async function refuses(cluster: ProcessCluster, file: string, reason: RegExp): Promise<void> {
   const { failed, output } = await raftctl(cluster, 'init', '--from', file);
   expect(output).to.match(reason).and.not.include('restore.partial');
   expect(failed).to.equal(true);
-}
-
-function commandOf(cluster: ProcessCluster, name: KindName, id: string): Command {
-  const { hasShards, env }: Kind = KINDS[name];
-  const [program = ''] = name.split(' ');
-  if (program !== 'app')
-    return cluster.serveCommand(binOf(program), id, '--bootstrap=manual', ...(hasShards ? [`--shards=${SHARDS}`] : []));
-  const { port, httpPort, dataDir } = cluster.node(id);
-  const variables = {
-    ...env,
-    ...(hasShards && { APP_SHARDS: SHARDS }),
-    APP_ID: id,
-    APP_LISTEN: `127.0.0.1:${port}`,
-    APP_HTTP_LISTEN: `127.0.0.1:${httpPort}`,
-    APP_DATA_DIR: dataDir,
-    APP_MEMBERS: cluster.members,
-  };
-  return ['env', ...Object.entries(variables).map((pair) => pair.join('=')), process.execPath, APP_MAIN];
 }
 
 async function waiting(name: KindName, scheme: string, ...ids: string[]): Promise<ProcessCluster> {

@@ -77,7 +77,7 @@ function tallyStore(client: TallyClient): Store {
   };
 }
 
-const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
+export const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
 
 function forApp(commands: string): string {
   return commands.replaceAll('kvs serve', `node '${APP_MAIN}'`).replaceAll('KVS_', 'APP_');

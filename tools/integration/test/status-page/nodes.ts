@@ -1,10 +1,7 @@
 import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { isListening, ProcessCluster } from '@lolraft/tool-process-kit';
-import { ROOT } from '../support/shell.js';
-
-const bin = (name: string): string => fileURLToPath(new URL(`apps/${name}/bin/${name}.cjs`, ROOT));
+import { bin } from '../support/shell.js';
 
 /** The processes n1, n2 and so on, which are ready once they listen for HTTP. */
 export class Nodes extends ProcessCluster {

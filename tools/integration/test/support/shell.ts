@@ -5,12 +5,12 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = new URL('../../../../../', import.meta.url);
+export const bin = (name: string): string => fileURLToPath(new URL(`apps/${name}/bin/${name}.cjs`, ROOT));
 const PROGRAMS = ['kvs', 'lock', 'raftctl'];
 
 /** Links the programs into a folder, as an installation does in the PATH. */
 export function linkPrograms(folder: string, programs: readonly string[] = PROGRAMS): void {
-  for (const program of programs)
-    symlinkSync(fileURLToPath(new URL(`apps/${program}/bin/${program}.cjs`, ROOT)), path.join(folder, program));
+  for (const program of programs) symlinkSync(bin(program), path.join(folder, program));
 }
 
 /** The time that leftover processes get to exit. */
