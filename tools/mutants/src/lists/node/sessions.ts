@@ -8,16 +8,16 @@ export const SESSIONS: readonly Mutant[] = [
   core(
     'a-recovered-group-gives-a-session-id-out-again',
     'rule 15',
-    'model/era',
-    'return index + eraOf(term) * POSITIONS_PER_ERA;',
-    'return index + eraOf(term) * 0;',
+    'sessions/session-id',
+    'return index + (eraOf(term) % RECOVERIES) * IDS_PER_RECOVERY;',
+    'return index + (eraOf(term) % RECOVERIES) * 0;',
   ),
   core(
     'the-sessions-of-a-recovered-group-are-unreadable',
     'rule 15',
-    'model/era',
-    'return position % POSITIONS_PER_ERA;',
-    'return position;',
+    'sessions/session-id',
+    'return session % IDS_PER_RECOVERY;',
+    'return session;',
   ),
   core(
     'the-response-with-the-lowest-number-goes-first',
