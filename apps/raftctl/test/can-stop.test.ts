@@ -49,7 +49,9 @@ describe('raftctl can-stop and status', () => {
   it('advise an add for an endpoint that is no member, which can be repeated', async () => {
     await using cluster = await TestCluster.start('can-stop', 1);
     cluster.pointTo('n1', 'n2');
-    expect((await cluster.ctl(['status'])).err).to.match(/not a member.*: drop it from the endpoints$/);
+    expect((await cluster.ctl(['status'])).err).to.match(
+      /not a member.*: drop it from the endpoints, or start it with an empty dir/,
+    );
     await cluster.join('n2');
     expect((await cluster.ctl(['status'])).err).to.match(/n2 is not a member: drop .* "raftctl add n2 mem:n2"/);
     await cluster.json(['add', 'n2', 'mem:n2']);

@@ -56,6 +56,7 @@ describe('a wrong certificate', () => {
 
     publish('n3', known.issue('n2'));
     await shows(/n3: tlsCert is not for URI:lol:\/\/node\/n3/);
+    expect(stopObstacle(await find(), 'n3')?.reason).to.include('it would not start again');
 
     publish('n3', { ...other.issue('n3'), ca });
     await shows(/n3: new connections to n., n. fail on a certificate/);

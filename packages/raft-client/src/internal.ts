@@ -1,6 +1,6 @@
 // Only for other packages of lol. These exports are not stable.
 export { addAdvice, withAdvice } from './diagnosis/advice.js';
-export { formatDialNote, refusalRemedy, reissueRemedy } from './diagnosis/certificates.js';
+export { formatDialNote, refusalRemedy, reissueRemedy, UNUSABLE_FILES } from './diagnosis/certificates.js';
 export * from './diagnosis/merge.js';
 export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
 export { diagnose } from './diagnosis/diagnose.js';

@@ -79,7 +79,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   try {
     security.watch(id, log);
     const expiry = expiryReport(id, security);
-    monitoring.notes.push({ name: 'files', problem: () => security.problem }, ...expiry.notes);
+    monitoring.notes.push(...security.notes(credential), ...expiry.notes);
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();

@@ -10,9 +10,12 @@ import {
   parseAccessFile,
   type ReloadOptions,
   type TlsOptions,
+  TokenTable,
   WatchedFiles,
 } from '@lolraft/transport-kit';
 import { fileNamed, lostNodeName, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
+import { UNUSABLE_FILES } from '@lolraft/raft-client/internal';
+import type { Check } from '../health/check.js';
 import type { Log } from '../log/log.js';
 
 /** Fixed values, or the files that have them. */
@@ -58,6 +61,15 @@ export class NodeSecurity {
     this.access = options.access;
     this.#readTls();
     this.#readAccess();
+  }
+
+  /** @param credential The token with which the node calls itself and the others. */
+  notes(credential: string | undefined): Check[] {
+    const files: Check = { name: 'files', problem: () => this.problem && `${this.problem}; ${UNUSABLE_FILES}` };
+    if (credential === undefined) return [files];
+    const isUnknown = (): boolean => this.access !== undefined && !new TokenTable(this.access.tokens).find(credential);
+    const unknown = 'its own token is not in the access file, so its calls fail: restart it with one that is';
+    return [files, { name: 'credential', problem: () => (isUnknown() ? unknown : undefined) }];
   }
 
   /** Also calls the listener at once, so that it cannot miss a reload. */
@@ -116,9 +128,7 @@ export class NodeSecurity {
     const tls = { ...own, ...trusted, require: tlsRequire, nodeName: tlsNodeName };
     const lost = node === undefined ? undefined : this.tls && lostNodeName(node, this.tls, tls);
     if (lost !== undefined)
-      throw new InvalidArgumentError(
-        `tlsCert is not for ${lost}, so the previous one stays in use: restore the files of ${node} before it restarts`,
-      );
+      throw new InvalidArgumentError(`tlsCert is not for ${lost}, so the previous one stays in use`);
     for (const listener of this.#tlsListeners) listener(tls);
     this.tls = tls;
   }

@@ -5,11 +5,14 @@ import { byCommand, byHand, type Remedy } from './remedy.js';
 /** Characters. A peer chooses part of a reason. */
 const MAX_REASON = 300;
 
-export function reissueRemedy(node: string): Remedy {
+/** The end of the note of a node whose reload has failed. Other builds read it. */
+export const UNUSABLE_FILES = 'correct the files before the node restarts';
+
+export function reissueRemedy(node: string, flags = ''): Remedy {
   // An endpoint stands for a node whose id is unknown.
   const id = node.includes(':') ? 'ID' : hostOfReplica(node);
   return byCommand(
-    `raftctl cert create-node ${id}`,
+    `raftctl cert create-node ${id}${flags}`,
     'run',
     ' in the folder of ca.key, and copy both files to the node',
   );
@@ -22,6 +25,7 @@ export function refusalRemedy(reason: string, caller: string | undefined, target
   const expired = /(^|: )certificate has expired/.test(reason) ? target : caller;
   const node = revoked ?? (/cert\w*[ _](has[ _])?expired/i.test(reason) ? expired : undefined);
   if (node !== undefined) return reissueRemedy(node);
+  if (/does not match certificate's altnames/.test(reason)) return reissueRemedy(target, ' --host HOST');
   if (/token|needs the role/.test(reason))
     return byHand(`give ${caller ?? 'the caller'} the role read (docs/security.md)`);
   return byHand(

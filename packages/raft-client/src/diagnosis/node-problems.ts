@@ -51,7 +51,10 @@ export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader:
   const { id, status } = node;
   if (status === undefined) return [];
   const { failure, divergence, commitIndex, appliedIndex } = status;
-  if (failure !== undefined) return [errorOf('stopped', `${id} has stopped`, READ_WHY, { note: withAdvice(failure) })];
+  if (failure !== undefined) {
+    const remedy = isOutside(id, best) ? byHand(`it is not a member, so end its process, and ${DROP}`) : READ_WHY;
+    return [errorOf('stopped', `${id} has stopped`, remedy, { note: withAdvice(failure) })];
+  }
   const problems = [obstacleProblem(node, best, hasLeader) ?? [], snapshotProblem(id, status) ?? []].flat();
   if (divergence !== undefined) {
     const detail = divergence.message.replace(`node ${id}, group ${status.group}: `, '');
@@ -122,7 +125,9 @@ export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, h
     status.problems?.map(({ text }) => text) ??
     settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
   const problems = notes.map((note) => noteProblem(id, withAdvice(note)));
-  if (disk === undefined || disk.state === 'ok') return problems;
+  // The pending writes of a stopped group never complete.
+  if (disk === undefined || disk.state === 'ok' || (disk.state === 'slow' && status.failure !== undefined))
+    return problems;
   const slow = diskHangs(status)
     ? diskHangsProblem(id)
     : warningOf('diskSlow', `the disk of ${id} is slow`, byHand('check what else uses its volume'));
@@ -176,7 +181,10 @@ function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLea
   if (best !== undefined && isOutside(id, best)) {
     // An endpoint may be a tunnel to a member.
     const text = `${id} does not respond, and is not a member${id === endpoint ? "'s address" : ''}`;
-    return errorOf('notMember', text, byHand(DROP), { detail, note: detail });
+    return errorOf('notMember', text, byHand(`${DROP}, or start it with an empty directory to add it`), {
+      detail,
+      note: detail,
+    });
   }
   const start = 'start it. If it exits or runs already, read its log, and check the network';
   const remedy =

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { withAdvice } from './advice.js';
-import { parseDialNote, refusalRemedy } from './certificates.js';
+import { parseDialNote, refusalRemedy, UNUSABLE_FILES } from './certificates.js';
 import { parseQuotaNote, quotaState } from './quota-note.js';
 import { asStated, byCommand, byHand, type Remedy } from './remedy.js';
 
@@ -26,7 +26,7 @@ const KINDS = {
     ...(['unserved', 'directoryDown', 'halted', 'replicaMissing', 'tooFewReplicas', 'ownAddress'] as const),
   ],
   passing: [
-    ...(['learner', 'snapshotFailed', 'diskSlow', 'quota', 'check'] as const),
+    ...(['learner', 'snapshotFailed', 'diskSlow', 'quota', 'check', 'files'] as const),
     // Found by sharding. A group is also under-replicated while its members change.
     ...(['underReplicated', 'moveStalled', 'drainBlocked', 'conversion', 'noMap'] as const),
   ],
@@ -142,6 +142,7 @@ export function noteProblem(node: string, note: string): Problem {
   const text = `${node}: ${note}`;
   const separates = parseDialNote(note)?.map((peer) => [node, peer] as const);
   if (separates !== undefined) return errorOf('certificate', text, asStated(note), { separates });
+  if (note.endsWith(UNUSABLE_FILES)) return warningOf('files', text, asStated(note), { node, note });
   // Not for the tables, where it is overlooked, and would stand in every row.
   if (/ expire[sd] at \d/.test(note)) return warningOf('check', text, asStated(note), { node });
   const quota = parseQuotaNote(note);

@@ -108,6 +108,8 @@ export interface StopObstacle {
  * seems down may only be cut off from the caller. But a node must not stop while it depends on its old connections.
  */
 export function stopObstacle({ quorums, problems }: Findings, node: string): StopObstacle | undefined {
+  const files = problems.find((problem) => problem.kind === 'files' && problem.node === node);
+  if (files !== undefined) return { reason: `it would not start again (${files.text})`, isPermanent: false };
   const works = worksDespite(problems);
   const obstacles = quorums.flatMap(({ group, members, isConfirmed }): StopObstacle[] => {
     const own = members.filter(({ id }) => id === node);

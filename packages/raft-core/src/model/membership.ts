@@ -118,8 +118,9 @@ class Draft {
     switch (change.type) {
       case 'add': {
         const learner = this.learners.get(id);
-        if (learner !== undefined && learner.address !== change.address)
-          throw new InvalidArgumentError(`${id} is a member already, at ${learner.address}: move it first`);
+        const known = learner ?? this.voters.get(id);
+        if (known !== undefined && known.address !== change.address)
+          throw new InvalidArgumentError(`${id} is a member already, at ${known.address}: move it first`);
         if (change.role === 'voter' && learner?.address === change.address) this.apply({ type: 'promote', id });
         else this.#add({ id, address: change.address }, change.role === 'voter' ? this.voters : this.learners);
         return;
