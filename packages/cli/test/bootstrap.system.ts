@@ -107,7 +107,7 @@ describe('the bootstrap of served nodes', () => {
     for (const id of ['n1', 'n3']) await start(id, { ...manual, members: membersOf('n1', 'n3') });
     await leader();
     rmSync(path.join(folder, 'n2'), { recursive: true });
-    expect(await (await start('n2', manual)).failed).to.include({ code: 'STORE_REFUSED' });
+    expect(await (await start('n2', { ...manual, autoRenew: 'false' })).failed).to.include({ code: 'STORE_REFUSED' });
   });
 
   it('finds a cluster that has grown beyond its manual members, and creates no second one', async () => {
@@ -130,9 +130,9 @@ describe('the bootstrap of served nodes', () => {
     const second = start('n1', manual);
     const isRefused = (error: unknown): boolean => !(error instanceof UnavailableError);
     await until(() => init().then(() => true, isRefused), 'the node has responded to init');
-    const { host, failed } = await second;
+    const { host } = await second;
     expect(host.clusterId).to.equal(cluster);
-    expect(await failed).to.include({ code: 'STORE_REFUSED' });
+    await until(() => host.group('main').configuration.voters.some(({ store }) => store === host.storeId), 'it votes');
   });
 
   it('does not take the cluster id of a member that was started without the manual bootstrap', async () => {

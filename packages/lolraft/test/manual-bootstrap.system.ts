@@ -83,7 +83,7 @@ describe('the manual bootstrap', function () {
     await n1.close();
     rmSync(path.join(nodes.folder, 'n1'), { recursive: true });
     const wiped = await manual('n1', { n1: first['n1'] ?? '', n3 });
-    await until(() => wiped.raft.status().failure !== undefined, 'the empty folder is refused');
+    await until(() => wiped.raft.status().appliedIndex > 0, 'the empty folder is renewed');
     expect(wiped.raft.clusterId).to.equal(n2.raft.clusterId);
     expect(await n2.write(1)).to.equal(3);
   });

@@ -86,3 +86,4 @@ export { systemClock } from './node/system-clock.js';
 export { waitFor } from './node/wait-for.js';
 export { settleEnd } from './ports/call-handler.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
+export { eraOf } from './model/era.js';

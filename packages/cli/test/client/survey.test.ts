@@ -94,6 +94,12 @@ describe('a status survey', () => {
     expect(isHealthy(answers)).to.equal(true);
   });
 
+  it('names leaders of different eras, and gives no other advice', async () => {
+    const nodes = client({ ...ALL, 'ws://n2:1': status('n2', { role: 'leader', term: 2 ** 40 }) });
+    const { problems } = groupStatus(await survey(nodes, ['ws://n1:1']));
+    expect(problems.map(({ kind }) => kind)).to.deep.equal(['secondHistory']);
+  });
+
   it('lists a node with two addresses once', async () => {
     const nodes = client({ ...ALL, 'ws://localhost:1': ALL['ws://n1:1'] });
     const { answers } = await survey(nodes, ['ws://localhost:1', 'ws://n1:1']);

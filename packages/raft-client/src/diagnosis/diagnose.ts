@@ -1,4 +1,5 @@
 import type { NodeStatus } from '@lolraft/raft-core';
+import { eraOf } from '@lolraft/raft-core/client/internal';
 import { DAMAGED } from './advice.js';
 import { connectionProblems, unreachedPeers } from './connections.js';
 import {
@@ -53,6 +54,11 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     );
   if (best === undefined)
     return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts(false)], quorums: [], backlogs: [] };
+
+  // Any other advice would take one side for the right one.
+  const split = splitProblem(statuses.filter(({ clusterId }) => clusterId === best.clusterId));
+  if (split !== undefined)
+    return { best, members, leader: undefined, problems: [inGroup(split)], quorums: [], backlogs: [] };
 
   // A leader notices the loss of its majority only after an election timeout. A node may lack the right to read the
   // leader's status, so it relies on the followers.
@@ -112,6 +118,19 @@ function clusterProblems(statuses: readonly NodeStatus[]): Problem[] {
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
   const note = `the nodes belong to different clusters: ${named.join('; ')}`;
   return clusters.size > 1 ? [errorOf('severalClusters', note, byHand('check the endpoints'), { note })] : [];
+}
+
+/** No message deposes a leader of another era (rule 26), so both take writes. */
+function splitProblem(statuses: readonly NodeStatus[]): Problem | undefined {
+  const leaders = statuses.filter(({ role }) => role === 'leader');
+  if (new Set(leaders.map(({ term }) => eraOf(term))).size < 2) return undefined;
+  return errorOf(
+    'secondHistory',
+    `${leaders.map(({ id }) => id).join(' and ')} lead two histories of this cluster, and both take writes`,
+    byHand(
+      `stop the nodes whose directories predate the last recovery or restore, remove nothing, and read ${DAMAGED}`,
+    ),
+  );
 }
 
 function secondHistoryProblem({ id }: NodeStatus): Problem {

@@ -581,7 +581,7 @@ export class Consensus {
         onStoreRefused(s, from, store, m);
         return;
       case 'memberRemoved':
-        if (!isImpostor(s, from, store)) onMemberRemoved(s, m.generation ?? 0);
+        if (!isImpostor(s, from, store)) onMemberRemoved(s, m.generation ?? 0, m.store);
         return;
       case 'timeoutNow':
         onTimeoutNow(s, from, m);

@@ -147,6 +147,8 @@ export interface MemberRemoved {
   readonly term: number;
   /** See `Removal.generation`. */
   readonly generation?: number;
+  /** See `Removal.store`. */
+  readonly store?: string;
 }
 
 /**

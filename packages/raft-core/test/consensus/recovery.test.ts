@@ -117,6 +117,15 @@ describe('rule 26: a forced recovery', () => {
     expect(net.node('d').of('stop')[0]?.error.message).to.include('keep it');
   });
 
+  it('stops a lost member that knows the survivor by an earlier store', () => {
+    const net = recovered();
+    const request = { type: 'heartbeat', term: 1, round: 1, commit: 0 } as const;
+    net.step('a', { type: 'message', now: net.now, from: nodeId('d'), store: net.node('d').store, message: request });
+    const { message } = net.node('a').of('send').at(-1)!;
+    net.step('d', { type: 'message', now: net.now, from: nodeId('a'), store: storeId('7'.repeat(32)), message });
+    expect(stopsOf(net, 'd')).to.deep.equal(['REMOVED']);
+  });
+
   it('stops a leader that the old majority has added', () => {
     const net = recovered();
     net.join('f');

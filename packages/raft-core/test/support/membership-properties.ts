@@ -22,6 +22,8 @@ export class MembershipProperties {
   #last: { readonly index: number; readonly configuration: Configuration };
   /** Members that a committed configuration has left out. */
   readonly #gone = new Set<string>();
+  /** Their stores, which never return. */
+  readonly #goneStores = new Set<string>();
   /** The removal notices that were sent. */
   #removalNotices: Wire[] = [];
   /** The pending calls, each with its node and, for a transfer, its term. */
@@ -90,8 +92,14 @@ export class MembershipProperties {
         : sameIds(before.voters, configuration.voters);
     if (!fits) fail('joint consensus', `${change} at ${String(index)}`);
     const ids = new Set<string>(membersOf(configuration).map((m) => m.id));
-    for (const { id } of membersOf(before)) if (!ids.has(id)) this.#gone.add(id);
-    for (const id of ids) if (this.#gone.has(id)) fail('removed ids', `${id} is a member again: ${change}`);
+    for (const { id, store } of membersOf(before)) {
+      if (ids.has(id)) continue;
+      this.#gone.add(id);
+      if (store !== undefined) this.#goneStores.add(store);
+    }
+    for (const { store } of configuration.removals ?? []) if (store !== undefined) this.#goneStores.add(store);
+    for (const { id, store = '' } of membersOf(configuration))
+      if (this.#goneStores.has(store)) fail('removed stores', `${id} is a member again: ${change}`);
     this.#last = { index, configuration };
   }
 
@@ -116,8 +124,8 @@ export class MembershipProperties {
       if (!stopped && leadership !== undefined && now === term)
         return `transfer ${String(id)} at ${node.id} is not settled`;
     }
-    for (const { id, state } of up) {
-      if (this.#gone.has(id)) return `${id} was not notified of its removal`;
+    for (const { id, state, store } of up) {
+      if (this.#goneStores.has(store)) return `${id} was not notified of its removal`;
       const members = new Set(membersOf(state.configuration).map((m) => m.id));
       for (const peer of state.leadership?.peers.keys() ?? [])
         if (!members.has(peer)) return `${id} still serves ${peer}`;

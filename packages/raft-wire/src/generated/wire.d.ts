@@ -2595,6 +2595,9 @@ export namespace lol {
             /** How often the id had returned before this removal. */
             generation: number;
 
+            /** The store that was removed: 32 hexadecimal digits, or empty if the sender does not know it. */
+            store: string;
+
             /**
              * Encodes the specified MemberRemoved message. Does not implicitly {@link lol.v1.MemberRemoved.verify|verify} messages.
              * @param message MemberRemoved message or plain object to encode
@@ -2624,6 +2627,9 @@ export namespace lol {
 
                 /** How often the id had returned before this removal. */
                 generation?: (number|null);
+
+                /** The store that was removed: 32 hexadecimal digits, or empty if the sender does not know it. */
+                store?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

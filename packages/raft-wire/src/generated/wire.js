@@ -1146,6 +1146,7 @@ class lol_v1_MemberRemoved {
   constructor(properties) {
     this.term = 0;
     this.generation = 0;
+    this.store = "";
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -1153,6 +1154,7 @@ class lol_v1_MemberRemoved {
     let v;
     if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.generation) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.store) != null && v !== "") w.uint32(26).string(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1163,6 +1165,7 @@ class lol_v1_MemberRemoved {
       switch (tag) {
         case 8: m.term = r.uint64(); break;
         case 16: m.generation = r.uint64(); break;
+        case 26: m.store = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

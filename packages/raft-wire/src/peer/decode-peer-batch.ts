@@ -127,8 +127,13 @@ function decodeBody(m: proto.PeerMessage): PeerMessage {
     };
   }
   if (m.memberRemoved) {
-    const { term, generation } = scalars(m.memberRemoved);
-    return { type: 'memberRemoved', term: checkedTerm(term), ...(generation > 0 && { generation }) };
+    const { term, generation, store } = scalars(m.memberRemoved);
+    return {
+      type: 'memberRemoved',
+      term: checkedTerm(term),
+      ...(generation > 0 && { generation }),
+      ...(store !== '' && { store }),
+    };
   }
   if (m.timeoutNow) return { type: 'timeoutNow', term: checkedTerm(scalars(m.timeoutNow).term) };
   if (m.readIndexRequest) {

@@ -91,7 +91,10 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
     case 'storeRefused':
       return { group, storeRefused: { term: message.term, outdated: message.outdated ?? false } };
     case 'memberRemoved':
-      return { group, memberRemoved: { term: message.term, generation: message.generation ?? null } };
+      return {
+        group,
+        memberRemoved: { term: message.term, generation: message.generation ?? null, store: message.store ?? null },
+      };
     case 'timeoutNow':
       return { group, timeoutNow: { term: message.term } };
     case 'readIndexRequest': {

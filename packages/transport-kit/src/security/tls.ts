@@ -152,7 +152,8 @@ export interface DialTls {
 
 /** The result of a socket's TLS handshake; undefined for a plain socket. */
 export function securityOf(socket: Socket): ChannelSecurity | undefined {
-  if (!(socket instanceof TLSSocket)) return undefined;
+  // The first test spares a plain client the loading of Node's TLS.
+  if (!('encrypted' in socket && socket instanceof TLSSocket)) return undefined;
   const certificate = socket.getPeerCertificate();
   return {
     authorized: socket.authorized,

@@ -16,9 +16,15 @@ function removedGeneration(s: ConsensusState, id: NodeId, store: StoreId): numbe
 /** @returns Whether the peer was removed, and is notified. */
 function notifyIfRemoved(s: ConsensusState, peer: NodeId, store: StoreId): boolean {
   const generation = removedGeneration(s, peer, store);
-  if (generation !== undefined)
-    s.send(peer, { type: 'memberRemoved', term: s.term, ...(generation > 0 && { generation }) });
-  return generation !== undefined;
+  if (generation === undefined) return false;
+  const isNamed = removalOf(s.configurations.at(s.commitIndex).configuration, peer)?.store === store;
+  s.send(peer, {
+    type: 'memberRemoved',
+    term: s.term,
+    ...(generation > 0 && { generation }),
+    ...(isNamed && { store }),
+  });
+  return true;
 }
 
 /** Whether the current configuration has removed this store, whether or not its id has returned. */
@@ -76,8 +82,8 @@ function isOwnRemoval(s: ConsensusState, generation: number): boolean {
  * never be applied.
  * @param generation `Infinity` if a later era has left this node behind.
  */
-export function onMemberRemoved(s: ConsensusState, generation: number): void {
-  if (!isOwnRemoval(s, generation)) return;
+export function onMemberRemoved(s: ConsensusState, generation: number, store?: string): void {
+  if (store !== s.identity.store && !isOwnRemoval(s, generation)) return;
   const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
   s.stop(new RemovedError(s.identity.node, generation === Infinity), replacing ? s.appliedIndex : s.commitIndex);
 }
