@@ -68,7 +68,7 @@ const SHARD_HOST = `
       };
       await using admin = new RaftClient({ ...connection, transport: new WsClientTransport() });
       const operate = async () => {
-        const hasShards = KINDS[kind as keyof typeof SERVERS].hasShards === true;
+        const { hasShards } = KINDS[kind as keyof typeof SERVERS];
         // The released build records this removal without a date or a store.
         const id = nodeId('n4');
         const { address } = spare.node(id);

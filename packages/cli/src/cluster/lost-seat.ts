@@ -26,7 +26,7 @@ export interface LostSeatOptions {
  */
 export async function checkSeatIsLost({ id, group, endpoints, tls }: LostSeatOptions): Promise<string[]> {
   await using client = new RaftClient({ transport: new AnyClientTransport(tls), endpoints, group });
-  for (const end = performance.now() + RETRY_TIMEOUT_MS; ; await waitFor(systemClock(), RETRY_DELAY_MS)) {
+  for (const end = performance.now() + RETRY_TIMEOUT_MS; ; ) {
     try {
       const others = await checkOnce(client, id);
       if (others !== undefined) return others;
@@ -34,6 +34,7 @@ export async function checkSeatIsLost({ id, group, endpoints, tls }: LostSeatOpt
     } catch (error) {
       if (!(error instanceof RaftError) || performance.now() >= end) throw error;
     }
+    await waitFor(systemClock(), RETRY_DELAY_MS);
   }
   throw unsafe(`another ${id} runs`);
 }

@@ -98,7 +98,7 @@ export class Administration {
       const { index, configuration } = state.configurations.current;
       Promise.all(renewed.map((each) => checkLost(this.#deps, resolveMember(membersOf(configuration), each.id)))).then(
         () => this.#changes.has(id) && this.#begin(id, changes, expected ?? index, force),
-        (error: RaftError) => this.#changes.get(id)?.reject(error),
+        (error: unknown) => this.#changes.get(id)?.reject(error as RaftError),
       );
     });
   }
