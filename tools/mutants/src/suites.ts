@@ -57,6 +57,12 @@ interface Stage {
 
 const CORE: readonly Stage[] = [
   { project: 'packages/raft-testkit', only: /^sim\/revocations\b/, sources: /\/revocations/ },
+  {
+    project: 'packages/raft-testkit',
+    only: /^sim\/empty-returns\b/,
+    sources: /\/(renewal|promotion|removal|identity|membership)\.ts$/,
+  },
+  { project: 'packages/raft-core', only: /^consensus\/recovery\b/, sources: /\/recovery\// },
   { project: 'packages/raft-core', except: /^docs\b/ },
   { project: 'packages/raft-testkit', except: /^sim\/(seeds|determinism)\b/ },
   { project: 'tools/integration', only: /^memory\b/ },

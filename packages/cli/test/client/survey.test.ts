@@ -95,7 +95,7 @@ describe('a status survey', () => {
   });
 
   it('names leaders of different eras, and gives no other advice', async () => {
-    const nodes = client({ ...ALL, 'ws://n2:1': status('n2', { role: 'leader', term: 2 ** 40 }) });
+    const nodes = client({ ...ALL, 'ws://n2:1': status('n2', { leader: nodeId('n4'), term: 2 ** 40 }) });
     const { problems } = groupStatus(await survey(nodes, ['ws://n1:1']));
     expect(problems.map(({ kind }) => kind)).to.deep.equal(['secondHistory']);
   });

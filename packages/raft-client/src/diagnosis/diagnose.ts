@@ -122,11 +122,13 @@ function clusterProblems(statuses: readonly NodeStatus[]): Problem[] {
 
 /** No message deposes a leader of another era (rule 26), so both take writes. */
 function splitProblem(statuses: readonly NodeStatus[]): Problem | undefined {
-  const leaders = statuses.filter(({ role }) => role === 'leader');
-  if (new Set(leaders.map(({ term }) => eraOf(term))).size < 2) return undefined;
+  const leaders = new Map(
+    statuses.flatMap(({ leader, term }) => (leader === undefined ? [] : [[eraOf(term), leader]])),
+  );
+  if (leaders.size < 2) return undefined;
   return errorOf(
     'secondHistory',
-    `${leaders.map(({ id }) => id).join(' and ')} lead two histories of this cluster, and both take writes`,
+    `${[...leaders.values()].join(' and ')} lead two histories of this cluster, and both take writes`,
     byHand(
       `stop the nodes whose directories predate the last recovery or restore, remove nothing, and read ${DAMAGED}`,
     ),

@@ -106,17 +106,6 @@ describe('rule 26: a forced recovery', () => {
     expectUnharmed(net, ['c', 'd', 'e']);
   });
 
-  it('does not stop a restored cluster that has the same ids, and other stores', () => {
-    const net = split();
-    const message = { type: 'memberRemoved', term: 2 ** 40 } as const;
-    const notify = (store: string) =>
-      net.step('d', { type: 'message', now: net.now, from: nodeId('a'), store: storeId(store), message });
-    notify('7'.repeat(32));
-    expect(stopsOf(net, 'd')).to.deep.equal([]);
-    notify(net.node('a').store);
-    expect(net.node('d').of('stop')[0]?.error.message).to.include('keep it');
-  });
-
   it('stops a lost member that knows the survivor by an earlier store', () => {
     const net = recovered();
     const request = { type: 'heartbeat', term: 1, round: 1, commit: 0 } as const;
@@ -124,6 +113,7 @@ describe('rule 26: a forced recovery', () => {
     const { message } = net.node('a').of('send').at(-1)!;
     net.step('d', { type: 'message', now: net.now, from: nodeId('a'), store: storeId('7'.repeat(32)), message });
     expect(stopsOf(net, 'd')).to.deep.equal(['REMOVED']);
+    expect(net.node('d').of('stop')[0]?.error.message).to.include('keep it');
   });
 
   it('stops a leader that the old majority has added', () => {

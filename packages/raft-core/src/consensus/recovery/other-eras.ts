@@ -2,8 +2,8 @@ import { eraOf } from '../../model/era.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
 import type { ConsensusMessage } from '../../model/messages.js';
 import { onStoreRefused } from '../identity/identity.js';
-import { isImpostor, seatOf } from '../identity/seats.js';
-import { isRemovedStore, onMemberRemoved } from '../membership/removal.js';
+import { seatOf } from '../identity/seats.js';
+import { onMemberRemoved } from '../membership/removal.js';
 import type { ConsensusState } from '../state.js';
 
 /**
@@ -18,16 +18,14 @@ export function rejectOtherEra(s: ConsensusState, from: NodeId, store: StoreId, 
   // An empty node is of no era yet. Another candidate is of the era in which its log ends.
   if (isCandidate ? m.standing === 'none' || eraOf(m.lastTerm) >= era : eraOf(m.term) === era) return false;
   const isRecovered = s.seated && eraOf(s.log.termAt(s.commitIndex) ?? 0) === era;
-  if (isRecovered && seatOf(s, from, store) === 'none')
-    s.send(from, { type: 'memberRemoved', term: s.term, ...(isRemovedStore(s, from, store) && { store }) });
+  if (isRecovered && seatOf(s, from, store) === 'none') s.send(from, { type: 'memberRemoved', term: s.term });
   return true;
 }
 
 /** A node with a seat never adopts such a term: its next election would pass for one of the recovered group. */
 function rejectLaterEra(s: ConsensusState, from: NodeId, store: StoreId, m: ConsensusMessage): boolean {
-  // A restore may have reused the id of a recovered cluster, whose nodes must not stop the restored one.
-  if (m.type === 'memberRemoved' && (m.store === s.identity.store || !isImpostor(s, from, store)))
-    onMemberRemoved(s, Infinity);
+  // The sender's store does not matter: every member that this node knows may have a new one by now.
+  if (m.type === 'memberRemoved') onMemberRemoved(s, Infinity);
   if (m.type === 'storeRefused') onStoreRefused(s, from, store, m);
   // Rule 22 rejects a sender that does not know this store, without adopting its term.
   return !('seat' in m && m.seat === 'none');
