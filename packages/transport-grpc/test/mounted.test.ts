@@ -217,10 +217,12 @@ describe("an app's own service over gRPC", () => {
       for (let i = 0; i < 20; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
       expect(taken * size, 'what the method has not read').to.be.below(8 * 1024 * 1024);
       deaf.end();
+      // Until its first read, grpc-js buffers all responses, and never closes the window.
+      deaf.read();
       goOn();
       await until(() => made > 0, 'the method responds');
       expect(received).to.be.above(500 * size);
-      for (let i = 0; i < 20; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
+      for (let i = 0; i < 150; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
       expect(made * size, 'what the caller has not read').to.be.below(8 * 1024 * 1024);
       deaf.cancel();
     });

@@ -20,7 +20,7 @@ export interface RelayTransportOptions {
   readonly connectTimeout?: number | undefined;
 }
 
-/** A transport that connects through a host that it has reached before, if it cannot dial an address itself. */
+/** @internal Connects through a host that it has reached before, if it cannot dial an address itself. */
 export class RelayTransport implements ClientTransport {
   /** While false, it only dials directly, and notes which addresses it has reached. */
   isEnabled = true;
