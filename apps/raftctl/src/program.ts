@@ -1,9 +1,10 @@
 import { addConnectionOptions, EXIT, isCalled, type Terminal } from '@lolraft/cli';
 import { FULL_VERSION } from '@lolraft/raft-core/internal';
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Help } from 'commander';
 import { Calls } from './command.js';
 import type { Context } from './context.js';
 
+const RARE = 'Rare commands:';
 /** In the order of `--help`. All other commands are listed apart. */
 const EVERYDAY = [
   'status',
@@ -80,8 +81,13 @@ export async function runProgram(
   const program = newProgram();
   const commands = commandsOf(calls);
   const everyday = EVERYDAY.flatMap((name) => commands.filter((command) => command.name() === name));
-  for (const command of everyday) program.addCommand(command.helpGroup('Everyday commands:'));
-  program.commandsGroup('Rare commands:').helpCommand(true);
+  for (const command of everyday) program.addCommand(command.helpGroup('Commands:'));
+  program.commandsGroup(RARE).helpCommand(true);
+  // Scripts read the commands from "Commands:" up to the next blank line.
+  program.configureHelp({
+    ...program.configureHelp(),
+    formatHelp: (command, help) => Help.prototype.formatHelp.call(help, command, help).replace(`\n${RARE}`, RARE),
+  });
   for (const command of commands) if (!everyday.includes(command)) program.addCommand(command);
   prepare(program, program, context.terminal);
   try {
