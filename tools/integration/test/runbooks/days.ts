@@ -168,9 +168,10 @@ const breakLock: Day['run'] = async (practice, _, page) => {
 
 const renewByHand: Day['run'] = async (practice, [node], page) => {
   const { id } = node;
-  await practice.run(`crash ${id}; rm -r ${dataOf(node)}; echo KVS_AUTO_RENEW=false >> "$CLUSTER"/${id}/kvs.env`);
+  await practice.run(`crash ${id}; rm -r ${dataOf(node)}`);
   const inBackground = stepsOf(page, 'Renewing by hand').map((step) => ({ ...step, text: `${step.text.trim()} &` }));
   if (practice.kind.hasShards) await practice.run('raftctl shards pause');
+  else await practice.run(`echo KVS_AUTO_RENEW=false >> "$CLUSTER"/${id}/kvs.env`);
   await practice.follow(inBackground, { 3: node });
   await practice.run('renewing=$!');
   if (!practice.kind.hasShards) await practice.run(`until raftctl members | grep '^${id} .*learner'; do sleep 1; done`);
