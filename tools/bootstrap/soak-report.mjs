@@ -1,4 +1,4 @@
-// Renders docs/soak.md: one table row for each step of the soak, with the result of its last recorded run.
+// Renders docs/reference/soak.md: one table row for each step of the soak, with the result of its last recorded run.
 
 const HEAD = `# Long tests
 

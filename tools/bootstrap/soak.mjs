@@ -1,5 +1,5 @@
 // npm run soak: runs the tests that are too slow for every change. Continues after a failure, and then exits with 1.
-// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` updates their results in docs/soak.md.
+// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` updates their results in docs/reference/soak.md.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
@@ -351,7 +351,7 @@ for (const step of chosen) {
   const env = { ...step.env, ...(await step.prepare?.()) };
   results.push({ ...step, ...(await run({ ...step, env })) });
 }
-const file = path.join(root, 'docs/soak.md');
+const file = path.join(root, 'docs/reference/soak.md');
 const when =
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ` +
   `${Math.round(totalmem() / 2 ** 30)} GiB`;

@@ -1,4 +1,4 @@
-/** The protocol versions that this build supports. docs/app-bridge.md defines the protocol. */
+/** The protocol versions that this build supports. docs/reference/app-bridge.md defines the protocol. */
 export const VERSION_MIN = 1;
 export const VERSION_MAX = 1;
 

@@ -12,7 +12,7 @@ import {
   FrameWriter,
 } from '../src/index.js';
 
-const page = readFileSync(new URL('../../../../docs/protocol.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/reference/protocol.md', import.meta.url), 'utf8');
 const text = (value: string): Uint8Array => new TextEncoder().encode(value);
 
 function frame(type: FrameType, cls: FrameClass, bytes: Uint8Array): string {
@@ -21,7 +21,7 @@ function frame(type: FrameType, cls: FrameClass, bytes: Uint8Array): string {
   return Buffer.from(writer.nextFrame() ?? []).toString('hex');
 }
 
-describe('docs/protocol.md', () => {
+describe('docs/reference/protocol.md', () => {
   const call = {
     type: 'call' as const,
     id: 1,

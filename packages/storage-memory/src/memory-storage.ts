@@ -25,7 +25,7 @@ export interface MemoryStorageOptions {
 
 /**
  * Keeps everything in memory, for tests, simulations and caches. Acknowledged writes are lost when the process exits,
- * so a restarted voter has a new store and must join as a new member (rule 19 of docs/safety.md).
+ * so a restarted voter has a new store and must join as a new member (rule 19 of docs/reference/safety.md).
  *
  * Copies all arguments and results, so it shares no bytes or objects with its caller.
  */

@@ -36,7 +36,7 @@ const DESCRIPTOR_RETRY_MS = 20;
 
 /**
  * Stores any number of groups in one directory: logs and snapshot records in a RocksDB database, and hard states in a
- * small separate file. Acknowledged writes survive a crash or a power loss. `docs/durability.md` explains how, and
+ * small separate file. Acknowledged writes survive a crash or a power loss. `docs/reference/durability.md` explains how, and
  * which damage no storage on RocksDB can detect.
  */
 export class RocksStorage implements RaftStorage {

@@ -5,7 +5,7 @@ import { LockRemovedError } from './files/directory-lock.js';
 
 /**
  * Remembers the first failed write or sync. Nothing is written after it, because the state on disk is unknown: a
- * retried sync may succeed without writing the data that the first one lost (rule 17 of docs/safety.md).
+ * retried sync may succeed without writing the data that the first one lost (rule 17 of docs/reference/safety.md).
  */
 export class Failure {
   readonly #path: string;

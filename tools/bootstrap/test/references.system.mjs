@@ -90,8 +90,8 @@ describe('references', function () {
     expect(long).to.deep.equal([]);
   });
 
-  it('to rules are to those of docs/safety.md', () => {
-    const rules = new Set([...read('docs/safety.md').matchAll(/^### Rule (\d+):/gm)].map(([, number]) => number));
+  it('to rules are to those of docs/reference/safety.md', () => {
+    const rules = new Set([...read('docs/reference/safety.md').matchAll(/^### Rule (\d+):/gm)].map(([, number]) => number));
     expect(rules.size).to.be.above(0);
     const faults = [];
     for (const file of [...pages, ...sources])

@@ -45,8 +45,8 @@ describe('the report of a soak', () => {
     expect([...rowsOf(report(['third'], [], 1, 'Tuesday', before)).keys()]).to.deep.equal(['third']);
   });
 
-  it('round-trips docs/soak.md', () => {
-    const page = readFileSync(new URL('../../../docs/soak.md', import.meta.url), 'utf8');
+  it('round-trips docs/reference/soak.md', () => {
+    const page = readFileSync(new URL('../../../docs/reference/soak.md', import.meta.url), 'utf8');
     const rows = rowsOf(page);
     expect([...rows.keys()]).to.include('simulator');
     expect(report([...rows.keys()], [], 1, 'today', page)).to.equal(page);

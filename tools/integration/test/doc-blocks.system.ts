@@ -36,10 +36,10 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'sh install': ['docs/first-cluster.md', 2],
   'sh machine': ['docs/first-cluster.md', 2],
   // packages/raft-wire/test/docs.test.ts encodes them.
-  'hex hello': ['docs/protocol.md', 1],
-  'hex hello-reply': ['docs/protocol.md', 1],
-  'hex call': ['docs/protocol.md', 1],
-  'hex reply': ['docs/protocol.md', 1],
+  'hex hello': ['docs/reference/protocol.md', 1],
+  'hex hello-reply': ['docs/reference/protocol.md', 1],
+  'hex call': ['docs/reference/protocol.md', 1],
+  'hex reply': ['docs/reference/protocol.md', 1],
   // guide.system.ts runs the rest of the page, with these packages from the checkout.
   'sh packages': ['docs/guide.md', 1],
   // nginx.system.ts takes it as it is.
@@ -80,7 +80,7 @@ const OTHERS = new Set([
 const FETCHED = new Set(['pino-pretty', 'tsx']);
 
 /** runbooks.system.ts and runbooks.release.ts run every block of these pages. */
-const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|recovery-reference)/.test(page);
+const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|reference\/recovery)/.test(page);
 
 const all = pages().flatMap(blocksOf);
 const where = ({ page, line }: Block): string => `${page}:${line}`;

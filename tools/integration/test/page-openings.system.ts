@@ -10,9 +10,9 @@ const SELF_CONTAINED = [
   'docs/background.md',
   'docs/testing.md',
   'docs/deploying.md',
-  'docs/class-apps.md',
+  'docs/reference/class-apps.md',
   'docs/comparison.md',
-  'docs/durability.md',
+  'docs/reference/durability.md',
   'docs/sharding.md',
   'packages/sharding/README.md',
 ];
@@ -98,8 +98,8 @@ describe('the opening of a page', function () {
     });
 
     // Last, because it stops the cluster.
-    it('docs/guarantees.md distinguishes a stored write from one without effect', async () => {
-      await project.follow('docs/guarantees.md');
+    it('docs/reference/guarantees.md distinguishes a stored write from one without effect', async () => {
+      await project.follow('docs/reference/guarantees.md');
       await project.stop();
       await project.run('node --import tsx write.mts # prints "not stored"');
     });

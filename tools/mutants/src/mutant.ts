@@ -10,7 +10,7 @@ export interface Edit {
 export interface Mutant {
   readonly name: string;
   /**
-   * The property that the mutant breaks: rules of docs/safety.md, fault ids of docs/track-record.md, or a guarantee of
+   * The property that the mutant breaks: rules of docs/reference/safety.md, fault ids of docs/reference/track-record.md, or a guarantee of
    * a port.
    */
   readonly breaks: string;

@@ -47,7 +47,7 @@ describe('the mutants that a change affects', () => {
   });
 
   it('are none if only documentation has changed', () => {
-    expect(names('README.md', 'packages/a/README.md', 'docs/limits.md')).to.deep.equal([]);
+    expect(names('README.md', 'packages/a/README.md', 'docs/reference/limits.md')).to.deep.equal([]);
   });
 
   it('are a sample of each project if the changes are unknown', () => {

@@ -1,4 +1,4 @@
-"""Apps for lol in Python: the app's end of the protocol of docs/app-bridge.md, with the standard library alone.
+"""Apps for lol in Python: the app's end of the protocol of docs/reference/app-bridge.md, with the standard library alone.
 
     class Counter(lol_app.App):
         ...

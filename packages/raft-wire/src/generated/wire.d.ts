@@ -1636,7 +1636,7 @@ export namespace lol {
 
             /**
              * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
-             * Each has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
+             * Each has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe.
              */
             entries: Uint8Array;
 
@@ -1681,7 +1681,7 @@ export namespace lol {
 
                 /**
                  * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
-                 * Each has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
+                 * Each has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe.
                  */
                 entries?: (Uint8Array|null);
 
@@ -2662,7 +2662,7 @@ export namespace lol {
             term: number;
 
             /**
-             * The record as stored (docs/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
+             * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
              * message's.
              */
             record: Uint8Array;
@@ -2704,7 +2704,7 @@ export namespace lol {
                 term?: (number|null);
 
                 /**
-                 * The record as stored (docs/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
+                 * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
                  * message's.
                  */
                 record?: (Uint8Array|null);
@@ -3228,7 +3228,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** As WebSocket close codes (docs/protocol.md, "Closing"). */
+            /** As WebSocket close codes (docs/reference/protocol.md, "Closing"). */
             code: number;
 
             /** Human-readable, at most 1,024 bytes of UTF-8. */
@@ -3258,7 +3258,7 @@ export namespace lol {
             /** Properties of a Goodbye. */
             interface $Properties {
 
-                /** As WebSocket close codes (docs/protocol.md, "Closing"). */
+                /** As WebSocket close codes (docs/reference/protocol.md, "Closing"). */
                 code?: (number|null);
 
                 /** Human-readable, at most 1,024 bytes of UTF-8. */
@@ -3280,7 +3280,7 @@ export namespace lol {
         }
 
         /**
-         * A client's messages from one event loop turn, sent over a framed connection or Pipeline (docs/protocol.md). The
+         * A client's messages from one event loop turn, sent over a framed connection or Pipeline (docs/reference/protocol.md). The
          * receiver processes them in wire order. If it cannot see that order, it uses: calls, pulls, windows, inputs,
          * cancels.
          */

@@ -8,7 +8,7 @@ export interface Framing {
   readonly reader: Pick<FrameReader, 'accept' | 'read'> & Partial<Pick<FrameReader, 'heldBytes'>>;
 }
 
-/** The framing of docs/protocol.md: messages are fragmented, so that one class can overtake another. */
+/** The framing of docs/reference/protocol.md: messages are fragmented, so that one class can overtake another. */
 export function fragmentedFraming(limits: FrameLimits): Framing {
   return { writer: new FrameWriter(limits), reader: new FrameReader([], limits) };
 }

@@ -11,7 +11,7 @@ import type { Inbox } from '../streams/inbox.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 
 /**
- * The server side of a duplex call. `docs/protocol.md` defines its messages. The data flow in each direction:
+ * The server side of a duplex call. `docs/reference/protocol.md` defines its messages. The data flow in each direction:
  *
  *     source -> Pump -> queue of the connection -> network -> Inbox -> reader
  *                 ^------------------ credit in bytes -----------'

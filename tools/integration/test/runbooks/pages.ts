@@ -5,7 +5,7 @@ import { root } from '../support/pages/root.js';
 
 const FOLDER = 'docs/runbooks';
 export const RUNBOOKS = readdirSync(path.join(root, FOLDER));
-export const REFERENCE = '../recovery-reference.md';
+export const REFERENCE = '../reference/recovery.md';
 
 export const textOf = (page: string): string => read(path.join(FOLDER, page));
 

@@ -266,18 +266,18 @@ describe('the status page in the docs', function () {
   const startInFolder = (nodes: Nodes, command: string): Promise<void> =>
     nodes.start('n1', ['bash', '-c', `cd "$0" && PATH="$0:$PATH" exec ${command}`, nodes.folder]);
 
-  it('is served by the command of docs/status-page.md', async () => {
+  it('is served by the command of docs/reference/status-page.md', async () => {
     await using nodes = await Nodes.plan(1);
     linkPrograms(nodes.folder);
-    await startInFolder(nodes, blockOf('docs/status-page.md', 'sh', nodes));
+    await startInFolder(nodes, blockOf('docs/reference/status-page.md', 'sh', nodes));
     await serves(nodes.url('n1'), HEALTHY);
   });
 
-  it('is served by the program of docs/node-options.md', async () => {
+  it('is served by the program of docs/reference/start.md', async () => {
     await using nodes = await Nodes.plan(1);
     symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder, 'node_modules'));
     const options = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 };
-    nodes.file('main.mjs', ts.transpile(blockOf('docs/node-options.md', 'ts', nodes), options));
+    nodes.file('main.mjs', ts.transpile(blockOf('docs/reference/start.md', 'ts', nodes), options));
     await startInFolder(nodes, 'node main.mjs');
     await serves(nodes.url('n1'), HEALTHY);
   });

@@ -208,7 +208,7 @@ export class DiskLosses {
   /** Whether every other node has recorded this node's current start, so that any of them detects an old copy. */
   #isKnown(node: SimNode): boolean {
     const { disk, process } = node;
-    // The copy of a sole voter leads before any node can refuse it: see docs/guarantees.md.
+    // The copy of a sole voter leads before any node can refuse it: see docs/reference/guarantees.md.
     if (process === undefined || disk.opened === 0 || !disk.hasCopy || node.hasStartedAlone) return false;
     return this.#cluster.ledgers.every(({ group }) =>
       this.#cluster.nodes.every((other) => {

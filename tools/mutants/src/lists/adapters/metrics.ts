@@ -7,14 +7,14 @@ const metrics = mutantsOf('packages/raft-metrics/src');
 export const METRICS: readonly Mutant[] = [
   metrics(
     'the-filter-of-metrics-is-ignored',
-    'docs/protocol.md: a sample has the requested metrics',
+    'docs/reference/protocol.md: a sample has the requested metrics',
     'service/selection',
     'if (!this.hasMetric(family.metric)) continue;',
     '',
   ),
   metrics(
     'series-of-other-groups-are-reported',
-    'docs/protocol.md: a sample has the requested metrics',
+    'docs/reference/protocol.md: a sample has the requested metrics',
     'service/selection',
     'group === undefined || this.#groups.has(group)',
     'group !== undefined || this.#groups.has(String(group))',
@@ -28,7 +28,7 @@ export const METRICS: readonly Mutant[] = [
   ),
   metrics(
     'a-slow-reader-of-metrics-gets-all-that-it-missed',
-    'docs/protocol.md: fewer samples, and newer ones',
+    'docs/reference/protocol.md: fewer samples, and newer ones',
     'service/metrics-service',
     'due = now + interval;',
     'due = (isFirst ? now : due) + interval;',
