@@ -36,7 +36,7 @@ export function buildBook(options: BuildOptions): Promise<string> {
 
     console.log('Building the book. This takes a minute or two.');
     const api = apiReference(readPackages(repository.root));
-    const settings = { base, sidebar: { '/': sidebar, '/api/': api.sidebar } };
+    const settings = { base, sidebar: { ...sidebar, '/api/': api.sidebar } };
     const site = await renderSite(repository, { pages: [...pages, ...api.pages], images }, settings, project);
     checkLinks(
       site,

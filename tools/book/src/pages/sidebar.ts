@@ -1,34 +1,37 @@
 import type { DefaultTheme } from 'vitepress';
-import { CONTENTS } from '../contents.js';
+import { MANUAL, type Parts, REFERENCE } from '../contents.js';
 import { BookError } from '../errors.js';
 import type { Repository } from '../repository.js';
-import { readPackages } from './packages.js';
 import { routeOf } from './page.js';
 
 /** The number of parts that are expanded on every page. */
-const EXPANDED_PARTS = 2;
+const EXPANDED_PARTS = 3;
 
-/**
- * The files of the book and their sidebar: the table of contents, then the READMEs of the other packages.
- * @throws {BookError} if a page under docs/ is not in the table of contents.
- */
-export function readContents(repository: Repository): { files: string[]; sidebar: DefaultTheme.SidebarItem[] } {
-  const listed = Object.values(CONTENTS).flatMap((part) => Object.keys(part));
-  const unlisted = repository.filesIn('docs').filter((file) => /(?<!\.api)\.md$/.test(file) && !listed.includes(file));
-  if (unlisted.length > 0) throw new BookError('UNLISTED_PAGE', 'add these to tools/book/src/contents.ts:', unlisted);
+export const filesOf = (parts: Parts): string[] => Object.values(parts).flatMap((part) => Object.keys(part));
 
-  const readmes = Object.fromEntries(
-    readPackages(repository.root)
-      .map(({ folder, name }) => [`${folder}/README.md`, name.replace('@lolraft/', '')] as const)
-      .filter(([file]) => !listed.includes(file)),
-  );
-  const sidebar = Object.entries({ ...CONTENTS, 'Other packages': readmes }).map(([text, pages], position) => ({
+const linkTo = (file: string): string => `/${routeOf(file).replace(/index$/, '')}`;
+
+function sidebarOf(parts: Parts): DefaultTheme.SidebarItem[] {
+  return Object.entries(parts).map(([text, pages], position) => ({
     text,
     collapsed: position >= EXPANDED_PARTS,
-    items: Object.entries(pages).map(([file, label]) => ({
-      text: label,
-      link: `/${routeOf(file).replace(/index$/, '')}`,
-    })),
+    items: Object.entries(pages).map(([file, label]) => ({ text: label, link: linkTo(file) })),
   }));
-  return { files: [...listed, ...Object.keys(readmes)], sidebar };
+}
+
+/**
+ * The files of the table of contents, and the sidebars by URL prefix.
+ * @throws {BookError} if a page under docs/ is not in the table of contents.
+ */
+export function readContents(repository: Repository): { files: string[]; sidebar: DefaultTheme.SidebarMulti } {
+  const files = [MANUAL, REFERENCE].flatMap(filesOf);
+  const unlisted = repository.filesIn('docs').filter((file) => /(?<!\.api)\.md$/.test(file) && !files.includes(file));
+  if (unlisted.length > 0) throw new BookError('UNLISTED_PAGE', 'add these to tools/book/src/contents.ts:', unlisted);
+
+  // The index of the reference is the prefix of all pages in its folder. VitePress takes the first prefix that fits.
+  const prefixes = filesOf(REFERENCE)
+    .map(linkTo)
+    .filter((link) => !/^\/reference\/./.test(link));
+  const sidebar = Object.fromEntries(prefixes.map((prefix) => [prefix, sidebarOf(REFERENCE)]));
+  return { files, sidebar: { ...sidebar, '/': sidebarOf(MANUAL) } };
 }
