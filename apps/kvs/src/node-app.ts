@@ -68,7 +68,7 @@ const MAX_REPLICAS = 15;
 /** The longest zone name that the shard map accepts. */
 const MAX_ZONE = 63;
 
-/** The maximum initial number of shards. Each has its own group, and the shard map has one more. */
+/** @limit Shards that a new store can begin with. Each has its own group, and the shard map has one more. */
 const MAX_SHARDS = 4_095;
 
 /** Loads the reader of etcd's files only if there is one to read. */

@@ -3,7 +3,7 @@ import { type ClientTlsOptions, WsClientTransport } from '@lolraft/transport-ws'
 import { KvsClient } from './client/kvs-client.js';
 
 export interface ConnectOptions extends Omit<RaftClientOptions, 'transport' | 'endpoints'> {
-  /** For `wss:` addresses. */
+  /** For `wss:` addresses: the authority to trust, and the client's own certificate if the nodes require one. */
   readonly tls?: ClientTlsOptions | undefined;
 }
 

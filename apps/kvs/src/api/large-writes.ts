@@ -4,7 +4,10 @@ import type { KvsGroup } from '../service/local-store.js';
 
 /** Smaller writes never wait: a group queues 16,384 writes and 64 MiB, so they reach the count limit first. */
 const SMALL_BYTES = 2 * 1024;
-/** The bytes that one node may have in flight. The leader has capacity for five such windows. */
+/**
+ * @limit Bytes of large writes over HTTP and etcd's API that one node has in flight. Further ones wait. The leader has
+ * capacity for five such windows.
+ */
 const WINDOW_BYTES = 12 * 1024 * 1024;
 
 const wrapped = new WeakMap<KvsGroup, KvsGroup>();

@@ -15,6 +15,11 @@ const SHOWN_KEY_BYTES = 200;
 function dump(): Command {
   return addClientOptions(new Command('dump').description('print all keys and values of one revision as JSON lines'))
     .option('--prefix <prefix>', 'only keys with this prefix')
+    .addHelpText(
+      'after',
+      '\nEach line is {"key": "...", "value": "..."}.\n' +
+        'If the revision is compacted meanwhile, the dump fails: repeat it, or save a snapshot.\n',
+    )
     .action(async (options: ClientOptions & { readonly prefix?: string }) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
@@ -28,7 +33,8 @@ function load(): Command {
   return addClientOptions(new Command('load').description('set all keys of a dump, from standard input'))
     .addHelpText(
       'after',
-      '\nKeys that are not in the dump stay as they are. If loading fails, start it again from the beginning.\n',
+      '\nIt writes up to 128 keys at a time, each batch atomically.\n' +
+        'Keys that are not in the dump stay as they are. If loading fails, start it again from the beginning.\n',
     )
     .action(async (options: ClientOptions) => {
       await withClient(options, async (client) => {

@@ -5,6 +5,10 @@ import type { Store } from './state/store.js';
 const KEPT_HISTORY_FRACTION = 1 / 20;
 /** A store is full if less than this fraction of the quota is available, and less than `FULL_BYTES`. */
 const FULL_FRACTION = 1 / 100;
+/**
+ * @limit Bytes of the quota that must be available, or a hundredth of it if that is less. Below that, status, metrics
+ * and the alarm `NOSPACE` report the store as full. Its nodes stay ready.
+ */
 const FULL_BYTES = 2 * 2 ** 20;
 /** That fraction of a small quota is less than an ordinary put, so a store is also full if such a put does not fit. */
 const SMALL_PUT_BYTES = 8 * 2 ** 10;

@@ -15,7 +15,7 @@ import { KEY_BYTES } from './state/store.js';
 const HEAP_SHARE = 1 / 6;
 /** The fraction of the heap that the state may use. The remainder is for the node itself and uncollected garbage. */
 const HEAP_FRACTION = 1 / 2;
-/** The fraction of the heap that leases may use. They are entirely on the heap. */
+/** @limit Fraction of Node's heap that leases may use, at 256 bytes each. One more lease gets `QUOTA_EXCEEDED`. */
 const LEASES_FRACTION = 1 / 4;
 /** An admitted command that is not applied keeps its reservation for one to two such periods. */
 const RESERVATION_PERIOD_MS = 10_000;

@@ -3,10 +3,17 @@ import { describeKey } from '../machine/values/salvage.js';
 import type { StateFiles } from '../machine/values/state-files.js';
 
 const STEP_PAUSE_MS = 100;
+/**
+ * @limit Milliseconds between two background checks of all values; 10 s after a start, or with damage. A check reads up
+ * to 2.5 MiB or 320 values a second.
+ */
 const PASS_PAUSE_MS = 3_600_000;
 /** Before the first pass, after an incomplete one, and while there is damage, so that a repair shows soon. */
 const SHORT_PASS_PAUSE_MS = 10_000;
-/** Limits the memory and the log lines that a broken disk causes. */
+/**
+ * Limits the memory and the log lines that a broken disk causes.
+ * @limit Damaged values that one background check names in the log.
+ */
 const MAX_NAMED_VALUES = 1_000;
 const ADVICE = 'See "Damage" in docs/kvs-storage.md';
 

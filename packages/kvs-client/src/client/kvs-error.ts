@@ -49,7 +49,7 @@ export class QuotaExceededError extends KvsError {
   }
 }
 
-/** The store has shards, and no shard can do this by itself: see docs/sharding.md. */
+/** The store has shards, and no shard can do this by itself: see docs/reference/sharding.md. */
 export class NotOnShardsError extends KvsError {
   constructor(message: string) {
     super(NOT_ON_SHARDS, message);

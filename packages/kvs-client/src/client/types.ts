@@ -6,7 +6,7 @@ import type { Watch } from '../watch/watch.js';
 // Public options and results that the client shares with its routing.
 
 export interface WatchKeysOptions {
-  /** The first revision whose changes you want. Default: the changes from now on. */
+  /** The first revision whose changes you want; with shards, only for keys of one shard. Default: from now on. */
   readonly fromRevision?: number;
   /** Include the previous value in each change. */
   readonly prevKv?: boolean;

@@ -5,7 +5,7 @@ import type { WatchUpdate } from './response-codec.js';
 import type { Change, RevisionChanges } from './changes.js';
 import { creditOf } from './protocol.js';
 
-/** The credit window of a watch: about how many bytes are buffered for a slow reader. */
+/** @limit Bytes of changes that the client buffers for the slow reader of a watch: its credit window. */
 const WINDOW = 256 * 1024;
 
 export interface FeedOptions {

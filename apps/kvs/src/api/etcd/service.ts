@@ -16,7 +16,7 @@ import { WaitingStreams } from './waiting-streams.js';
 import { watchStreams } from './watch/watch-handler.js';
 import type { proto } from './wire.js';
 
-/** How long a call waits for a leader, as in etcd. Most elections take a tenth of a second. */
+/** @limit Milliseconds that a call or a keep-alive stream of etcd's API waits for a leader, as in etcd. */
 const LEADER_TIMEOUT_MS = 5_000;
 const RETRY_DELAY_MS = 20;
 /** Methods that describe the node, and not the store. An operator needs them most while the node is not ready. */

@@ -51,7 +51,7 @@ const LEVELS = ['linearizable', 'lease', 'local'] as const;
 /** `Responses` encodes bytes while it sends them. */
 const asBytes = (bytes: Uint8Array): Uint8Array => bytes;
 
-/** The store as JSON over HTTP, for curl and for programs without a client: see the README. */
+/** The store as JSON over HTTP, for curl and for programs without a client: see docs/reference/kvs.md. */
 export function kvsRoutes({ open, maxValueBytes, memory, warn, ...access }: KvsHttpOptions): Route[] {
   const onFault = (error: unknown): void => warn(`a response over HTTP failed: ${String(error)}`);
   const responses = (request: HttpRequest): Responses => new Responses(memory, request, onFault);

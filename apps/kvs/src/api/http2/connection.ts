@@ -21,7 +21,10 @@ import { MemoryAccount, MemoryBudget } from '../memory/memory-budget.js';
 import { Http2Stream, type StreamConnection, type StreamHandler } from './stream.js';
 import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
-/** Limit on concurrent requests, including cancelled ones that are still running. */
+/**
+ * @limit Requests at once on one HTTP/2 connection to etcd's port, including cancelled ones that still run. One more
+ * gets `UNAVAILABLE`.
+ */
 const MAX_STREAMS = 65_536;
 /** Bytes that a client may send on all streams before it gets credit for them. */
 const CONNECTION_WINDOW = 8 * STREAM_WINDOW;

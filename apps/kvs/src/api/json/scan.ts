@@ -2,9 +2,9 @@ import { complete, type Stepwise } from '@lolraft/app/parts';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
-/** Each level of a nested transaction takes three levels of JSON. */
+/** @limit Levels of a JSON request. Each level of a nested transaction takes three. */
 const MAX_DEPTH = 64;
-/** Objects, lists and their items. The largest transaction has about a third of this. */
+/** @limit Objects, lists and their items in a JSON request. The largest transaction has about a third of this. */
 const MAX_ITEMS = 50_000;
 
 /**

@@ -1,10 +1,16 @@
 /** For the requests and responses in flight on all connections of a node, at most. */
 export const MAX_BUDGET_BYTES = 512 * 1024 * 1024;
-/** An account gets this much even if the budget is used up, so that small calls always work. */
+/**
+ * @limit Bytes that a connection may hold in each direction even if the memory for clients is used up, so that small
+ * calls work. Calls that a follower forwards share one connection, so they can be `OVERLOADED`.
+ */
 const GUARANTEED_BYTES = 64 * 1024;
 /** The memory that a buffer uses in addition to its contents, in bytes. */
 export const BUFFER_OVERHEAD_BYTES = 256;
-/** A long response holds memory, so it fails if its caller reads nothing for this many milliseconds. */
+/**
+ * @limit Milliseconds for which a caller may read nothing of a long response, which holds memory. Then its call fails.
+ * Over HTTP/1, a client must read about 100 kB/s.
+ */
 export const STALL_MS = 30_000;
 /** A view may keep a buffer alive that is this many times as long. */
 const MAX_VIEW_RATIO = 5;
@@ -17,7 +23,8 @@ const LEFT_FREE = { responses: 1 / 4, requests: 1 / 8, nativeRequests: 0 } as co
 /** The budget is short if less than this fraction of it is available for responses. */
 const SHORTAGE_FRACTION = 1 / 16;
 /**
- * While the budget is short, an account has this many milliseconds to release `DRAIN_FRACTION` of its evictable bytes.
+ * @limit Milliseconds in which the largest connections must release an eighth of their memory while the memory for
+ * clients is short. Otherwise they are closed, or lose their unfinished requests. Open watches do not count.
  */
 export const DRAIN_MS = 5_000;
 const DRAIN_FRACTION = 1 / 8;

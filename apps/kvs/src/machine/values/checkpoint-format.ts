@@ -13,7 +13,17 @@ import { ID_BYTES, type Segment } from './segment.js';
 import type { SegmentFolder } from './segment-folder.js';
 import { ValueLog } from './value-log.js';
 
-/** `docs/kvs-storage.md` describes the format. */
+/**
+ * The app's part of a checkpoint has these fields. Numbers have 32 bits, and are little-endian.
+ *
+ * - This version, in one byte.
+ * - The number of segments.
+ * - For each segment: a handle that is unique within the checkpoint, the synced length, and the id of 8 bytes. Its file
+ *   is `ID.values`, with the id in hexadecimal, and holds values without any framing.
+ * - The state as in `../snapshot/format.ts`, with one byte before each record. If that is 0, the record is as in a
+ *   snapshot. If it is 1, four numbers replace the value: the handle of its segment, its offset, its length and its
+ *   CRC-32C.
+ */
 const CHECKPOINT_VERSION = 1;
 /** The version and the number of segments. */
 const HEAD_BYTES = 5;

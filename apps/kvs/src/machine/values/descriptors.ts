@@ -2,7 +2,7 @@ import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { isOutOfDescriptors } from '@lolraft/storage-kit';
 
-/** The limit is for the process, because a node can have thousands of shards. */
+/** @limit Files of values that a node keeps open, however many shards it has. */
 export const MAX_OPEN_SEGMENTS = 64;
 
 interface File {

@@ -26,7 +26,10 @@ const SALVAGE_MARK = 'salvage';
 /** Lists the keys, in hexadecimal, that a shard move may drop during a salvage if their values are damaged. */
 const DROP_MARK = 'drop-damaged';
 export const MARKS: readonly string[] = [DAMAGE_MARK, SALVAGE_MARK, DROP_MARK];
-/** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
+/**
+ * Half of the log's reserve, so that segments leave space for the log and for a checkpoint.
+ * @limit Bytes of free disk space below which new values stay in memory, and the node logs a warning.
+ */
 const MIN_FREE_BYTES = 128 * 2 ** 20;
 const DESCRIPTOR_RETRY_MS = 100;
 

@@ -2,7 +2,10 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { collectGarbage, trimAllocator } from './allocator.js';
 
 const TICK_MS = 1000;
-/** The state must shrink by both of these, because a collection pauses the node. */
+/**
+ * @limit Bytes by which the state must shrink, and by a quarter, before a node returns memory to the operating system.
+ * That pauses it, by about 0.1 s for 400 MiB. With glibc, it needs the optional dependency `koffi`.
+ */
 const MIN_SHRINK_BYTES = 32 * 1024 * 1024;
 const MIN_SHRINK_FRACTION = 1 / 4;
 /** Ticks after the state has shrunk. There are several, because a snapshot or a watch may still use the old state. */

@@ -25,7 +25,7 @@ import { WatchStream } from './watch-stream.js';
 
 /** The interval of progress notifications. */
 const PROGRESS_INTERVAL_MS = 5_000;
-/** Memory that the watches of a node may take: enough for a hundred thousand (bytes). */
+/** @limit Bytes of memory for the watches of a node: about 130,000 watches with short keys. */
 const MAX_BYTES = 128 * 1024 * 1024;
 
 /** A watch stream of any API. */

@@ -22,7 +22,7 @@ const CALL_MS = 30_000;
 /** These methods may block indefinitely. Their timeout is the longest timer delay, about 25 days. */
 const BLOCKING_METHODS: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
 const BLOCKING_TIMEOUT_MS = 0x7fff_ffff;
-/** The requests of a stream in one body, or in one message of a WebSocket (bytes). */
+/** @limit Bytes of the requests of a stream in one JSON body, or in one WebSocket message, at etcd's port. */
 export const MAX_STREAM_REQUEST = 256 * 1024;
 
 /** etcd's API as JSON over HTTP. */

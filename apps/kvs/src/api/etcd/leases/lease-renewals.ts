@@ -7,7 +7,10 @@ import { etcdError } from '../errors.js';
 import { type LeaseIds, mayCollide, nativeId } from './lease-ids.js';
 import type { Int64, proto } from '../wire.js';
 
-/** Renewals that one stream may have queued. Their ids take 2 MiB, or 8 MiB as bigints. */
+/**
+ * @limit Renewals that wait on one keep-alive stream of etcd's API. With more, it ends with "too many requests". Their
+ * ids take up to 8 MiB.
+ */
 export const MAX_QUEUED_RENEWALS = 2 ** 18;
 const SECOND = 1_000;
 

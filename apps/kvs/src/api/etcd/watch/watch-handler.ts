@@ -10,7 +10,7 @@ import { EtcdWatches, type WatchDeps } from './watches.js';
 /** The interval of progress notifications for idle watches that requested them. */
 const PROGRESS_INTERVAL_MS = 5_000;
 
-/** As in etcd, a stream that needs a leader ends after this many election timeouts without one. */
+/** @limit Election timeouts without a leader, after which an etcd watch that requires one ends, as in etcd. */
 const LEADERLESS_TIMEOUTS = 3;
 
 /** Opens streams of watches on the default group of a node. */
