@@ -233,7 +233,7 @@ function steps(scale) {
     {
       name: 'kubernetes',
       what:
-        'the storage tests of Kubernetes, on kvs; what passes is compared with docs/etcd.md (needs Go, ' +
+        'the storage tests of Kubernetes, on kvs; what passes is compared with docs/reference/etcd.md (needs Go, ' +
         'and its module proxy)',
       command: npm('apps/kvs', '--grep', 'storage tests of Kubernetes', '--timeout', '7200000'),
       env: { LOL_KUBERNETES: '1' },

@@ -42,6 +42,12 @@ async function withoutReading({ http }: Ports): Promise<IncomingMessage> {
   return response;
 }
 
+// Each rule has one mechanism for all APIs. Paths are below `src`.
+// - Complete results: `machine/state/response-keys.ts`; `api/views.ts` keeps one state for a range of many pages.
+// - A cost in proportion to the response: `machine/state/`, which all APIs read through the group.
+// - Time slices: `api/response-size.ts` cuts responses into chunks, and `service/turns.ts` runs one at a time.
+// - One memory budget, with deadlines: `api/node-memory.ts`, `api/write-chunks.ts`; `machine/quota.ts` reserves it.
+// - Reads see the node's acknowledged writes: `forward.readYourWrites` of the group, `api/http/own-writes.ts`.
 describe('the rules of all APIs, at a follower', function () {
   this.timeout(120_000);
   let cluster: ProcessCluster;

@@ -159,8 +159,8 @@ describe('random requests to etcd and to a follower of kvs', () => {
     expect(done, 'most requests succeed').to.be.above(refused ?? 0);
   });
 
-  it('may differ only in ways that docs/etcd.md lists', () => {
-    const document = readFileSync(new URL('../../../../../docs/etcd.md', import.meta.url), 'utf8');
+  it('may differ only in ways that docs/reference/etcd.md lists', () => {
+    const document = readFileSync(new URL('../../../../../docs/reference/etcd.md', import.meta.url), 'utf8');
     const words = KNOWN.flatMap((difference) => ('listed' in difference ? [difference.listed] : []));
     expect(words.filter((each) => !document.includes(each))).to.deep.equal([]);
   });

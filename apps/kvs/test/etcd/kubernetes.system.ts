@@ -13,7 +13,7 @@ const MODULE = 'k8s.io/apiserver@v0.37.2';
 /** The packages whose tests start etcd. */
 const PACKAGES = ['pkg/storage/etcd3', 'pkg/storage/storagebackend/factory', 'pkg/storage/cacher'] as const;
 const SERVER = fileURLToPath(new URL('../../../test/etcd/programs/kubernetes/testserver.go', import.meta.url));
-const DOCUMENT = new URL('../../../../../docs/etcd.md', import.meta.url);
+const DOCUMENT = new URL('../../../../../docs/reference/etcd.md', import.meta.url);
 
 interface Outcome {
   /** Such as "12 of 13", by package. */
@@ -78,7 +78,7 @@ async function run(folder: string): Promise<Outcome> {
   return { passed: Object.fromEntries(passed), failed: failed.map((name) => name.replace(/^.* /, '')).sort() };
 }
 
-/** What docs/etcd.md says. */
+/** What docs/reference/etcd.md says. */
 function documented(): Outcome {
   const [, section = ''] = readFileSync(DOCUMENT, 'utf8').split('\n## Kubernetes\n');
   const [text = ''] = section.split('\n## ');
@@ -97,7 +97,7 @@ function documented(): Outcome {
 describe('the storage tests of Kubernetes', function () {
   this.timeout(7_200_000);
 
-  it('pass with kvs as docs/etcd.md says', async function () {
+  it('pass with kvs as docs/reference/etcd.md says', async function () {
     // Go needs many minutes to compile them.
     const module = process.env['LOL_KUBERNETES'] === undefined ? undefined : findModule();
     if (module === undefined) {

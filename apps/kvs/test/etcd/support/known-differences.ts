@@ -3,7 +3,7 @@ import type { Message, Request } from './random-requests.js';
 
 /** A way in which kvs differs from etcd, or an older etcd from the newest. */
 export type Difference = (
-  | { /** Words with which docs/etcd.md lists it. */ readonly listed: string }
+  | { /** Words with which docs/reference/etcd.md lists it. */ readonly listed: string }
   | { /** What etcd did before 3.7. kvs does what 3.7 does. */ readonly formerly: string }
 ) & {
   /** Such requests are not sent: they would leave the two stores different, or have nothing to compare. */

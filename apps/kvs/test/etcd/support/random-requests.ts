@@ -21,7 +21,7 @@ const SORT_TARGETS = ['KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'];
 /** Numbers beyond 2^53 are strings. */
 const [LEAST, GREATEST] = [String(-(2n ** 63n)), String(2n ** 63n - 1n)];
 const LEASES = [1, 2, '7587869141234567891', GREATEST];
-/** Ranges of permissions; the last two are empty. No two begin alike: see "Permissions" in docs/etcd.md. */
+/** Permission ranges; the last two are empty. No two begin alike: see "Permissions" in docs/reference/etcd.md. */
 const GRANTED = [
   ['a', 'g'],
   ['a/0', '\0'],
