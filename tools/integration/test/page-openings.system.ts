@@ -11,6 +11,7 @@ const SELF_CONTAINED = [
   'docs/testing.md',
   'docs/deploying.md',
   'docs/reference/class-apps.md',
+  'apps/kvs/README.md',
   'docs/comparison.md',
   'docs/reference/durability.md',
   'docs/sharding.md',
@@ -72,10 +73,10 @@ describe('the opening of a page', function () {
     });
   });
 
-  describe('with the cluster of apps/kvs/README.md', () => {
+  describe('with the cluster of docs/kvs.md', () => {
     before(async () => {
       project = new ReaderProject();
-      await project.follow('apps/kvs/README.md');
+      await project.follow('docs/kvs.md');
       await project.run('until raftctl status; do sleep 0.1; done');
     });
     after(() => project.remove());
