@@ -1,23 +1,24 @@
 // Renders docs/reference/soak.md: one table row for each step of the soak, with the result of its last recorded run.
 
+/** The page names this machine once. A row names any other. */
+const USUAL_MACHINE = 'Node v20.20.2, 2 cores, 24 GiB';
+
 const HEAD = `# Long tests
 
-\`npm run soak\` runs the tests that are too slow to run for every change.
+\`npm run soak\` runs the tests that are too slow for every change. All steps together take hours.
 
-| command | what it does |
-|---|---|
-| \`npm run soak -- --help\` | lists all steps |
-| \`npm run soak -- --only NAME\` | runs one step |
-| \`npm run soak -- --scale 0.1\` | runs a tenth of each step |
-| \`npm run soak -- --write\` | also records the results in this page |
+\`\`\`sh
+npm run soak -- --help                 # what each step tests and needs
+npm run soak -- --scale 0.1            # a tenth of each step
+npm run soak -- --only chaos --write   # one step, recorded in this page
+\`\`\`
 
 ## Results
 
-Each row is the last recorded run of a step. Steps without a recorded run are not listed.
-The [benchmarks](../tools/bench/README.md#memory-under-stress) have the memory figures.
+Each row is a step's last recorded run. Unless it names another machine, it ran on ${USUAL_MACHINE}.
 
-| step | what it runs at scale 1 | result | scale | seconds | date and machine |
-|---|---|---|---|---|---|`;
+| step | result | scale | seconds | date |
+|---|---|---|---|---|`;
 
 /** The result rows of a report, by the name of the step. */
 export function rowsOf(text) {
@@ -25,12 +26,12 @@ export function rowsOf(text) {
 }
 
 /** `scale` is the fraction of each step that was run. `when` names the date and the machine. */
-function rowOf({ name, what, code, seconds, figures }, scale, when) {
+function rowOf({ name, code, seconds, figures }, scale, when) {
   // A failure keeps its output, which may have the seed that reproduces it.
   // A test is skipped if its outside program is missing.
   const skipped = figures.join().match(/, [1-9]\d* skipped/)?.[0] ?? '';
   const result = code === 0 ? `passed${skipped}` : ['**failed**', ...figures].join('; ');
-  const cells = [`\`${name}\``, what, result, scale, seconds, when];
+  const cells = [`\`${name}\``, result, scale, seconds, when.replace(`, ${USUAL_MACHINE}`, '')];
   return `| ${cells.map((cell) => String(cell).replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
@@ -38,5 +39,5 @@ function rowOf({ name, what, code, seconds, figures }, scale, when) {
 export function report(names, results, scale, when, before) {
   const rows = rowsOf(before);
   for (const result of results) rows.set(result.name, rowOf(result, scale, when));
-  return [HEAD, ...names.flatMap((name) => rows.get(name) ?? []), ''].join('\n');
+  return [HEAD, ...names.map((name) => rows.get(name) ?? `| \`${name}\` | not recorded | | | |`), ''].join('\n');
 }

@@ -1,5 +1,5 @@
 // npm run soak: runs the tests that are too slow for every change. Continues after a failure, and then exits with 1.
-// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` updates their results in docs/reference/soak.md.
+// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` records them in docs/reference/soak.md.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
@@ -328,7 +328,7 @@ const { values } = parseArgs({
 if (values.help) {
   console.log(
     `${USAGE}\n\n${steps(1)
-      .map(({ name, what }) => `  ${name.padEnd(12)} ${what}`)
+      .map(({ name, what }) => `  ${name.padEnd(20)} ${what}`)
       .join('\n')}`,
   );
   process.exit(0);
@@ -356,7 +356,8 @@ const when =
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ` +
   `${Math.round(totalmem() / 2 ** 30)} GiB`;
 const all = steps(scale).map(({ name }) => name);
-const text = (before) => report(all, results, scale, when, before);
-console.log(`\n${text('')}`);
-if (values.write) writeFileSync(file, text(existsSync(file) ? readFileSync(file, 'utf8') : ''));
+const ran = results.map(({ name }) => name);
+console.log(`\n${report(ran, results, scale, when, '')}`);
+if (values.write)
+  writeFileSync(file, report(all, results, scale, when, existsSync(file) ? readFileSync(file, 'utf8') : ''));
 process.exit(results.every(({ code }) => code === 0) ? 0 : 1);

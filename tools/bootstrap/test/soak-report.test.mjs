@@ -5,7 +5,6 @@ import { report, rowsOf } from '../soak-report.mjs';
 
 const result = (name, code = 0, figures = ['5 held']) => ({
   name,
-  what: `what ${name} does`,
   code,
   seconds: 7,
   figures,
@@ -18,10 +17,17 @@ describe('the report of a soak', () => {
     const two = report(names, [result('the-second', 1), result('first')], 0.1, 'Tuesday', one);
     const rows = rowsOf(two);
     expect([...rows.keys()]).to.deep.equal(names);
-    expect(rows.get('first')).to.equal('| `first` | what first does | passed | 0.1 | 7 | Tuesday |');
+    expect(rows.get('first')).to.equal('| `first` | passed | 0.1 | 7 | Tuesday |');
     expect(rows.get('the-second')).to.include('**failed**');
     expect(rows.get('third')).to.include('| passed | 1 | 7 | Monday |');
     expect(report(names, [], 1, 'Wednesday', two)).to.equal(two);
+  });
+
+  it('lists a step without a result, and names only an unusual machine', () => {
+    const rowsAt = (when) => rowsOf(report(names, [result('first')], 1, when, ''));
+    expect(rowsAt('Monday').get('third')).to.include('| not recorded |');
+    expect(rowsAt('Monday, Node v20.20.2, 2 cores, 24 GiB').get('first')).to.include('| Monday |');
+    expect(rowsAt('Monday, Node v24.0.0, 8 cores, 24 GiB').get('first')).to.include('8 cores');
   });
 
   it('counts the tests that a step has skipped', () => {
