@@ -23,8 +23,13 @@ const EVERYDAY = [
 ];
 
 const HELP = `
-Options may come before or after the command. Instead of --endpoints, you can set RAFTCTL_ENDPOINTS=ws://host:port,... One node is
-enough: raftctl finds the others.
+Options may come before or after the command. One endpoint is enough: raftctl finds the other nodes.
+For a change of members, --timeout is 10 minutes by default.
+With shards, status, renew, replace and remove act on all groups of a host, unless --group names one.
+
+--json prints one value; log dump prints one for each entry, and metrics one for each sample. An error is
+{"error": {"code", "message", "outcome", "retryable"}} on standard error. If its outcome is unknown, the change may have
+been made. Check, or repeat the command: completed steps are kept.
 
 Exit codes: 0 done; 1 failed, the last line on standard error says why; 2 wrong usage.
 

@@ -259,9 +259,9 @@ describe('a declared membership from a template', () => {
 });
 
 describe('the example of a declared membership', () => {
-  it('in the README is valid', () => {
-    const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-    const [, json = ''] = /^```json\n([\s\S]*?)^```$/m.exec(page) ?? [];
+  it('in the help is valid', () => {
+    const source = readFileSync(new URL('../../src/online/members/plan-commands.ts', import.meta.url), 'utf8');
+    const [json = ''] = /^ {2}\{$[\s\S]*?^ {2}\}$/m.exec(source) ?? [];
     expect(parseDeclared(json).members.map(({ id, role }) => `${id} ${role}`)).to.deep.equal([
       'n1 voter',
       'n2 voter',

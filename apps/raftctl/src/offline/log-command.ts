@@ -3,6 +3,13 @@ import { type Calls, lazy } from '../command.js';
 
 const HELP = `
 Stop the node first. Without --group, dump and verify show all groups of the directory; skip changes the group main.
+dump and verify change no data. With RocksDB, they move its write-ahead log into tables, as any start does.
+`;
+
+const SKIP_HELP = `
+Stop all members, and run this on each with the same index before you start any. If it is interrupted, run it again.
+It also replaces the client's retries of the command, and the later reports of the comparison of replicas.
+If the entry fires a timer of a declared app, that timer is recorded as a failure.
 `;
 
 export function logCommand(calls: Calls): Command {
@@ -38,6 +45,7 @@ export function logCommand(calls: Calls): Command {
           'file to save the old entry to (default: skipped-GROUP-INDEX.entry in the directory)',
         )
         .option('--yes', 'do not ask for confirmation')
+        .addHelpText('after', SKIP_HELP)
         .action(calls.offline(lazy(async () => (await import('./log-skip.js')).logSkip))),
     );
 }

@@ -5,6 +5,7 @@ const HELP = `
 A node stops for good if its directory is taken for a copy, or for part of a second cluster. This command lifts that.
 The node must not run. At its next start the other nodes accept this directory, and refuse every copy of it.
 It does not bring back a directory that the cluster has replaced by another one.
+Afterwards, the node cannot be downgraded to a build without this command.
 
 If another copy has acknowledged writes that this directory lacks, they can be lost. If you are not sure, and the other
 nodes have a leader, use "raftctl renew" and an empty directory instead.

@@ -25,7 +25,8 @@ const HELP = `
 A node can stop if, in each group in which it votes, a majority of voters without it follows the leader and has caught
 up. All groups are checked, unless --group names one. Nothing is reserved: stop one node at a time.
 
-Those voters must also be connected to each other.
+Those voters must also be connected to each other. One that is loading, or whose disk is full or hangs, does not count.
+While members change, the old and the new voters each need a majority. Of one or two voters, none can stop.
 
 Exit codes: 0 it can stop; 1 it cannot; 2 there is no such node.
 `;

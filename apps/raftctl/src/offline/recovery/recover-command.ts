@@ -5,6 +5,11 @@ const HELP = `
 Without a directory: each group that has lost its majority goes on from its newest replica, while the survivors run.
 Name each lost host with --host, also one that runs again with an empty disk. All other hosts must run.
 --group limits it to one group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
+Until it completes, a survivor may ignore all other members. It must reach each survivor at its own address, as admin.
+
+It changes nothing if a member is silent but not named, if a named one is connected or responds with its data, if each
+group has a majority, or if --group leaves out a shard that has a survivor but no majority. A replica with only a
+restored backup, and no entry from a leader, is no survivor: restore again.
 
 With a directory:
 Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
@@ -13,6 +18,8 @@ that --members names besides the survivor start as learners: start them with emp
 
 A damaged directory needs --damaged. Then everything before the first damage is used, and the command says what is missing. Look at the
 other members first: an undamaged directory has more.
+
+If the snapshots are in a bucket, copy its objects into a folder first, and name that with --snapshots.
 `;
 
 export function recoverCommand(calls: Calls): Command {

@@ -24,6 +24,7 @@ FILE lists all members. The default role is voter, and the default priority 0:
   }
 
 "cluster" is optional. If it is there, the file is refused for any other cluster.
+apply makes all differences as one change, if the members are still those that it has shown.
 
 With shards, FILE is about one group, unless you pass --hosts.
 `;

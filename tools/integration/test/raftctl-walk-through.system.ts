@@ -1,20 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { freePortRange } from '@lolraft/tool-process-kit';
 import { ROOT, runShell } from './support/shell.js';
 
-const README = fileURLToPath(new URL('apps/raftctl/README.md', ROOT));
-
-/** The walk-through, as a reader would paste it. */
-function walkThrough(): string {
-  const block = /## A walk-through\n[\s\S]*?```sh\n([\s\S]*?)```/.exec(readFileSync(README, 'utf8'))?.[1];
-  if (block === undefined) throw new Error('the README of raftctl has no walk-through');
-  return block;
-}
+const WALK_THROUGH = readFileSync(new URL('tools/integration/test/raftctl-walk-through.sh', ROOT), 'utf8');
 
 const TIMEOUT_MS = 270_000;
 
@@ -22,7 +14,7 @@ describe('the walk-through of raftctl', function () {
   this.timeout(300_000);
   let folder = '';
   beforeEach(() => {
-    folder = mkdtempSync(path.join(tmpdir(), 'lol-raftctl-readme-'));
+    folder = mkdtempSync(path.join(tmpdir(), 'lol-raftctl-walk-'));
   });
   afterEach(() => {
     rmSync(folder, { recursive: true, force: true });
@@ -30,7 +22,7 @@ describe('the walk-through of raftctl', function () {
 
   it('works as written', async () => {
     const base = (await freePortRange(4)) - 1;
-    const script = walkThrough().replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
+    const script = WALK_THROUGH.replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
     const { code, out, err } = await runShell(script, folder, TIMEOUT_MS);
     expect(code, `${out}\n${err}`).to.equal(0);
     expect(out)
