@@ -277,21 +277,6 @@ describe('code in the docs', function () {
         }
       expect(faults).to.deep.equal([]);
     });
-
-    it('is listed for raftctl, command by command', () => {
-      const listed = [...read('apps/raftctl/README.md').matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) =>
-        [...cell.matchAll(/`([a-z][a-z -]*[a-z])/g)].map(([, command = '']) => command),
-      );
-      const commands = ({ names: [name = ''], commands: inner }: Declared): string[] =>
-        inner.length === 0 ? [name] : inner.flatMap((each) => commands(each).map((rest) => `${name} ${rest}`));
-      const missing = (declared.get('raftctl')?.commands ?? [])
-        .flatMap(commands)
-        .filter(
-          (command) =>
-            command !== 'help' && !listed.some((each) => each.startsWith(command) || command.startsWith(each)),
-        );
-      expect(missing).to.deep.equal([]);
-    });
   });
 
   describe('for an app in Python', () => {

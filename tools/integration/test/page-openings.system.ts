@@ -35,6 +35,11 @@ describe('the opening of a page', function () {
       }
     });
 
+    it('docs/membership.md adds a voter, and removes it', async () => {
+      expect((await project.follow('docs/membership.md')).match(/^n\d .*voter/gm)).to.have.length(4);
+      expect(await project.run('raftctl members --as-file')).not.to.include('"n4"');
+    });
+
     for (const page of SELF_CONTAINED)
       it(`${page} prints what it states`, async () => {
         expect(openingOf(page).flatMap(({ text }) => statedOutput(text))).to.have.length.above(0);
@@ -91,11 +96,6 @@ describe('the opening of a page', function () {
 
     it('apps/raftctl/README.md transfers leadership', async () => {
       expect(await project.follow('apps/raftctl/README.md')).to.match(/\bn2 .* leader /);
-    });
-
-    it('docs/membership.md adds a voter, and removes it', async () => {
-      expect((await project.follow('docs/membership.md')).match(/^n\d .*voter/gm)).to.have.length(4);
-      expect(await project.run('raftctl members --as-file')).not.to.include('"n4"');
     });
 
     // Last, because it stops the cluster.
