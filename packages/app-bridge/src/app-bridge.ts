@@ -18,9 +18,15 @@ import { AppLostError } from './errors.js';
 import { bridgeLimits, bridgeTimings, type BridgeLimits, type BridgeTimings } from './options.js';
 
 export interface AppBridgeOptions {
-  /** A Unix domain socket in a temporary folder by default; on Windows, TCP on loopback. */
+  /**
+   * Where the app connects. Only the node's user can open a Unix domain socket, but every user of the machine can reach
+   * TCP. Default: a socket in a temporary folder; on Windows, TCP on loopback.
+   */
   readonly listen?: ListenOption;
-  /** The app's program. Each `attach` starts a new process. Without a command, the app must be started externally. */
+  /**
+   * The app's program. Each `attach` starts a new process, which writes to the node's output. Without a command, the
+   * app must be started externally.
+   */
   readonly command?: AppCommand;
   /**
    * The secret that an app must present. With a `command`, it is random by default and passed to the program. Without
@@ -29,7 +35,9 @@ export interface AppBridgeOptions {
   readonly token?: string;
   /** Sent to the app in the handshake, for example to name its group. */
   readonly name?: string;
+  /** Overrides of the `BridgeLimits` on frames and queries. */
   readonly limits?: Partial<BridgeLimits>;
+  /** Overrides of the `BridgeTimings`, in milliseconds. */
   readonly timings?: Partial<BridgeTimings>;
 }
 

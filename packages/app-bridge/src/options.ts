@@ -3,13 +3,16 @@ import { withDefaults } from '@lolraft/raft-core/internal';
 
 /** The limits of one connection. */
 export interface BridgeLimits {
-  /** The largest frame, excluding its length prefix. Each command, query and response must fit into one frame. */
+  /**
+   * Bytes of one frame, excluding its length prefix. Each command, query and response must fit into one; a larger
+   * command gets `ENTRY_TOO_LARGE`. Give every member the same value. Default: 4 MiB.
+   */
   readonly maxFrameBytes: number;
-  /** The flow control window of a stream. */
+  /** The flow control window of a stream, in bytes. Default: 512 KiB. */
   readonly windowBytes: number;
-  /** Limit on the socket's write buffer. Above it, queries fail with `OverloadedError`. */
+  /** Bytes in the socket's write buffer. Above it, queries fail with `OVERLOADED`. Default: 8 MiB. */
   readonly maxQueuedBytes: number;
-  /** Limit on pending queries. Further ones fail with `OverloadedError`. */
+  /** Pending queries. Further ones fail with `OVERLOADED`. Default: 4,096. */
   readonly maxQueries: number;
 }
 
@@ -22,16 +25,16 @@ export const DEFAULT_BRIDGE_LIMITS: BridgeLimits = {
 
 /** In milliseconds. */
 export interface BridgeTimings {
-  /** How long `attach` waits for an app's hello. */
+  /** Milliseconds that `attach` waits for an app's hello before it fails with `UNAVAILABLE`. Default: 30,000. */
   readonly connectTimeout: number;
-  /** How long a new connection has to send its complete hello. */
+  /** Milliseconds that a new connection has to send its complete hello. Default: 5,000. */
   readonly helloTimeout: number;
   /**
-   * The app counts as lost if a batch or a ping takes longer than this. A query or snapshot stream fails if it stalls
-   * for this long.
+   * Milliseconds for a batch or a ping, after which the app counts as lost. A query or snapshot stream fails if it
+   * stalls for this long. Time counts only while the node's event loop runs. Default: 30,000.
    */
   readonly responseTimeout: number;
-  /** The grace period between SIGTERM and SIGKILL. */
+  /** Milliseconds between SIGTERM and SIGKILL for the app's program. Default: 5,000. */
   readonly closeTimeout: number;
 }
 

@@ -12,51 +12,57 @@ import {
 
 /** Milliseconds. */
 export interface BackoffOptions {
+  /** Milliseconds of the first pause. Default: 20. */
   readonly min: number;
+  /** Milliseconds of the longest pause. Default: 1,000. */
   readonly max: number;
 }
 
 /** Times are milliseconds. */
 export interface RaftClientOptions {
+  /** Dials the nodes: a `WsClientTransport` or `GrpcClientTransport`, to match theirs. */
   readonly transport: ClientTransport;
   /** Addresses of at least one node, as the transport writes them. The client learns the others. */
   readonly endpoints: readonly string[];
-  /** By default `main`. */
+  /** The group to call. Default: `main`. */
   readonly group?: string;
-  /** Timeout of calls that have none of their own: 10,000. */
+  /** Milliseconds for all attempts of a call that has no timeout of its own. Default: 10,000. */
   readonly timeout?: number | undefined;
-  /** Time for one attempt of a read or of an idempotent write: 3,000. */
+  /** Milliseconds for one attempt of a read or of an idempotent write. Default: 3,000. */
   readonly attemptTimeout?: number | undefined;
-  /** Time to connect: 2,000. */
+  /** Milliseconds that connecting may take. Default: 2,000. */
   readonly connectTimeout?: number;
   /**
-   * If a node with outstanding calls sends nothing for this long, the client looks for the leader at other nodes.
-   * After the same time again it closes the connection: 1,000.
+   * Milliseconds that a node with pending calls may be silent before the client looks for the leader at other nodes.
+   * After the same time again, it closes the connection. Default: 1,000.
    */
   readonly silence?: number;
   /**
-   * Shortest and longest pause before the client looks for the leader again, or repeats a refused call: 20 to 1,000.
+   * Milliseconds before the client looks for the leader again, or repeats a refused call, with 50% jitter. Default: `{
+   * min: 20, max: 1000 }`.
    */
   readonly backoff?: Partial<BackoffOptions>;
-  /** Concurrent connection attempts: 4. */
+  /** Concurrent connection attempts. Default: 4. */
   readonly maxDials?: number;
-  /** Calls in flight at once: 4,096. Further calls are queued. */
+  /** Calls in flight at once. Further calls are queued, as are writes beyond `group.sessionWindow`. Default: 4,096. */
   readonly maxInFlight?: number;
   /**
-   * Concurrent streams and long-running service calls (`ServiceCallOptions.waits`): 1,024. Further ones fail at once.
+   * Open streams, and service calls with `waits: true`. Further ones fail at once with `OVERLOADED`. Default: 1,024.
    */
   readonly maxWaiting?: number;
-  /** Pending calls: 65,536. Further calls fail at once with `OverloadedError`. */
+  /** Pending calls. Further ones fail at once with `OVERLOADED`. Default: 65,536. */
   readonly maxPending?: number;
-  /** Payload bytes of pending calls: 256 MiB. Further calls fail at once with `OverloadedError`. */
+  /** Payload bytes of pending calls. Further calls fail at once with `OVERLOADED`. Default: 256 MiB. */
   readonly maxPendingBytes?: number;
   /**
-   * Whether writes go through a session, so that each is applied once, however often it is sent: true. Without a
-   * session, a write that may have been applied is not sent again.
+   * Whether writes go through a session, so that each is applied once, however often it is sent. Opening and closing it
+   * take one log entry each. Without one, a write that may have been applied is sent again only if it is `idempotent`.
+   * Default: true.
    */
   readonly session?: boolean;
   /** Bearer token to send with every call. */
   readonly credential?: string | undefined;
+  /** The source of time and randomness, for tests. Default: the system's clock. */
   readonly clock?: Clock;
 }
 

@@ -306,7 +306,7 @@ export class RaftClient implements AsyncDisposable {
    * Calls a method of a service that the app has mounted (`MountedService`), at the leader unless `options` say
    * otherwise. It is tried again if the call had no effect, or if it is `idempotent`. The payload is copied before this
    * returns.
-   * @throws {AppError} an error of the method itself.
+   * @throws {AppError} an error of the method itself. If it is `retryable`, the client first retries at the same node.
    * @throws {MethodNotFoundError} if the node has no such method.
    * @throws {RaftError}
    */

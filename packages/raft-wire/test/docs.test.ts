@@ -84,7 +84,11 @@ describe('docs/reference/protocol.md', () => {
           .map((name) => [name.replaceAll('`', ''), role.replaceAll('`', '').replace(/^the method.s$/, 'method')]),
     );
     expect(rows).to.deep.equal(expected);
-    for (const [name] of rows) expect(section, `what ${name} does`).to.match(new RegExp(`^\\*\\*.*\`${name}\``, 'm'));
+    const proto = readFileSync(new URL('../../proto/lol/v1/service.proto', import.meta.url), 'utf8');
+    for (const [name] of rows) {
+      const message = new RegExp(`(\\w+Request) ${name} =`).exec(proto)?.[1];
+      expect(proto, `what ${name} does`).to.match(new RegExp(`^// .+\\nmessage ${message} `, 'm'));
+    }
   });
 
   it('explains every error code', () => {

@@ -33,8 +33,9 @@ import { dialOptions, resolveSettings, type GrpcOptions, type GrpcSettings } fro
 export interface GrpcClientTransportOptions extends Pick<GrpcOptions, 'compression' | 'windowBytes'> {
   /** For `grpcs:` addresses. */
   readonly tls?: ClientTlsOptions;
+  /** Overrides of the `TransportLimits` that apply to a client. */
   readonly limits?: Partial<Pick<TransportLimits, 'maxMessageBytes' | 'maxQueuedBytes'>>;
-  /** Milliseconds. */
+  /** Overrides of the `TransportTimings` that apply to a client, in milliseconds. */
   readonly timings?: Pick<TimingOptions, 'handshakeTimeout' | 'keepAlive' | 'closeTimeout'>;
 }
 

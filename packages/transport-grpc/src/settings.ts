@@ -7,7 +7,7 @@ import type { TransportLimits, TransportTimings } from '@lolraft/transport-kit';
 export interface GrpcOptions {
   /** Limit on concurrent HTTP/2 streams per connection. Default: 256. */
   readonly maxStreams?: number;
-  /** Compression for the streams that this side opens. Default: none, since the app can compress its payloads. */
+  /** Compression for the streams that this side opens. The app can compress its payloads instead. Default: none. */
   readonly compression?: 'gzip' | 'deflate';
   /** The flow control window of a stream, in bytes. Default: 1 MiB. */
   readonly windowBytes?: number;

@@ -122,7 +122,7 @@ export function failureOf(error: RaftError): Failure {
   };
 }
 
-/** Exported for the table of docs/reference/protocol.md. */
+/** The gRPC status of an error. An unknown code is UNKNOWN. */
 export function statusOf({ code, outcome, retryable }: Pick<RaftError, 'code' | 'outcome' | 'retryable'>): status {
   if (code === 'APP_ERROR' && outcome === 'unknown') return status.UNKNOWN;
   if (code === 'APP_ERROR' && retryable) return status.ABORTED;

@@ -65,18 +65,21 @@ import { FlushScheduler } from './connection/flush-scheduler.js';
 export interface FrameTransportOptions {
   /** `host:port`, `[v6]:port`, a port, or `{ host, port }`; loopback unless a host is named. Default: a free port. */
   readonly listen?: string | number | { readonly host?: string; readonly port: number };
-  /** The address at which others reach this node. Default: the listen address. Required if that is a wildcard. */
+  /** The address at which others reach this node. Required if `listen` is a wildcard. Default: the listen address. */
   readonly advertise?: string | undefined;
   /** The certificates for incoming and outgoing connections. Without them, traffic is not encrypted. */
   readonly tls?: TlsOptions | undefined;
-  /** The access policy for clients. Without one, every client has full access. */
+  /**
+   * The access policy for clients. Without one, every client has full access. `parseAccessFile` reads one from text.
+   */
   readonly access?: AccessPolicy | undefined;
   /** Called at startup if the node is exposed, or waits for its host name. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: string) => void;
+  /** Overrides of the `TransportLimits` on connections, calls and messages. */
   readonly limits?: Partial<TransportLimits>;
   /** Limits the requests and responses of all clients together. Default: only each connection is limited. */
   readonly clientMemory?: ClientMemory | undefined;
-  /** Milliseconds. */
+  /** Overrides of the `TransportTimings`, in milliseconds. */
   readonly timings?: TimingOptions;
 }
 

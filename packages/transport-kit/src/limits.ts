@@ -10,56 +10,76 @@ import type { KeepAliveOptions } from './connection/idle-detector.js';
 
 /** Limits on all resources that peers and clients can consume. */
 export interface TransportLimits {
-  /** The largest frame, in bytes. Larger messages are fragmented. Must be the same on all nodes. */
+  /** The largest frame, in bytes. Larger messages are fragmented. Must be the same on all nodes. Default: 256 KiB. */
   readonly maxFrameBytes: number;
-  /** The largest peer message, request or response, in bytes. At least 2 MiB, so that snapshot chunks fit. */
+  /**
+   * The largest peer message, request or response, in bytes. At least 2 MiB, so that snapshot chunks fit. Default: 40
+   * MiB.
+   */
   readonly maxMessageBytes: number;
-  /** Messages of one class (control, bulk, background) that wait for one peer. */
+  /**
+   * Messages of one class (control, bulk, background) that wait for one peer. Further ones are dropped. Default:
+   * 16,384.
+   */
   readonly maxQueuedMessages: number;
-  /** Queued bytes for one peer, in each of the classes control and bulk. An empty queue always accepts one message. */
+  /**
+   * Queued bytes for one peer, in each of the classes control and bulk. An empty queue always accepts one message.
+   * Default: 64 MiB.
+   */
   readonly maxQueuedBytes: number;
   /**
-   * The same limit for the background class. A follower requests a few snapshot chunks at a time, so anything beyond a
-   * few MiB duplicates chunks that are already queued.
+   * Queued bytes of snapshots for one peer. A follower requests a few chunks at a time, so anything beyond a few MiB
+   * duplicates chunks that are already queued. Default: 4 MiB.
    */
   readonly maxQueuedBackgroundBytes: number;
-  /** Incoming client connections. */
+  /** Incoming client connections. Further clients are refused as overloaded. Default: 10,000. */
   readonly maxConnections: number;
-  /** Client connections from one address (or IPv6 /64). Default: no limit, since many may come through one proxy. */
+  /** Client connections from one address (or IPv6 /64). Many may come through one proxy. Default: no limit. */
   readonly maxConnectionsPerAddress: number;
-  /** Incoming peer connections. Counted separately, so that clients cannot lock out peers. */
+  /** Incoming peer connections. Counted separately, so that clients cannot lock out peers. Default: 1,024. */
   readonly maxPeerConnections: number;
   /**
    * Connections that have not completed their handshake or, with an access policy, have not yet authenticated. Above
-   * the limit, the address with the most loses its oldest.
+   * the limit, the address with the most loses its oldest. Default: 256.
    */
   readonly maxPendingConnections: number;
-  /** Calls and streams in flight on one client connection. Further calls are refused as overloaded. */
+  /** Calls and streams in flight on one client connection. Further calls are refused as overloaded. Default: 4,096. */
   readonly maxCalls: number;
-  /** Request bytes of those calls. Further calls are refused as overloaded, but a single call is always allowed. */
+  /**
+   * Request bytes in flight on one client connection, including unread messages of duplex streams. Further calls are
+   * refused as overloaded, but a single call is always allowed. Default: 64 MiB.
+   */
   readonly maxCallBytes: number;
-  /** Queued response bytes for one client, above which the node stops reading from it. */
+  /** Queued response bytes for one client, above which the node stops reading from it. Default: 4 MiB. */
   readonly maxUnreadBytes: number;
   /**
    * Queued response bytes for one client. Above it, a query runs again later, and other responses become errors. An
-   * empty queue always accepts one response.
+   * empty queue always accepts one response. Default: 64 MiB.
    */
   readonly maxAnswerBytes: number;
 }
 
 /** Milliseconds. */
 export interface TransportTimings {
-  /** The time limit for a new connection to complete its handshake and, if required, present its first credential. */
+  /**
+   * Milliseconds for a new connection to complete its handshake and, if required, present its first credential.
+   * Default: 5,000.
+   */
   readonly handshakeTimeout: number;
+  /**
+   * Milliseconds of silence until a node is pinged, and until its connection is closed. Time in which this side's event
+   * loop was blocked does not count. Default: `{ interval: 1000, timeout: 5000 }`.
+   */
   readonly keepAlive: KeepAliveOptions;
-  /** The node's keep-alive for client connections. */
+  /** The node's `keepAlive` for clients, in milliseconds. Default: `{ interval: 10000, timeout: 30000 }`. */
   readonly clientKeepAlive: KeepAliveOptions;
+  /** Milliseconds between dials of a peer, with exponential backoff and jitter. Default: `{ first: 50, cap: 1000 }`. */
   readonly reconnect: BackoffOptions;
-  /** The idle time after which a connection closes if `setPeers` does not list its peer. */
+  /** Milliseconds until an unused connection to a node that is not a member closes. Default: 10,000. */
   readonly idleTimeout: number;
-  /** The time limit of the closing handshake, after which the connection is destroyed. */
+  /** Milliseconds for a graceful close, after which the connection is destroyed. Default: 500. */
   readonly closeTimeout: number;
-  /** How long `start` waits until the host name to listen on resolves to an address of this machine. */
+  /** Milliseconds that `start` waits for the host name of `listen` to resolve to this machine. Default: 60,000. */
   readonly resolveTimeout: number;
 }
 

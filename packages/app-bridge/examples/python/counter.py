@@ -1,7 +1,7 @@
 """Named counters, replicated by lol. A command is {"name": ..., "add": ...} and is answered with the new total; a query
 is {"name": ...}. All of it is JSON.
 
-The node starts this program and tells it where to connect; see README.md beside the package.
+The node starts this program and tells it where to connect; see docs/other-languages.md.
 """
 
 import hashlib

@@ -1,6 +1,6 @@
 import type { MembershipStatus } from '@lolraft/raft-core';
 
-/** The limit on learned addresses. Beyond it, the oldest is evicted. */
+/** @limit Addresses that a client remembers besides its `endpoints`. Beyond it, the oldest is evicted. */
 const MAX_LEARNED = 64;
 
 /** The known node addresses: configured by the user, or learned from nodes. */

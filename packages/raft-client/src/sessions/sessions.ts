@@ -8,7 +8,7 @@ import type { LeaderCalls } from '../leader/leader-calls.js';
 import { asRaftError, type Link } from '../connections/link.js';
 import { Session } from './session.js';
 
-/** How long a closing client waits for its session to close. Without a response, the session is left to expire. */
+/** @limit Milliseconds that a closing client waits for its session to close. Then the session is left to expire. */
 const CLOSE_TIMEOUT_MS = 500;
 /** A keep-alive is sent after this fraction of the session's TTL without a write. */
 const KEEP_ALIVE_FRACTION = 1 / 3;

@@ -60,13 +60,13 @@ export function settingsOf({ settings }: Configuration): GroupSettings {
 
 const FORMAT = 1;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
-/** Maximum number of distinct members in a configuration. */
+/** @limit Members of a group, including learners. */
 export const MAX_MEMBERS = 1024;
-/** Maximum length of an address, in characters. */
+/** @limit Characters of a member's address. */
 export const MAX_ADDRESS = 512;
-/** Maximum number of removed ids that a configuration retains. */
+/** @limit Removed ids that a group remembers. */
 export const MAX_REMOVED = 1024;
-/** The largest priority of a member. */
+/** @limit Priority of a member. */
 export const MAX_PRIORITY = 1_000_000;
 
 /** Every member once, voters first. */

@@ -447,7 +447,7 @@ export interface AppErrorOptions extends RaftErrorOptions {
   readonly details?: Uint8Array;
 }
 
-/** Maximum size of an `AppError`'s details, in bytes. */
+/** @limit Bytes of the `details` of an `AppError`. */
 export const MAX_APP_DETAILS = 4096;
 const APP_CODE = /^[A-Z0-9_]{1,64}$/;
 

@@ -33,7 +33,7 @@ export interface ServiceDescription {
 
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)*$/;
 const METHOD = /^[A-Za-z_][A-Za-z0-9_]*$/;
-/** Maximum length of a service or method name, in characters. */
+/** @limit Characters of the name of a service or method. */
 export const MAX_SERVICE_NAME = 255;
 const RESERVED = /^(lol\.v\d+|grpc)\./;
 

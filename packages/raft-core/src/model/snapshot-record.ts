@@ -4,10 +4,10 @@ import { CorruptionError, InvalidArgumentError, UnknownEntryError } from './erro
 import type { SnapshotRecord, SnapshotTag, TaggedRecord } from './state.js';
 import { readU64, writeU64 } from './u64.js';
 
-/** Maximum length of a tag in bytes, which every file system and bucket supports. */
+/** @limit Bytes of a `SnapshotTag`. Every file system and bucket supports this length. */
 export const MAX_TAG_BYTES = 1024;
 
-/** Maximum length of a realm in characters (see `SnapshotStore.realm`). Every offer carries it. */
+/** @limit Characters of the `realm` of a snapshot store. Every snapshot offer carries it. */
 export const MAX_REALM = 1024;
 
 /** The version of the resource's format that this build writes, and the newest that it reads (rule 20). */

@@ -47,7 +47,9 @@ export const DEFAULT_HOST_LIMITS: HostLimits = {
   maxFetches: 2,
 };
 
-/** The upper bound of `maxEntryBytes`: every frame format, storage and peer must be able to handle any entry. */
+/**
+ * @limit Bytes to which `limits.maxEntryBytes` can be raised. Every transport and storage must handle such an entry.
+ */
 export const MAX_ENTRY_BYTES = 33 * 1024 * 1024;
 
 export const LIMITS: SettingDefinitions<HostLimits> = {

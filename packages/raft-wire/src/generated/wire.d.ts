@@ -548,7 +548,10 @@ export namespace lol {
             /** PeerHello identity. */
             identity?: (lol.v1.PeerIdentity.$Properties|null);
 
-            /** The intended receiver; empty: any node. A different node responds with WRONG_NODE. */
+            /**
+             * The intended receiver; empty: any node. A different node responds with WRONG_NODE. To learn which node has an
+             * address, a node sends its own id here. Every node refuses that, so no connection is replaced.
+             */
             targetNodeId: string;
 
             /** Proves membership if the cluster requires it; at most 4,096 bytes. Never logged. */
@@ -590,7 +593,10 @@ export namespace lol {
                 /** PeerHello identity */
                 identity?: (lol.v1.PeerIdentity.$Properties|null);
 
-                /** The intended receiver; empty: any node. A different node responds with WRONG_NODE. */
+                /**
+                 * The intended receiver; empty: any node. A different node responds with WRONG_NODE. To learn which node has an
+                 * address, a node sends its own id here. Every node refuses that, so no connection is replaced.
+                 */
                 targetNodeId?: (string|null);
 
                 /** Proves membership if the cluster requires it; at most 4,096 bytes. Never logged. */
@@ -671,7 +677,7 @@ export namespace lol {
         interface IHelloReply extends lol.v1.HelloReply.$Properties {
         }
 
-        /** The response to `Hello`. After a rejection, the responder closes the connection. */
+        /** The response to `Hello`. After a rejection, the responder closes the connection. At most 8 KiB. */
         class HelloReply {
 
             /**
@@ -947,7 +953,7 @@ export namespace lol {
             type $Shape = lol.v1.Refused.$Properties;
         }
 
-        /** RefusalReason enum. */
+        /** OVERLOADED and CLOSING pass by themselves. The other faults need an upgrade, or a change of settings or members. */
         enum RefusalReason {
 
             /** Unknown numbers are also read as this value. */
@@ -971,7 +977,7 @@ export namespace lol {
             /** The cluster knows another store under the sender's node id. */
             REFUSAL_REASON_STORE_REFUSED = 6,
 
-            /** REFUSAL_REASON_UNAUTHENTICATED value */
+            /** The certificate or token does not prove the identity. */
             REFUSAL_REASON_UNAUTHENTICATED = 7,
 
             /** Another connection of this pair of nodes is kept instead: not a fault. */
@@ -1275,7 +1281,11 @@ export namespace lol {
             );
         }
 
-        /** A seat binds a member's node id to a store (a data directory). This is the state of that binding in a node's log. */
+        /**
+         * A seat binds a member's node id to a store (a data directory). This is the state of that binding in a node's log. A
+         * node that has taken its seat refuses a leader whose log does not know that. See rules 19, 21 and 22 of
+         * docs/reference/safety.md.
+         */
         enum Seat {
 
             /** From builds without seats. */
@@ -1325,7 +1335,10 @@ export namespace lol {
             /** PreVoteRequest standing. */
             standing: lol.v1.Seat;
 
-            /** A committed entry of the sender binds another store to the receiver's id. */
+            /**
+             * A committed entry of the sender binds another store to the receiver's id. With SEAT_NONE, a receiver that does not
+             * know the sender stops: it is in a second cluster, or was replaced.
+             */
             bindsOtherStore: boolean;
 
             /**
@@ -1367,7 +1380,10 @@ export namespace lol {
                 /** PreVoteRequest standing */
                 standing?: (lol.v1.Seat|null);
 
-                /** A committed entry of the sender binds another store to the receiver's id. */
+                /**
+                 * A committed entry of the sender binds another store to the receiver's id. With SEAT_NONE, a receiver that does not
+                 * know the sender stops: it is in a second cluster, or was replaced.
+                 */
                 bindsOtherStore?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -1628,15 +1644,16 @@ export namespace lol {
             /** AppendRequest prevIndex. */
             prevIndex: number;
 
-            /** AppendRequest prevTerm. */
+            /** 0 at the beginning of a log. */
             prevTerm: number;
 
             /** The leader's commit index. */
             commit: number;
 
             /**
-             * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
-             * Each has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe.
+             * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap. Each
+             * has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe. Their terms never
+             * decrease, and lie between `prev_term` and `term`.
              */
             entries: Uint8Array;
 
@@ -1673,15 +1690,16 @@ export namespace lol {
                 /** AppendRequest prevIndex */
                 prevIndex?: (number|null);
 
-                /** AppendRequest prevTerm */
+                /** 0 at the beginning of a log. */
                 prevTerm?: (number|null);
 
                 /** The leader's commit index. */
                 commit?: (number|null);
 
                 /**
-                 * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
-                 * Each has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe.
+                 * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap. Each
+                 * has its own header and checksum (docs/reference/protocol.md, "Entries"). Empty: a probe. Their terms never
+                 * decrease, and lie between `prev_term` and `term`.
                  */
                 entries?: (Uint8Array|null);
 
@@ -1865,7 +1883,7 @@ export namespace lol {
 
             /**
              * The hint is committed at the sender, and conflicts with the request. A leader without that entry was elected by
-             * stores that lost data.
+             * stores that lost data. It stops with DATA_LOSS.
              */
             committed: boolean;
 
@@ -1904,7 +1922,7 @@ export namespace lol {
 
                 /**
                  * The hint is committed at the sender, and conflicts with the request. A leader without that entry was elected by
-                 * stores that lost data.
+                 * stores that lost data. It stops with DATA_LOSS.
                  */
                 committed?: (boolean|null);
 
@@ -2097,7 +2115,11 @@ export namespace lol {
         interface IHostBeat extends lol.v1.HostBeat.$Properties {
         }
 
-        /** A host's heartbeat, which replaces the heartbeats of its quiescent groups. */
+        /**
+         * A host's heartbeat, which replaces the heartbeats of its quiescent groups. Any message counts as a keep-alive, which
+         * could hide a lost `HostBeat`. So a node that has reported a group as awake also sends one after its other messages,
+         * at most once per interval.
+         */
         class HostBeat {
 
             /**
@@ -2109,10 +2131,17 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The running count of groups that the sender has reported to the receiver as awake. */
+            /**
+             * The running count of groups that the sender has reported to the receiver as awake. It counts per connection. A
+             * receiver that detects a gap wakes all groups. It ignores `Heartbeat.rest` and `HeartbeatReply.rests` if they differ
+             * from its own count.
+             */
             named: number;
 
-            /** The groups reported as awake now: at most 1,000, or none if there are too many. */
+            /**
+             * The groups reported as awake now: at most 1,000, or none if there are too many. Their replicas at the sender have
+             * lost or changed their leader, or have stopped.
+             */
             awake: string[];
 
             /**
@@ -2139,10 +2168,17 @@ export namespace lol {
             /** Properties of a HostBeat. */
             interface $Properties {
 
-                /** The running count of groups that the sender has reported to the receiver as awake. */
+                /**
+                 * The running count of groups that the sender has reported to the receiver as awake. It counts per connection. A
+                 * receiver that detects a gap wakes all groups. It ignores `Heartbeat.rest` and `HeartbeatReply.rests` if they differ
+                 * from its own count.
+                 */
                 named?: (number|null);
 
-                /** The groups reported as awake now: at most 1,000, or none if there are too many. */
+                /**
+                 * The groups reported as awake now: at most 1,000, or none if there are too many. Their replicas at the sender have
+                 * lost or changed their leader, or have stopped.
+                 */
                 awake?: (string[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2176,8 +2212,13 @@ export namespace lol {
             id: number;
 
             /**
-             * 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a
-             * payload.
+             * An unknown topic gets a response without a payload.
+             * - 1: the response is the app's description of its code.
+             * - 2: the payload is a mark with its index (docs/reference/protocol.md, "Entries"). The response is a report with
+             * the receiver's digests at that mark, or at the mark at which it waits.
+             * - 3: the leader compares the state soon. The response has no payload.
+             * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
+             * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
              */
             topic: number;
 
@@ -2212,8 +2253,13 @@ export namespace lol {
                 id?: (number|null);
 
                 /**
-                 * 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a
-                 * payload.
+                 * An unknown topic gets a response without a payload.
+                 * - 1: the response is the app's description of its code.
+                 * - 2: the payload is a mark with its index (docs/reference/protocol.md, "Entries"). The response is a report with
+                 * the receiver's digests at that mark, or at the mark at which it waits.
+                 * - 3: the leader compares the state soon. The response has no payload.
+                 * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
+                 * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
                  */
                 topic?: (number|null);
 
@@ -2298,7 +2344,10 @@ export namespace lol {
         interface IStoreRefused extends lol.v1.StoreRefused.$Properties {
         }
 
-        /** The cluster knows another store under the receiver's node id: its data directory is not the one that voted before. */
+        /**
+         * The cluster knows another store under the receiver's node id: its data directory is not the one that voted before.
+         * The receiver's group stops.
+         */
         class StoreRefused {
 
             /**
@@ -2369,7 +2418,7 @@ export namespace lol {
 
         /**
          * Makes the receiver, which has the whole log, campaign immediately. Valid only from the leader of `term`, in that
-         * term.
+         * term. The leader sends it once, and accepts no commands meanwhile. The receiver sets `VoteRequest.transfer`.
          */
         class TimeoutNow {
 
@@ -2427,7 +2476,10 @@ export namespace lol {
         interface IReadIndexRequest extends lol.v1.ReadIndexRequest.$Properties {
         }
 
-        /** A non-leader requests the index that it must apply before it serves a linearizable read. */
+        /**
+         * A non-leader requests the index that it must apply before it serves a linearizable read. The leader responds after a
+         * round of heartbeats has confirmed it, and only to members.
+         */
         class ReadIndexRequest {
 
             /**
@@ -2442,7 +2494,10 @@ export namespace lol {
             /** ReadIndexRequest term. */
             term: number;
 
-            /** Chosen at random when the requester starts. */
+            /**
+             * Chosen at random when the requester starts. The response repeats it, so a restarted node ignores responses to
+             * earlier requests.
+             */
             asker: number;
 
             /** ReadIndexRequest id. */
@@ -2478,7 +2533,10 @@ export namespace lol {
                 /** ReadIndexRequest term */
                 term?: (number|null);
 
-                /** Chosen at random when the requester starts. */
+                /**
+                 * Chosen at random when the requester starts. The response repeats it, so a restarted node ignores responses to
+                 * earlier requests.
+                 */
                 asker?: (number|null);
 
                 /** ReadIndexRequest id */
@@ -2662,15 +2720,18 @@ export namespace lol {
             term: number;
 
             /**
-             * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
-             * message's.
+             * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at
+             * most this message's.
              */
             record: Uint8Array;
 
             /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
             realm?: (string|null);
 
-            /** The approximate bytes of the sender's durable state, if that is larger than the snapshot. */
+            /**
+             * The approximate bytes of the sender's durable state, if that is larger than the snapshot. The receiver waits for
+             * that much free space.
+             */
             stateSize?: (number|null);
 
             /** As in `AppendRequest`, but always set. */
@@ -2704,15 +2765,18 @@ export namespace lol {
                 term?: (number|null);
 
                 /**
-                 * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
-                 * message's.
+                 * The record as stored (docs/reference/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at
+                 * most this message's.
                  */
                 record?: (Uint8Array|null);
 
                 /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
                 realm?: (string|null);
 
-                /** The approximate bytes of the sender's durable state, if that is larger than the snapshot. */
+                /**
+                 * The approximate bytes of the sender's durable state, if that is larger than the snapshot. The receiver waits for
+                 * that much free space.
+                 */
                 stateSize?: (number|null);
 
                 /** As in `AppendRequest`, but always set. */
@@ -2732,7 +2796,7 @@ export namespace lol {
             /** SNAPSHOT_REPLY_STATUS_UNSPECIFIED value */
             SNAPSHOT_REPLY_STATUS_UNSPECIFIED = 0,
 
-            /** The sender has `received` bytes of the offered snapshot. */
+            /** The sender has `received` bytes of the offered snapshot. The leader waits while they grow. */
             SNAPSHOT_REPLY_STATUS_FETCHING = 1,
 
             /** The snapshot is unavailable or damaged. The leader should offer another. */
@@ -2824,7 +2888,12 @@ export namespace lol {
         interface ISnapshotPull extends lol.v1.SnapshotPull.$Properties {
         }
 
-        /** Requests a byte range of the resource `tag`. The response, if any, is `SnapshotChunk` or `SnapshotGone`. */
+        /**
+         * Requests a byte range of the resource `tag`. The response, if any, is `SnapshotChunk` or `SnapshotGone`. Several
+         * pulls may be open, and their receiver keeps no state between them. Repeat one that gets no response; lol has eight
+         * open, and first waits a second. A fetch may resume after a reconnect or restart if the tag, index, term, size and
+         * checksum of the offer are the same.
+         */
         class SnapshotPull {
 
             /**
@@ -2893,7 +2962,7 @@ export namespace lol {
         interface ISnapshotChunk extends lol.v1.SnapshotChunk.$Properties {
         }
 
-        /** The requested bytes; fewer at the end of the resource. */
+        /** The requested bytes; fewer at the end of the resource. Ignore a chunk that you did not request, or have already. */
         class SnapshotChunk {
 
             /**
@@ -2914,7 +2983,10 @@ export namespace lol {
             /** 1 to 131,072 bytes. */
             data: Uint8Array;
 
-            /** CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. */
+            /**
+             * CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. The connection
+             * stays open.
+             */
             checksum: number;
 
             /**
@@ -2950,7 +3022,10 @@ export namespace lol {
                 /** 1 to 131,072 bytes. */
                 data?: (Uint8Array|null);
 
-                /** CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. */
+                /**
+                 * CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. The connection
+                 * stays open.
+                 */
                 checksum?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2968,7 +3043,7 @@ export namespace lol {
         interface ISnapshotGone extends lol.v1.SnapshotGone.$Properties {
         }
 
-        /** The sender does not have the resource. */
+        /** The sender does not have the resource. The receiver abandons the offer. */
         class SnapshotGone {
 
             /**
@@ -3280,8 +3355,8 @@ export namespace lol {
         }
 
         /**
-         * A client's messages from one event loop turn, sent over a framed connection or Pipeline (docs/reference/protocol.md). The
-         * receiver processes them in wire order. If it cannot see that order, it uses: calls, pulls, windows, inputs,
+         * A client's messages from one event loop turn, sent over a framed connection or Pipeline (docs/reference/protocol.md).
+         * The receiver processes them in wire order. If it cannot see that order, it uses: calls, pulls, windows, inputs,
          * cancels.
          */
         class ClientFrame {
@@ -3524,7 +3599,10 @@ export namespace lol {
              */
             invokeDuplex?: (lol.v1.InvokeDuplexRequest.$Properties|null);
 
-            /** A node has forwarded the call to its presumed leader. It is not forwarded again. */
+            /**
+             * A node has forwarded the call to its presumed leader. It is not forwarded again. A non-leader that receives it
+             * returns NOT_LEADER.
+             */
             forwarded: boolean;
 
             /** W3C tracestate, as it came with `traceparent`; at most 512 printable ASCII characters. Empty: none. */
@@ -3614,7 +3692,10 @@ export namespace lol {
                  */
                 invokeDuplex?: (lol.v1.InvokeDuplexRequest.$Properties|null);
 
-                /** A node has forwarded the call to its presumed leader. It is not forwarded again. */
+                /**
+                 * A node has forwarded the call to its presumed leader. It is not forwarded again. A non-leader that receives it
+                 * returns NOT_LEADER.
+                 */
                 forwarded?: (boolean|null);
 
                 /** W3C tracestate, as it came with `traceparent`; at most 512 printable ASCII characters. Empty: none. */
@@ -3852,8 +3933,9 @@ export namespace lol {
         }
 
         /**
-         * Flow control credit for a bidirectional stream, granted by the receiver. Each side starts with 262,144 bytes, and
-         * may send while its credit is above 0. A message costs its size plus 64, and may overdraw the credit.
+         * Flow control credit for a bidirectional stream, granted by the receiver. Each side starts with 262,144 bytes, and may
+         * send while its credit is above 0. A message costs its size plus 64, and may overdraw the credit. Grant credit when
+         * the app has read messages, not when they arrive; lol does so for each half of the window.
          */
         class StreamWindow {
 
@@ -4215,8 +4297,10 @@ export namespace lol {
         }
 
         /**
-         * Calls a method of a service that the app has mounted. Over gRPC, that service is also available under its own
-         * name.
+         * Calls a method of a service that the app has mounted. Over gRPC, that service is also available under its own name. A
+         * service belongs to the node, not to a group. A method that needs the leader returns NOT_LEADER elsewhere, and its
+         * streams end with the leadership. An unknown method, or one of another kind, is METHOD_NOT_FOUND. A call may take
+         * minutes, and delays no other.
          */
         class InvokeRequest {
 
@@ -4229,7 +4313,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have at most 255 characters each. */
+            /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have 1 to 255 printable ASCII characters. */
             service: string;
 
             /** InvokeRequest method. */
@@ -4262,7 +4346,7 @@ export namespace lol {
             /** Properties of an InvokeRequest. */
             interface $Properties {
 
-                /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have at most 255 characters each. */
+                /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have 1 to 255 printable ASCII characters. */
                 service?: (string|null);
 
                 /** InvokeRequest method */
@@ -4466,7 +4550,7 @@ export namespace lol {
         interface IWriteRequest extends lol.v1.WriteRequest.$Properties {
         }
 
-        /** Represents a WriteRequest. */
+        /** A command for the app. The response comes after the leader has applied it. */
         class WriteRequest {
 
             /**
@@ -4634,7 +4718,10 @@ export namespace lol {
         interface ISessionRequest extends lol.v1.SessionRequest.$Properties {
         }
 
-        /** Opens, renews or closes a session. Served by the leader. */
+        /**
+         * Opens, renews or closes a session. Served by the leader. Its id is the index of the entry that opened it. A close
+         * returns as soon as it is in the leader's log, and closing an ended session changes nothing.
+         */
         class SessionRequest {
 
             /**
@@ -4800,7 +4887,10 @@ export namespace lol {
         interface IQueryRequest extends lol.v1.QueryRequest.$Properties {
         }
 
-        /** Represents a QueryRequest. */
+        /**
+         * Reads the app's state at any member, including a learner, and has no effect. Unless the level is `local`, a node that
+         * knows no leader returns NOT_LEADER.
+         */
         class QueryRequest {
 
             /**
@@ -5118,7 +5208,7 @@ export namespace lol {
         interface IStatusRequest extends lol.v1.StatusRequest.$Properties {
         }
 
-        /** Represents a StatusRequest. */
+        /** The receiving node's view of the group. If nodes disagree, trust the one with the highest term. */
         class StatusRequest {
 
             /**
@@ -5175,7 +5265,10 @@ export namespace lol {
         interface IWatchStatusRequest extends lol.v1.WatchStatusRequest.$Properties {
         }
 
-        /** The status now, and again whenever role, term, leader or configuration change, and at least once per `interval`. */
+        /**
+         * The status now, and again whenever role, term, leader or configuration change, and at least once per `interval`. It
+         * is also sent if the group stops. A slow reader skips states, and never gets an old one.
+         */
         class WatchStatusRequest {
 
             /**
@@ -5190,7 +5283,7 @@ export namespace lol {
             /** WatchStatusRequest group. */
             group: string;
 
-            /** Milliseconds, 1 to 2^31 - 1. */
+            /** Milliseconds, 1 to 2^31 - 1. The node clamps it to between 50 and 60,000. */
             interval: number;
 
             /**
@@ -5220,7 +5313,7 @@ export namespace lol {
                 /** WatchStatusRequest group */
                 group?: (string|null);
 
-                /** Milliseconds, 1 to 2^31 - 1. */
+                /** Milliseconds, 1 to 2^31 - 1. The node clamps it to between 50 and 60,000. */
                 interval?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5298,7 +5391,10 @@ export namespace lol {
         interface ITakeSnapshotRequest extends lol.v1.TakeSnapshotRequest.$Properties {
         }
 
-        /** Takes a snapshot on the receiving node, and waits until it is recorded. */
+        /**
+         * Takes a snapshot on the receiving node, and waits until it is recorded. The node continues if the caller cancels.
+         * Without a snapshot store, it returns INVALID_ARGUMENT.
+         */
         class TakeSnapshotRequest {
 
             /**
@@ -5424,7 +5520,10 @@ export namespace lol {
         interface IReadSnapshotRequest extends lol.v1.ReadSnapshotRequest.$Properties {
         }
 
-        /** The bytes of the node's newest snapshot: a file that a new cluster can start from. */
+        /**
+         * The bytes of the node's newest snapshot: a file that a new cluster can start from. A node that has none returns
+         * UNAVAILABLE.
+         */
         class ReadSnapshotRequest {
 
             /**
@@ -5481,7 +5580,10 @@ export namespace lol {
         interface ISnapshotPart extends lol.v1.SnapshotPart.$Properties {
         }
 
-        /** A chunk of a snapshot of `size` bytes. The stream ends after the last chunk. */
+        /**
+         * A chunk of a snapshot of `size` bytes. The stream ends after the last chunk. Check that each begins at the end of the
+         * previous one, that `index` and `size` never change, and that the last one ends at `size`.
+         */
         class SnapshotPart {
 
             /**
@@ -5556,7 +5658,10 @@ export namespace lol {
         interface IChangeMembershipRequest extends lol.v1.ChangeMembershipRequest.$Properties {
         }
 
-        /** Changes the membership atomically, and waits for completion. New voters catch up first. Served by the leader. */
+        /**
+         * Changes the membership atomically, and waits for completion. New voters catch up first. Served by the leader. It may
+         * take minutes. After an unknown outcome, read the status: the next leader may finish the change.
+         */
         class ChangeMembershipRequest {
 
             /**
@@ -5574,7 +5679,7 @@ export namespace lol {
             /** At most 1,024. A node that does not know one of them rejects the request. */
             changes: lol.v1.MemberChange.$Properties[];
 
-            /** If set, the current configuration must have this index. */
+            /** If set, the current configuration must have this index. `NodeStatus.membership` has it. */
             expected?: (number|null);
 
             /** Does not wait for learners, and ignores unreachable voters. */
@@ -5610,7 +5715,7 @@ export namespace lol {
                 /** At most 1,024. A node that does not know one of them rejects the request. */
                 changes?: (lol.v1.MemberChange.$Properties[]|null);
 
-                /** If set, the current configuration must have this index. */
+                /** If set, the current configuration must have this index. `NodeStatus.membership` has it. */
                 expected?: (number|null);
 
                 /** Does not wait for learners, and ignores unreachable voters. */
@@ -6306,7 +6411,7 @@ export namespace lol {
         interface ITransferLeadershipRequest extends lol.v1.TransferLeadershipRequest.$Properties {
         }
 
-        /** Transfers leadership, and waits until the target leads. Served by the leader. */
+        /** Transfers leadership, and waits until the target leads. Served by the leader. New writes wait meanwhile. */
         class TransferLeadershipRequest {
 
             /**

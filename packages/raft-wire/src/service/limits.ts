@@ -14,7 +14,7 @@ export function creditFor(message: Uint8Array): number {
 export const MAX_TRACEPARENT = 256;
 /** Maximum characters in a `tracestate`: the length that W3C Trace Context recommends propagating. */
 export const MAX_TRACESTATE = 512;
-/** Maximum characters in a bearer credential. */
+/** @limit Characters of a bearer credential. */
 export const MAX_CREDENTIAL = 16_384;
 /** Maximum bytes of an address in a status: 512 characters of up to three bytes each. */
 export const MAX_ADDRESS_BYTES = 1536;
@@ -22,7 +22,7 @@ export const MAX_ADDRESS_BYTES = 1536;
 export const MAX_PEERS = 1024;
 /** Maximum members in a status, the same as in a configuration. */
 export const MAX_MEMBERS = 1024;
-/** Maximum operations in one membership change. */
+/** @limit Operations in one membership change. */
 export const MAX_CHANGES = 1024;
 /** Maximum settings in a request or response. */
 export const MAX_SETTINGS = 256;

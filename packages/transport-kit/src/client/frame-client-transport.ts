@@ -29,8 +29,9 @@ import { FlushScheduler } from '../connection/flush-scheduler.js';
 export interface FrameClientTransportOptions {
   /** For addresses with TLS. */
   readonly tls?: ClientTlsOptions;
+  /** Overrides of the `TransportLimits` that apply to a client. */
   readonly limits?: Partial<Pick<TransportLimits, 'maxFrameBytes' | 'maxMessageBytes' | 'maxQueuedBytes'>>;
-  /** Milliseconds. */
+  /** Overrides of the `TransportTimings` that apply to a client, in milliseconds. */
   readonly timings?: Pick<TimingOptions, 'handshakeTimeout' | 'keepAlive' | 'closeTimeout'>;
 }
 

@@ -20,11 +20,13 @@ export type Pem = string | Uint8Array;
 
 /** The TLS options of a client. None is needed if a public CA has signed the server's certificate. */
 export interface ClientTlsOptions {
-  /** The CAs that are trusted to sign server certificates. Default: Node's built-in CAs. */
+  /** The CAs that are trusted to sign the other side's certificate, as PEM. Default: Node's built-in CAs. */
   readonly ca?: Pem | readonly Pem[];
-  /** The client certificate and its key, for servers that request one. */
+  /** The client's certificate as PEM, for servers that request one. */
   readonly cert?: Pem;
+  /** The private key of `cert`, as PEM. */
   readonly key?: Pem;
+  /** Decrypts `key`. */
   readonly passphrase?: string;
   /** The name that the server's certificate must carry. Default: the host of its address. */
   readonly servername?: string;
@@ -32,11 +34,13 @@ export interface ClientTlsOptions {
 
 /** A node's TLS options, for listening and for dialling its peers. */
 export interface TlsOptions extends ClientTlsOptions {
+  /** The node's certificate as PEM, for incoming and outgoing connections. It must have the name of `nodeName`. */
   readonly cert: Pem;
+  /** The private key of `cert`, as PEM. */
   readonly key: Pem;
   /**
-   * Which connections must present a certificate signed by `ca`: `peers` (the default; optional for clients),
-   * `everybody`, or `nobody` (the network is trusted, and TLS only encrypts).
+   * Which connections must present a certificate signed by `ca`: `peers` (optional for clients), `everybody`, or
+   * `nobody` (the network is trusted, and TLS only encrypts). Default: `peers`.
    */
   readonly require?: 'peers' | 'everybody' | 'nobody';
   /**

@@ -20,7 +20,10 @@ import { abortable } from './abortable.js';
 import type { Forwarder } from './forwarder.js';
 
 const DEFAULT_MAX_CALLS = 16_384;
-/** The limit on forwarded calls per method, so that long-running calls leave capacity for others, such as renewals. */
+/**
+ * @limit Calls of one service method that a node forwards at once, so that long-running calls leave capacity for
+ * others. A further one gets `NOT_LEADER`.
+ */
 const MAX_FORWARDED = 4_096;
 
 /** The app's services on one host. Routes each call to its method, and limits concurrent calls. */

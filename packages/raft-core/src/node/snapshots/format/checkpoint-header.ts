@@ -1,7 +1,7 @@
 import type { AppliedPosition, CheckpointFiles } from '../../../ports/durable-state.js';
 
 const MAX_ID_LENGTH = 128;
-/** The header must fit one block, even with the longest file names. */
+/** @limit Files of one checkpoint. Their names must fit one block of its header. */
 const MAX_FILES = 2_000;
 
 /** The part of a resource's header that only a checkpoint has. */

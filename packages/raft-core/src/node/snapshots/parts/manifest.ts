@@ -8,7 +8,7 @@ import { snapshotTag } from '../../../ports/snapshot-names.js';
 import type { SnapshotOwner } from '../../../ports/snapshots.js';
 import { BlockKind, encodeBlock, encodeMagic, type Measure, readBlocks } from '../format/resource-blocks.js';
 
-/** The most parts of one snapshot, which bounds the memory of its manifest. */
+/** @limit Parts of one snapshot. This bounds the memory of its manifest. */
 export const MAX_PARTS = 100_000;
 
 /** A resource with whole blocks of a snapshot. The parts of a manifest, joined, are a snapshot of version 1. */
