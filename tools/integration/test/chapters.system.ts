@@ -70,6 +70,8 @@ describe('the programs of the chapters', function () {
   it('docs/clients.md prints what it states, and a repeated deposit counts once', async () => {
     await follow(blocksOf('docs/clients.md'));
     await project.run('node --import tsx client.mts # prints "the balance is 1000"');
+    await project.stop();
+    await project.run('node --import tsx deposit.mts # prints "no effect"');
   });
 
   it('docs/verification.md simulates, finds a stale read, and names an existing mutant', async () => {

@@ -29,7 +29,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'js kvs': ['packages/kvs-client/README.md', 1],
   'js lock': ['packages/lock-client/README.md', 1],
   // Below.
-  python: ['packages/app-bridge/README.md', 1],
+  python: ['docs/other-languages.md', 1],
+  'python readme': ['packages/app-bridge/README.md', 1],
   // packages/raft-metrics/test/dashboard.test.ts compares it with what is there.
   yaml: ['docs/first-cluster.md', 1],
   // They need other machines, with systemd and a firewall: only their commands and options are checked here.
@@ -288,8 +289,9 @@ describe('code in the docs', function () {
     after(() => rmSync(folder, { recursive: true, force: true }));
 
     it('runs: the node and the app fit each other', async () => {
-      const [node, python] = blocksOf('packages/app-bridge/README.md');
+      const [node, python] = blocksOf('docs/other-languages.md');
       expect([node?.language, python?.language]).to.deep.equal(['ts', 'python']);
+      expect(blocksOf('packages/app-bridge/README.md')[0]?.text).to.equal(python?.text);
       const { outputText } = ts.transpileModule(node?.text ?? '', {
         compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext },
       });

@@ -97,12 +97,5 @@ describe('the opening of a page', function () {
     it('apps/raftctl/README.md transfers leadership', async () => {
       expect(await project.follow('apps/raftctl/README.md')).to.match(/\bn2 .* leader /);
     });
-
-    // Last, because it stops the cluster.
-    it('docs/reference/guarantees.md distinguishes a stored write from one without effect', async () => {
-      await project.follow('docs/reference/guarantees.md');
-      await project.stop();
-      await project.run('node --import tsx write.mts # prints "not stored"');
-    });
   });
 });
