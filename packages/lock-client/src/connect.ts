@@ -3,7 +3,7 @@ import { LockClient } from './client/lock-client.js';
 import type { LockClientOptions } from './client/options.js';
 
 export interface ConnectOptions extends Omit<LockClientOptions, 'transport' | 'endpoints'> {
-  /** For `wss:` addresses. */
+  /** The certificates for `wss:` addresses. */
   readonly tls?: ClientTlsOptions | undefined;
 }
 

@@ -11,6 +11,7 @@ export interface LockServiceOptions {
   readonly maxWatchEvents: number;
   /** The maximum number of concurrent non-blocking calls. */
   readonly maxCalls: number;
+  /** How often the leader checks for expired sessions, and what delay counts as a stall. */
   readonly sessions: Partial<KeeperOptions>;
 }
 

@@ -13,7 +13,50 @@ const README = readFileSync(
   'utf8',
 );
 
-/** The fenced store that the README requires: it rejects a token below the newest that it has seen. */
+/** A program that uses each kind of lock. */
+const TOUR = `
+import { asText, connect, LockLostError } from '@lolraft/lock-client';
+
+await using client = connect(['ws://127.0.0.1:7001', 'ws://127.0.0.1:7002', 'ws://127.0.0.1:7003'], {
+  owner: 'billing-7',
+  ttl: 10_000,
+});
+
+{
+  await using lock = await client.acquire('invoices'); // waits its turn; { wait: 5_000 } or { signal } ends the wait
+  await store.write('invoice 1', { fence: lock.token, signal: lock.signal });
+} // released here
+
+const spare = await client.tryAcquire('invoices'); // undefined if others hold it
+await spare?.release();
+
+const reader = await client.readLock('prices');
+await reader.release();
+const permits = await client.semaphore('printers', { permits: 5, weight: 2 });
+await permits.release();
+
+const leadership = await client.campaign('scheduler', { value: 'http://10.0.0.7:8080' });
+await leadership.proclaim('http://10.0.0.7:9090');
+for await (const leader of client.observe('scheduler')) {
+  console.log(leader?.token, asText(leader?.value));
+  break;
+}
+leadership.signal.addEventListener('abort', () => {
+  if (leadership.signal.reason instanceof LockLostError)
+    console.log(\`not leading any more: \${leadership.signal.reason.why}\`);
+});
+await leadership.resign();
+
+await using session = await client.session({ ttl: 30_000, owner: 'import' });
+const [one, two] = [await client.acquire('a', { session }), await client.acquire('b', { session })];
+console.log(one.isHeld && two.isHeld);
+
+await using party = client.barrier('start', { parties: 1 });
+await party.enter();
+await party.leave();
+`;
+
+/** The fenced store that `TOUR` requires: it rejects a token below the newest that it has seen. */
 const STORE = `
 let newest = 0;
 const store = {
@@ -41,7 +84,7 @@ describe('the example of the client', function () {
     await cluster[Symbol.asyncDispose]();
   });
 
-  it('begins with one that runs as plain JavaScript', async () => {
+  it('runs as plain JavaScript', async () => {
     const example = /```js lock\n([\s\S]*?)```/.exec(README)?.[1] ?? '';
     const file = path.join(folder, 'plain.mjs');
     writeFileSync(file, example.replace('ws://127.0.0.1:7001', cluster.addresses[0] ?? ''));
@@ -49,8 +92,8 @@ describe('the example of the client', function () {
     expect(stdout).to.match(/^holding the lock, with the fencing token \d+\n$/);
   });
 
-  it('behaves as documented, on three nodes', async () => {
-    let example = /```ts\n([\s\S]*?)```/.exec(README)?.[1] ?? '';
+  it('uses each kind of lock, on three nodes', async () => {
+    let example = TOUR;
     for (const [i, address] of cluster.addresses.entries()) {
       expect(example).to.include(`ws://127.0.0.1:700${i + 1}`);
       example = example.replace(`ws://127.0.0.1:700${i + 1}`, address);
@@ -60,7 +103,7 @@ describe('the example of the client', function () {
     });
     const file = path.join(folder, 'example.mjs');
     writeFileSync(file, outputText);
-    // Coloured numbers would not match the output that the README shows.
+    // Coloured numbers would not match the expected output.
     const env = { ...process.env, FORCE_COLOR: '0' };
     const ended = await new Promise<object>((resolve) => {
       execFile(process.execPath, [file], { env }, (error, out, err) => resolve({ code: error?.code ?? 0, out, err }));

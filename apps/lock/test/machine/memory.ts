@@ -1,4 +1,4 @@
-// `npm run memory`: what a large state costs, for docs/reference/limits.md.
+// `npm run memory`: what a large state costs, in memory and in a snapshot.
 import { stored, World } from './support/world.js';
 import { fill, WAITERS_OF_EACH } from './support/large.js';
 

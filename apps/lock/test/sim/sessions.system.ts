@@ -1,3 +1,6 @@
+// Runs the real service and real clients in the simulator, with drifting clocks, kills, pauses and partitions. A client
+// that believes it holds a lock must hold it in the log, no session may expire early, and a fenced counter may lose no
+// increment. After the faults, every waiter must be served. `LOL_LOCK_SEEDS=5000 FIRST=1000` runs other seeds.
 import { SimRandom } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -9,7 +9,8 @@ export interface ReleaseOptions {
 }
 
 /**
- * A lock, or permits of a semaphore. You hold it until you release it or its session ends.
+ * A lock, or permits of a semaphore. You hold it until you release it or its session ends. A lost lock does not come
+ * back: acquire it again.
  *
  * A paused process learns of the pause only afterwards. `isHeld`, `token` and `signal` check the clock, so they are
  * correct when you read them. But time can pass before your next action. Only the token protects you then: send it

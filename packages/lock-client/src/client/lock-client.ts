@@ -60,6 +60,9 @@ const SEMAPHORE_OPTIONS = { ...ACQUIRE_OPTIONS, permits: true, weight: true };
  *
  * Locks are not reentrant: two handles of one client, or of one session, also wait for each other. Every call settles.
  * It fails with a `LockError` if the service rejects it, and otherwise with a `RaftError`.
+ *
+ * A request that ends without a lock is withdrawn in the background. A client has at most 1,024 sessions. Each waiting
+ * call takes one of its `maxWaiting` slots, and so does each session with requests.
  */
 export class LockClient implements AsyncDisposable {
   /** The underlying Raft client, for status and addresses. */
@@ -267,7 +270,8 @@ export class LockClient implements AsyncDisposable {
 
   /**
    * Forcibly releases the holds with this token, and returns their number. For administrators. The holder keeps
-   * running until it notices, so the systems that it writes to must check tokens.
+   * running until it notices, so the systems that it writes to must check tokens. It is notified through a
+   * stream, and considers the lock held while that is interrupted.
    * @throws {NotHeldError} if this token holds nothing.
    */
   async break(name: string, token: number, options: NamespaceOptions = {}): Promise<number> {

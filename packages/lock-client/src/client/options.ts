@@ -7,11 +7,12 @@ import type { Session } from './sessions/client-session.js';
 export interface SessionOptions {
   /**
    * Milliseconds after which the session ends without a keep-alive, releasing its holds. Choose more than the cluster
-   * needs to elect a leader; otherwise every leader change ends the session.
+   * needs to elect a leader; otherwise every leader change ends the session. Default: 10,000.
    */
   readonly ttl?: number;
-  /** A human-readable label for the client. */
+  /** A human-readable label for the client, which `lock info` shows. Default: none. */
   readonly owner?: string;
+  /** The namespace of its locks. Each namespace has its own names and quotas. Default: `default`. */
   readonly namespace?: string;
 }
 
@@ -20,8 +21,11 @@ export type LockClientOptions = Omit<RaftClientOptions, 'session'> & SessionOpti
 
 /** The session to acquire in, or the `ttl` and namespace of one that the client manages. */
 export interface InSession {
+  /** A result of `client.session()`. Default: the client's own session for this `ttl` and namespace. */
   readonly session?: Session;
+  /** The session's time to live, in milliseconds. Default: that of the client. */
   readonly ttl?: number;
+  /** The namespace of the name. Default: that of the client. */
   readonly namespace?: string;
 }
 
@@ -54,6 +58,7 @@ export interface CampaignOptions extends AcquireOptions {
 }
 
 export interface BarrierOptions extends InSession {
+  /** How many parties must arrive before all enter. */
   readonly parties: number;
 }
 

@@ -1,14 +1,15 @@
-/** Bounds of a session's TTL, in milliseconds. */
+/** @limit Milliseconds of a session's time to live, at least. */
 export const MIN_TTL_MS = 100;
+/** @limit Milliseconds of a session's time to live, at most: seven days. */
 export const MAX_TTL_MS = 7 * 24 * 3_600_000;
-/** The maximum number of sessions in one KeepAlive request. */
+/** @limit Sessions in one `KeepAlive` request. */
 export const MAX_KEPT_SESSIONS = 1_024;
-/** The maximum and the default length of a list in a response. */
+/** @limit Entries of a list in one response. */
 export const MAX_LIST = 1_000;
 export const DEFAULT_LIST = 100;
 /** The namespace of requests that specify none. */
 export const DEFAULT_NAMESPACE = 'default';
-/** The maximum size of a request. The largest names, values and session lists all fit. */
+/** @limit Bytes of one request. The largest names, values and session lists all fit. */
 export const MAX_REQUEST_BYTES = 64 * 1024;
 /** The largest `uint32`, which limits a semaphore's permits and the milliseconds of `wait_for`. */
 export const MAX_UINT32 = 0xffff_ffff;

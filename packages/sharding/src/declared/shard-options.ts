@@ -4,13 +4,16 @@ import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 
 /** The option `shards` of `start`. All but `zone` are read only when the service is created. */
 export interface ShardOptions {
-  /** Replicas of each shard. Default: 3. */
+  /** Replicas of each shard of a new service. Default: 3. */
   readonly replicas?: number | undefined;
-  /** The failure domain of this node, such as a rack. By default each node is its own. */
+  /** The failure domain of this node, such as a rack. Default: each node is its own zone. */
   readonly zone?: string | undefined;
-  /** The keys at which the initial shards begin, in ascending order. Default: one shard. */
+  /** The keys at which the initial shards begin, in ascending order, such as `['h', 'p']`. Default: one shard. */
   readonly splitAt?: readonly string[] | undefined;
-  /** When the service repairs, balances, splits and merges by itself. */
+  /**
+   * When a new service repairs, balances, splits and merges, such as `{ replaceAfter: 600_000 }`. Times are in
+   * milliseconds. Later, use `raftctl shards policy`. Default: it does all four automatically.
+   */
   readonly policy?: Partial<ShardPolicy> | undefined;
 }
 

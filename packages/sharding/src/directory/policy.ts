@@ -12,11 +12,14 @@ export interface ShardPolicy {
   readonly maxChanges: number;
   /** A shard with more bytes is split. Default: 128 MiB. 0: never. */
   readonly splitBytes: number;
-  /** A shard with more calls per second is split, if that lasts for `balanceAfter`. Default: 10,000. 0: never. */
+  /**
+   * A shard with more calls per second is split, if that lasts for `balanceAfter`, it has more than one host's share of
+   * all calls, and no single key gets most of them. Default: 10,000. 0: never.
+   */
   readonly splitRate: number;
   /**
-   * An automatic split is undone if both parts together stay below a quarter of both limits for this long. Default:
-   * 600,000.
+   * An automatic split is undone if both parts together stay below a quarter of both limits for this long. A limit of
+   * 0 counts as its default here. Default: 600,000.
    */
   readonly mergeAfter: number;
 }

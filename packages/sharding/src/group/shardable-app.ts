@@ -28,7 +28,11 @@ export interface ImportContext {
 
 /** The content of some keys. */
 export interface ExportedKeys {
-  /** In a format of the app's choice. It must fit in one message of the transport (`maxMessageBytes`). */
+  /**
+   * In a format of the app's choice. It must fit in one message of the transport (`maxMessageBytes`). Above
+   * `maxEntryBytes` it moves in fragments, which raises the target group to cluster version 5. Unless the directory has
+   * that version, the move then waits until all members of that group are connected.
+   */
   readonly bytes: Uint8Array;
   /** The first key that is not in it. Absent: the range is complete. */
   readonly next?: Key | undefined;
@@ -67,7 +71,8 @@ export interface KeyTransfer {
   /**
    * For an app whose watches must continue while keys move. `now` is the sequence number of its last change, such as a
    * revision. The app still has all changes after `oldest`. Both must be deterministic and never decrease. A group
-   * that imports keys must not be behind their source, which `exportKeys` can ensure.
+   * that imports keys must not be behind their source, which `exportKeys` can ensure. With `onServing`,
+   * `watchCoverageOf` then reports whether a group has the history of some keys, and whether any have moved away.
    */
   marks?(): Marks;
   /** Notifies the app of the ranges that its group serves, after a snapshot and after orders that may change them. */
@@ -94,7 +99,10 @@ export interface ShardableApp extends RaftApp, KeyTransfer {
 }
 
 export interface TypedShardableApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, KeyTransfer {
-  /** A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the throw stay. */
+  /**
+   * A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the throw stay, so
+   * `APPLY_FAILED` has the outcome `unknown`.
+   */
   apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;
   keysOfQuery(query: Q): Keys;

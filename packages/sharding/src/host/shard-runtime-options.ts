@@ -14,7 +14,10 @@ import type { CoordinatorTimes } from '../moves/move-coordinator.js';
 import type { HostQuota } from '../survey/reports.js';
 
 export interface ShardRuntimeOptions {
-  /** Whether this host bootstraps the service, as in `RaftHost`. */
+  /**
+   * Whether this host bootstraps the service, as in `RaftHost`. A `ShardHost` that joins has `'existing'`, any hosts as
+   * `endpoints`, and `cluster: { id }` with the id that `raftctl info` shows.
+   */
   readonly initial: 'new' | 'existing';
   /**
    * The initial hosts, the same list on each. They all get the directory and the first group. A host that joins
@@ -36,14 +39,23 @@ export interface ShardRuntimeOptions {
   readonly quota?: () => HostQuota;
   /** @internal Why the state of the first group cannot be sharded now, and what to do. The status page shows it. */
   readonly conversionObstacle?: () => string | undefined;
-  /** The group that starts with all keys. Default: `main`. If the storage already has it, it keeps its state. */
+  /**
+   * The group that starts with all keys. Default: `main`. To shard an existing service, start its hosts on their data,
+   * and name its group here: it keeps its state.
+   */
   readonly first?: string;
   /**
    * The initial split keys, in order. Called at bootstrap, once the first group runs here. The splits happen gradually
    * while the service is in use.
    */
   readonly cuts?: (host: RaftHost) => MaybePromise<readonly Key[]>;
-  /** A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys. */
+  /**
+   * A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys.
+   * Give it to each initial host, and at later starts the options of a host that joins.
+   *
+   * The shards are joined in temporary apps, for which `app` is called with the name `restore`. The same state must
+   * give the same snapshot bytes on each host, because the cluster id depends on them.
+   */
   readonly restore?: RestoreSource | undefined;
   readonly times?: Partial<CoordinatorTimes>;
   readonly clock?: Clock;

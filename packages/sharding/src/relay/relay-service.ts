@@ -21,7 +21,7 @@ import { onAbort, Semaphore } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 
-/** The limit for all clients of a host together. */
+/** @limit Connections that one host relays to others, for all its clients together. */
 const MAX_CONNECTIONS = 1_024;
 /** Concurrent queries per connection. A small query can have a large response, which this host must buffer. */
 const MAX_QUERIES = 16;

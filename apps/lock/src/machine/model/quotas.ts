@@ -45,15 +45,15 @@ export const MAX_QUOTAS: Quotas = {
 /** In encoding order. */
 export const QUOTA_NAMES = Object.keys(DEFAULT_QUOTAS) as readonly QuotaName[];
 
-/** The maximum number of namespaces with sessions or custom quotas. */
+/** @limit Namespaces with sessions or custom quotas. */
 export const MAX_NAMESPACES = 1_024;
-/** The maximum number of requests that share one hold or one queue position. */
+/** @limit Requests that share one hold or one queue position. */
 export const MAX_STAKE_REQUESTS = 64;
 /** The maximum number of sessions that one command expires. */
 export const MAX_EXPIRY_BATCH = 256;
-/** The maximum number of permits of a semaphore. */
+/** @limit Permits of a semaphore. */
 export const MAX_PERMITS = 0xffff_ffff;
-/** The maximum number of parties of a barrier. */
+/** @limit Parties of a barrier. */
 export const MAX_PARTIES = 65_536;
 /** Bounds of a session's TTL, in milliseconds. */
 export const MIN_TTL_MS = 100;

@@ -18,7 +18,7 @@ export interface Namespace {
 
 export interface Session {
   readonly id: SessionId;
-  /** The log index at which the session was opened. Identifies it in composite keys. */
+  /** The log position at which the session was opened. Identifies it in composite keys. */
   readonly no: number;
   readonly namespace: string;
   readonly owner: string;
@@ -33,7 +33,7 @@ export interface Session {
 
 /** Exists while it has holders or waiters. */
 export interface LockObject {
-  /** The log index at which the object was created. Identifies it in composite keys. */
+  /** The log position at which the object was created. Identifies it in composite keys. */
   readonly no: number;
   readonly namespace: string;
   readonly name: string;
@@ -54,7 +54,7 @@ export interface LockObject {
  * for the next round.
  */
 export interface Stake {
-  /** The log index at which the stake was created. Identifies it and determines its queue order. */
+  /** The log position at which the stake was created. Identifies it and determines its queue order. */
   readonly no: number;
   /** `objectKey` of the object. */
   readonly object: string;

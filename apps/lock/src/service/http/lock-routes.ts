@@ -23,7 +23,7 @@ export interface LockHttpOptions<R extends LockHttpRequest = LockHttpRequest> {
   readonly authorize?: (role: MethodRole, request: R) => void | Promise<void>;
 }
 
-/** The longest wait for a lock in one request, in milliseconds. To wait longer, retry with the same request id. */
+/** @limit Milliseconds of `wait` in one HTTP request. To wait longer, use `"open"`, and retry with the same number. */
 export const MAX_HTTP_WAIT = 600_000;
 const TIMEOUT = 30_000;
 /** Large enough for any value in JSON, which takes up to six characters per byte. */
@@ -51,7 +51,7 @@ class StatusResponse {
   }
 }
 
-/** The lock service as JSON over HTTP, for curl and for programs without a client: see docs/lock.md. */
+/** The lock service as JSON over HTTP, for curl and for programs without a client: see docs/reference/lock.md. */
 export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
   service: LockService,
   options: LockHttpOptions<R> = {},

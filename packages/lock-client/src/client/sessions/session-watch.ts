@@ -43,7 +43,7 @@ export class SessionWatch {
     this.#observer = observer;
   }
 
-  /** The log index of the latest state received. Events up to that index may have been missed. */
+  /** The position of the latest state received. Events up to that position may have been missed. */
   get beganAt(): number {
     return this.#beganAt;
   }
