@@ -25,8 +25,8 @@ The command gets LOL_LOCK_NAME and LOL_LOCK_TOKEN in its environment. The token 
 to should refuse a smaller token than it has seen: a paused command can go on writing after it has lost the lock.
 
 Signals are forwarded to the command. If the lock is lost, the command gets SIGTERM, and SIGKILL after the time of --grace. Without a
-terminal, all processes that it has started get them too. If lock itself gets SIGKILL, the command keeps running, and the lock is
-free after --ttl. A signal before the command starts cancels the wait.
+terminal, all processes that it has started get them too. If lock itself gets SIGKILL, the command keeps running,
+and the lock is free after --ttl. A signal before the command starts cancels the wait.
 
 Exit codes: that of the command, or 128 plus the number of the signal that ended it;
    2  wrong usage

@@ -862,7 +862,10 @@ export namespace lol {
                 /** 1 to 2^53 - 1, rising within the session; a retry keeps its number. */
                 request: number;
 
-                /** The client will not retry requests below this number; 0: unspecified. */
+                /**
+                 * The client will not retry requests below this number; 0: unspecified. The service remembers finished requests
+                 * until the floor passes them, up to the quota `session_requests`.
+                 */
                 floor: number;
 
                 /** AcquireRequest name. */
@@ -873,7 +876,7 @@ export namespace lol {
 
                 /**
                  * Wait up to this many milliseconds for the grant. After that the request is withdrawn, even if the caller has
-                 * disconnected. 0 or unset: do not queue.
+                 * disconnected, unless the leader changes. 0 or unset: do not queue.
                  */
                 waitFor?: (number|null);
 
@@ -919,7 +922,10 @@ export namespace lol {
                     /** 1 to 2^53 - 1, rising within the session; a retry keeps its number. */
                     request?: (number|null);
 
-                    /** The client will not retry requests below this number; 0: unspecified. */
+                    /**
+                     * The client will not retry requests below this number; 0: unspecified. The service remembers finished requests
+                     * until the floor passes them, up to the quota `session_requests`.
+                     */
                     floor?: (number|null);
 
                     /** AcquireRequest name */
@@ -930,7 +936,7 @@ export namespace lol {
 
                     /**
                      * Wait up to this many milliseconds for the grant. After that the request is withdrawn, even if the caller has
-                     * disconnected. 0 or unset: do not queue.
+                     * disconnected, unless the leader changes. 0 or unset: do not queue.
                      */
                     waitFor?: (number|null);
 
@@ -2811,7 +2817,7 @@ export namespace lol {
             /**
              * The first event is a `state`. Another `state` follows if events were skipped, for a slow reader or after a
              * snapshot. Any node serves watches: the first state is up to date, and later events may lag. A session's stream
-             * ends with the session.
+             * ends with the session. If the node stops, watch at another one.
              */
             class WatchEvent {
 
@@ -2824,7 +2830,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Log index of the command that it comes from. */
+                /** Position of the command that it comes from: its log index, plus 2^36 for each online recovery of the cluster. */
                 index: number;
 
                 /** WatchEvent state. */
@@ -2872,7 +2878,7 @@ export namespace lol {
                 /** Properties of a WatchEvent. */
                 interface $Properties {
 
-                    /** Log index of the command that it comes from. */
+                    /** Position of the command that it comes from: its log index, plus 2^36 for each online recovery of the cluster. */
                     index?: (number|null);
 
                     /** WatchEvent state */
