@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { expect } from 'chai';
 import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 import { openingOf, statedOutput } from './support/pages/opening.js';
+import { blocksOf } from './support/pages/pages.js';
 import { ReaderProject } from './support/pages/reader-project.js';
 
 /** Pages that start what they need, and state their results in `# prints` comments. */
@@ -15,7 +16,9 @@ const SELF_CONTAINED = [
   'docs/comparison.md',
   'docs/reference/durability.md',
   'docs/sharding.md',
+  'docs/reference/sharding.md',
   'packages/sharding/README.md',
+  'apps/lock/README.md',
 ];
 
 describe('the opening of a page', function () {
@@ -55,10 +58,10 @@ describe('the opening of a page', function () {
     });
   });
 
-  describe('with the cluster of apps/lock/README.md', () => {
+  describe('with the cluster of docs/lock.md', () => {
     before(async () => {
       project = new ReaderProject();
-      await project.follow('apps/lock/README.md');
+      await project.follow('docs/lock.md');
       await project.run(
         'for port in 8001 8002 8003; do until curl -sf 127.0.0.1:$port/readyz; do sleep 0.1; done; done',
       );
@@ -70,8 +73,13 @@ describe('the opening of a page', function () {
       expect(await project.follow('docs/upgrade.md')).to.match(/has version 1\b.*has version 7\b/s);
     });
 
-    it('docs/lock.md holds and releases a lock', async () => {
-      expect(await project.follow('docs/lock.md'))
+    it('docs/lock.md takes locks, and elects a leader', async () => {
+      const [, ...blocks] = blocksOf('docs/lock.md').filter(({ language }) => language !== 'text');
+      await project.follow('docs/lock.md', blocks);
+    });
+
+    it('docs/reference/lock.md holds and releases a lock', async () => {
+      expect(await project.follow('docs/reference/lock.md'))
         .to.include('"current":true')
         .and.include('"left":0')
         .and.not.include('"code"');

@@ -28,9 +28,8 @@ export class ReaderProject {
     linkPrograms(this.#folder);
   }
 
-  /** Saves the programs of a page's opening under their names, runs its scripts, and returns their output. */
-  async follow(page: string): Promise<string> {
-    const blocks = openingOf(page);
+  /** Saves the programs of a page's opening, or of `blocks`, runs the scripts, and returns their output. */
+  async follow(page: string, blocks = openingOf(page)): Promise<string> {
     expect(blocks.at(-1)?.language, `the last block of the opening of ${page}`).to.equal('sh');
     let output = '';
     for (const { language, text, line } of blocks) {
