@@ -25,7 +25,8 @@ function significantTokens(sql: string): string[] {
 /**
  * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
  * @param schema the statements that create the database of this version in a new cluster.
- * @param wrap makes what commands, queries and `migrate` get in place of the database, such as Drizzle's.
+ * @param wrap makes what commands, queries and `migrate` get in place of the database, such as Drizzle's. It must
+ * run no SQL itself.
  * @throws {InvalidArgumentError | AppError} `SQL_REFUSED` for a statement that replicas cannot run.
  */
 export function sqlite<T extends object = Database>(

@@ -6,6 +6,8 @@ import { transformSync } from 'esbuild';
 import { ROOT } from './support/binding.js';
 import { run } from './support/cluster.js';
 
+const pages = ['docs/sqlite.md', 'docs/reference/sqlite.md'].map((page) => readFileSync(ROOT + page, 'utf8')).join('');
+
 describe('docs/sqlite.md', function () {
   this.timeout(120_000);
 
@@ -13,10 +15,11 @@ describe('docs/sqlite.md', function () {
     const cwd = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
     try {
       symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
-      for (const [, name, code] of readFileSync(`${ROOT}docs/sqlite.md`, 'utf8').matchAll(
-        /^\/\/ ([\w-]+)\.mts\n([^]*?)^```/gm,
-      ))
-        writeFileSync(path.join(cwd, `${name}.mjs`), transformSync(code!, { loader: 'ts', target: 'node20' }).code);
+      for (const [, name, code] of pages.matchAll(/^\/\/ ([\w-]+)\.mts\n([^]*?)^```/gm))
+        writeFileSync(
+          path.join(cwd, `${name}.mjs`),
+          transformSync(code!.replaceAll('.mts', '.mjs'), { loader: 'ts', target: 'node20' }).code,
+        );
       const outputOf = async (name: string): Promise<string> =>
         (
           await run(process.execPath, [`${name}.mjs`], { cwd, env: { ...process.env, FORCE_COLOR: '0' } })
@@ -24,8 +27,9 @@ describe('docs/sqlite.md', function () {
       expect(await outputOf('bank')).to.equal('bert has 30');
       expect(await outputOf('bank')).to.equal('bert has 60');
       expect(await outputOf('recover')).to.match(/^the backup ends at entry [1-9]/);
-      expect(await outputOf('drizzle')).to.equal("{ id: 1, name: 'anna' }");
-      expect(await outputOf('drizzle-versions')).to.equal("{ id: 2, name: 'bert', email: null }");
+      expect(await outputOf('try')).to.equal(
+        "{ id: 1, name: 'anna' }\n{ id: 2, name: null, email: 'bert@example.com' }",
+      );
       expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
     } finally {
       rmSync(cwd, { recursive: true });
@@ -36,12 +40,11 @@ describe('docs/sqlite.md', function () {
     const cwd = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
     try {
       symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
-      const page = readFileSync(`${ROOT}docs/sqlite.md`, 'utf8');
-      const bank = /^\/\/ bank\.mts\n([^]*?)^```/m.exec(page)![1]!;
+      const bank = /^\/\/ bank\.mts\n([^]*?)^```/m.exec(pages)![1]!;
       const inWorker = bank.replace('.get(name)?.balance', '.allInWorker(name).then(([row]) => row.balance)');
       expect(inWorker).to.not.equal(bank);
       writeFileSync(path.join(cwd, 'bank.mts'), inWorker);
-      await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(page)![1]!], { cwd });
+      await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(pages)![1]!], { cwd });
       // Only the binding stays installed.
       rmSync(path.join(cwd, 'node_modules'));
       mkdirSync(path.join(cwd, 'node_modules'));

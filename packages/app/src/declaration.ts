@@ -24,7 +24,7 @@ export interface Context<Name extends string = string, I = object, E extends Sch
   readonly now: Date;
   /** A random number from 0 (inclusive) to 1 (exclusive). */
   readonly random: () => number;
-  /** A random UUID, version 4. */
+  /** A random UUID, version 4. It cannot be guessed without the log. */
   readonly uuid: () => string;
   /** Runs a command once, `delay` milliseconds from `now` or later. Returns the id of the timer. */
   readonly after: <N extends Name>(delay: number, command: N, ...input: TimerInput<I, N>) => string;

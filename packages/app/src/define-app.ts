@@ -45,6 +45,7 @@ const PARTS: OptionNames<Definition> = {
 
 export const NAME = /^[\w-]{1,63}$/;
 export const MAX_NAME = 128;
+/** @limit Commands of one app. */
 const MAX_COMMANDS = 256;
 
 /** The type of a part that is left out. It has no keys, so no name is valid. */

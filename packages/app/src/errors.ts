@@ -4,7 +4,7 @@ import { AppError } from '@lolraft/raft-core/client/internal';
 /** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
 
-/** Error messages are cut to this many characters, because they are stored and sent. */
+/** @limit Characters of an error message. A longer one is cut, because it is stored and sent. */
 const MAX_MESSAGE = 2_000;
 
 export function versionPending(message: string, options?: AppErrorOptions): AppError {

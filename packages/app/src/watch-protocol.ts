@@ -9,6 +9,7 @@ export const WATCH_METHOD = 'Watch';
  * empty without shards. All other messages are frames.
  */
 export const WATCH_MANY_METHOD = 'WatchMany';
+/** @limit Watches of one client in one group. Further ones poll every one or two seconds. */
 export const MAX_WATCHES_PER_STREAM = 65_536;
 
 export interface Frame {

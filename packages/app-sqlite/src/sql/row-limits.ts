@@ -11,7 +11,8 @@ export const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite wou
  */
 const MAX_SEQUENCE = 2n ** 63n - 2n ** 40n;
 const SEQUENCE_ERROR = `a table with AUTOINCREMENT takes no more rows once an id exceeds ${MAX_SEQUENCE}`;
-/** A snapshot has each row in one string of JSON, with up to 6 characters for a byte. V8 limits that to 512 MiB. */
+// A snapshot has each row in one string of JSON, with up to 6 characters for a byte. V8 limits that to 512 MiB.
+/** @limit Bytes of one row. A larger row gets `SQLITE_CONSTRAINT`. */
 const MAX_ROW_BYTES = 64 * 1024 * 1024;
 export const ROW_SIZE_ERROR = 'a row may have 64 MiB at most';
 

@@ -4,6 +4,7 @@ import type { SqlValue } from '../database.js';
 import type { WorkerRead } from '../sql/app-database.js';
 import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 
+/** @limit Statements of `allInWorker` that wait on a node. A further call fails, and its client retries. */
 const MAX_WAITING = 1_000;
 /** Milliseconds after which a running statement is logged. */
 const SLOW_STATEMENT = 10_000;

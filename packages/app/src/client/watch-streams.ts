@@ -20,8 +20,8 @@ import {
 import type { Positioned } from './own-writes.js';
 
 /**
- * The maximum number of streams to older nodes, across all shards. Streams share a connection with calls, and a node
- * allows 4,096 of both together.
+ * @limit Watches of one client on nodes of an older build, across all shards. Further ones poll. Each is a stream, and
+ * a node allows a connection 4,096 streams and calls together.
  */
 const MAX_SINGLE_STREAMS = 1_024;
 /** Milliseconds for which a client remembers that a leader is of an older build. */

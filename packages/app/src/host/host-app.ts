@@ -15,7 +15,7 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
 }
 
 export interface HostAppOptions {
-  /** Gets warnings and errors, one line each. By default they go to standard error. */
+  /** Gets warnings and errors, one line each. Default: standard error. */
   readonly log?: ((line: string) => void) | undefined;
 }
 

@@ -26,7 +26,7 @@ export interface CronRun extends Run {
 
 export interface RetryOptions {
   /**
-   * Attempts before the failure is final. Default: 10. The delay between attempts doubles from 1 second to 5 minutes.
+   * Attempts before the failure is final. The delay between attempts doubles from 1 second to 5 minutes. Default: 10.
    */
   readonly attempts?: number | undefined;
   /**
@@ -36,7 +36,7 @@ export interface RetryOptions {
 }
 
 export interface EffectOptions extends RetryOptions {
-  /** How many effects of this name run concurrently. Default: 16. They start in the order in which they are due. */
+  /** How many effects of this name run concurrently. They start in the order in which they are due. Default: 16. */
   readonly concurrency?: number | undefined;
 }
 

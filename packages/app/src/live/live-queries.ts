@@ -33,7 +33,10 @@ const PAUSE_FACTOR = 2;
 const MIN_INTERVAL = 5;
 /** Runs that wait for a worker thread. Its queue has 1,000 slots, which ordinary queries need too. */
 const MAX_RUNNING = 256;
-/** The memory for the watches of one group. Each counts with its request and `WATCH_BYTES`. */
+/**
+ * @limit Bytes for the watches of one group on a node. Each counts with its request and 1 KiB, so about 110,000 fit.
+ * Further ones poll.
+ */
 const MAX_BYTES = 128 * 1024 * 1024;
 const WATCH_BYTES = 1024;
 

@@ -63,7 +63,7 @@ const LINE_FEED = 0x0a;
 /**
  * A view of the state that later entries do not change.
  *
- * The first line is a message whose header has the `Meta`. Each further line is a JSON array.
+ * The first line is a message whose header has the `Meta`. Each further line is a JSON array, the last `["end"]`.
  * @param classSnapshot the state of a class app, while its upgrade is under way.
  * @param database see `Engine.view`.
  */

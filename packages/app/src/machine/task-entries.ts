@@ -4,7 +4,7 @@ import type { CommandInfo } from './context.js';
 import type { Operation, Settlement } from './messages.js';
 import type { Task, Tasks } from './tasks.js';
 
-/** Failed runs that are kept for each cron job. */
+/** @limit Failed runs that are kept for each cron job. */
 const MAX_FAILED_RUNS = 100;
 
 /** The key that a handler gets. It is the same for all attempts of one effect, or of one run of a cron job. */

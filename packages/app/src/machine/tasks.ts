@@ -37,7 +37,7 @@ export function queueOf({ kind, name, error }: Pick<Task, 'kind' | 'name' | 'err
   return kind === 'timer' ? TIMERS : `${kind} ${name}`;
 }
 
-/** In characters. The input of a timer must fit in a log entry. */
+/** @limit Characters of the encoded input of a timer or effect, which must fit in a log entry. */
 const MAX_TASK_INPUT = 256 * 1024;
 
 /** @param what names the task. @throws {AppError} `INVALID_VALUE` */

@@ -16,9 +16,12 @@ import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
  * on top, with the three limits below.
  */
 
-/** The maximum size of all rows of one shard key. Replays enforce this limit and the next, so neither can change. */
+/** @limit Bytes of all rows of one shard key. More get `KEY_TOO_LARGE`. Replays enforce it, so it cannot change. */
 export const MAX_ROW_BYTES = 1024 * 1024;
-/** The maximum size of all timers, effects and failures of one shard key, without error messages. */
+/**
+ * @limit Bytes of all timers, effects and failures of one shard key, without error messages: about 1,000 small ones.
+ * More get `KEY_TOO_LARGE`. Replays enforce it, so it cannot change.
+ */
 export const MAX_TASK_BYTES = 256 * 1024;
 /**
  * The maximum size of one shard key's error messages. Writes cannot be rejected for them, so a piece truncates them.

@@ -8,7 +8,7 @@ export interface ShardKeyRange {
   readonly to?: string | undefined;
 }
 
-/** In characters. The limit keeps the range bounds in a move's pieces small. */
+/** @limit Characters of a shard key. That keeps the range bounds in a move's pieces small. */
 const MAX_SHARD_KEY = 256;
 
 /** By the name of a command or query: a function from its input to its shard key. */

@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { invalidValue } from '../errors.js';
 
-/** The codec is recursive. A fixed limit keeps its result independent of the stack size of a node. */
+/** @limit Levels of nesting in a value. A fixed limit keeps the recursive codec independent of a node's stack size. */
 const MAX_DEPTH = 100;
 
 /** For each object that a command stores: the row or state that holds it. */

@@ -4,8 +4,8 @@ import { invalidValue } from '../errors.js';
 import { type Owners, ValueCheck } from './check-value.js';
 
 /**
- * The maximum length of an encoded value, in characters. A snapshot handles a value in one step, so this bounds the
- * duration of a step.
+ * @limit Characters of one encoded value, such as a row or a result. A larger one gets `INVALID_VALUE`. A snapshot
+ * handles a value in one step, so this bounds the duration of a step.
  */
 export const MAX_VALUE_LENGTH = 4 * 1024 * 1024;
 

@@ -8,7 +8,10 @@ export type FieldValues = Record<string, unknown>;
 /** The text of joined fields, or the names and parts of split ones. */
 export type EncodedFields = string | { readonly names: readonly string[]; readonly parts: readonly string[] };
 
-/** Characters of all parts. A snapshot writes them in one step. */
+/**
+ * @limit Characters of all fields outside of tables, which a snapshot writes in one step. Below cluster version 7, they
+ * count as one value.
+ */
 const MAX_LENGTH = 4 * MAX_VALUE_LENGTH;
 
 const stateName = (): string => 'state';

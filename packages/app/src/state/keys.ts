@@ -3,7 +3,7 @@ import { AppError } from '@lolraft/raft-core/client/internal';
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */
 export type Key = string | number | readonly (string | number)[];
 
-/** The maximum length of an encoded key, in characters. */
+/** @limit Characters of the encoded key of a row. A longer key gets `INVALID_KEY`. */
 const MAX_KEY_LENGTH = 4_096;
 
 // An encoded key is a string that sorts as the key does. Most string keys are their own encoding.

@@ -11,11 +11,11 @@ import { checkCode, type Code } from './instance.js';
 export interface TestClusterOptions {
   /** The initial date. A number is in milliseconds since 1970. Default: 2030-01-01T00:00:00Z. */
   readonly now?: Date | number | undefined;
-  /** The seed for the context's `random()` and `uuid()`. Default: 0. */
+  /** The seed for the context's `random()` and `uuid()`. Their values may change with the version of lol. Default: 0. */
   readonly seed?: number | string | undefined;
   /** Real milliseconds that one call may take, including its handlers. Default: 4,000. */
   readonly timeout?: number | undefined;
-  /** Gets the log lines of the app on all nodes. By default they are dropped. */
+  /** Gets the log lines of the app on all nodes. Default: they are dropped. */
   readonly log?: ((line: string) => void) | undefined;
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;

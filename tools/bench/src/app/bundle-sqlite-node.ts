@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
-/** Bundles a program as `docs/sqlite.md` shows. @returns the path of the bundle. */
+/** Bundles a program as `docs/reference/sqlite.md` shows. @returns the path of the bundle. */
 export async function bundleSqliteNode(program: string, outdir: string): Promise<string> {
   const worker = fileURLToPath(new URL('store/thread-main.js', import.meta.resolve('@lolraft/app-sqlite')));
   await build({
