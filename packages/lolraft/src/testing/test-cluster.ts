@@ -11,7 +11,7 @@ import { checkCode, type Code } from './instance.js';
 export interface TestClusterOptions {
   /** The initial date. A number is in milliseconds since 1970. Default: 2030-01-01T00:00:00Z. */
   readonly now?: Date | number | undefined;
-  /** The seed for the context's `random()` and `uuid()`. Their values may change with the version of lol. Default: 0. */
+  /** The seed for the context's `random()` and `uuid()`. Their values may change with lol's version. Default: 0. */
   readonly seed?: number | string | undefined;
   /** Real milliseconds that one call may take, including its handlers. Default: 4,000. */
   readonly timeout?: number | undefined;
