@@ -43,6 +43,13 @@ function reachableTypes(folder) {
   return found;
 }
 
+/** The pages that `lolraft` includes, with the same paths as in the repository. The root's `files` names them too. */
+function bookFiles() {
+  const docs = readdirSync(path.join(root, 'docs'), { recursive: true }).map((file) => file.replaceAll(path.sep, '/'));
+  const pages = docs.filter((file) => /^(?!api\/).*\.md$|^files\//.test(file));
+  return ['llms.txt', 'CHANGELOG.md', ...pages.map((file) => `docs/${file}`)];
+}
+
 /** The published files of a package of this repository: their paths within it. */
 export function publishedFiles(name) {
   const { folder, files } = packages.get(name);
@@ -56,19 +63,25 @@ export function publishedFiles(name) {
   });
   const types = reachableTypes(folder);
   const isUnreachable = (file) => /^dist\/src\/.*\.d\.ts$/.test(file) && !types.has(file);
-  return all.filter((file) => isPublished(folder, file) && !isUnreachable(file));
+  const own = all.filter((file) => isPublished(folder, file) && !isUnreachable(file));
+  return name === 'lolraft' ? [...own, ...bookFiles()] : own;
 }
 
 /** Copies a built package of this repository into a folder, as it is published. */
 export function copyPublished(name, into) {
   const { folder } = packages.get(name);
+  const book = name === 'lolraft' ? bookFiles() : [];
   for (const file of publishedFiles(name)) {
-    const [from, to] = [path.join(folder, file), path.join(into, file)];
+    const [from, to] = [path.join(book.includes(file) ? root : folder, file), path.join(into, file)];
     mkdirSync(path.dirname(to), { recursive: true });
-    if (!file.startsWith('dist/src/')) cpSync(from, to);
-    else writeFileSync(to, publishedText(file, readFileSync(from, 'utf8')));
+    if (file.startsWith('dist/src/')) writeFileSync(to, publishedText(file, readFileSync(from, 'utf8')));
+    else if (file === 'README.md' && book.length > 0)
+      writeFileSync(to, readFileSync(from, 'utf8').replaceAll('](../../', ']('));
+    else cpSync(from, to);
   }
-  writeManifest(into, publishedManifest(readManifest(folder)));
+  const manifest = publishedManifest(readManifest(folder));
+  const files = new Set([...manifest.files, ...book.map((file) => file.split('/')[0])]);
+  writeManifest(into, { ...manifest, files: [...files] });
 }
 
 /** The folder that Node resolves for a package imported from `from`, or undefined. */

@@ -11,23 +11,31 @@ import {
   SNAPSHOT_OPERATIONS,
 } from '../src/definition/label-values.js';
 import { ALL_METRICS } from '../src/index.js';
-import { metricsTable, tableOf } from './support/table.js';
 
-describe('docs/metrics.md', () => {
-  const document = readFileSync(new URL('../../../../docs/metrics.md', import.meta.url), 'utf8');
+const read = (page: string): string => readFileSync(new URL(`../../../../docs/${page}`, import.meta.url), 'utf8');
 
-  it('has the table that the definition gives; `npm run docs` writes it', () => {
-    expect(tableOf(document)).to.equal(metricsTable());
+describe('the docs of the metrics', () => {
+  const document = read('reference/generated/metrics.md');
+
+  it('have a row for each metric', () => {
+    const rows = ALL_METRICS.map(
+      ({ name, type, labels, help }) =>
+        `| \`${name}\` | ${type} | ${labels.map((label) => `\`${label}\``).join(', ')} | ${help} |`,
+    );
+    expect(document.match(/^\| `lol_raft_.*/gm)).to.have.members(rows);
   });
 
-  it('names only existing metrics', () => {
+  it('name only existing metrics', () => {
     const names = new Set(ALL_METRICS.flatMap(({ name }) => [name, `${name}_count`, `${name}_sum`, `${name}_bucket`]));
-    for (const [name] of document.matchAll(/lol_raft_[a-z_]+[a-z]/g)) expect(names, name).to.include(name);
+    for (const [name] of (read('metrics.md') + read('reference/server.md')).matchAll(/lol_raft_[a-z_]+[a-z]/g))
+      expect(names, name).to.include(name);
   });
 
-  it('lists the values of every label', () => {
+  it('list the values of every label', () => {
     const rows = new Map(
-      [...document.matchAll(/^\| `(\w+)` \| ([^|]*) \| [^|]* \|$/gm)].map(([, label, values]) => [label, values]),
+      [...document.matchAll(/^- ([^:]+):(.*(?:\n  .*)*)/gm)].flatMap(([, labels, values]) =>
+        labels!.match(/\w+/g)!.map((label) => [label, values] as const),
+      ),
     );
     for (const label of new Set(ALL_METRICS.flatMap(({ labels }) => labels)))
       expect([...rows.keys()]).to.include(label);

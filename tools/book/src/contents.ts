@@ -86,8 +86,6 @@ export const REFERENCE: Parts = {
     'docs/reference/apps.md': 'Declared apps',
     'docs/reference/sqlite.md': 'SQLite',
     'docs/reference/start.md': 'start and connect',
-    'docs/reference/watches.md': 'Watches',
-    'docs/reference/status-page.md': 'Status page',
     'docs/reference/sharding.md': 'Shards',
     'docs/reference/class-apps.md': 'Class apps and keyedApp',
     'examples/README.md': 'Examples',

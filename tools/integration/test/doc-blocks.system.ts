@@ -4,11 +4,11 @@ import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileS
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { freePorts } from '@lolraft/tool-process-kit';
+import { type CommandInfo, describeProgram, freePorts } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
-import { type Declared, declaredBy, faultOf } from './support/pages/declared.js';
+import { faultOf } from './support/pages/declared.js';
 import { AMBIENT_DECLARATIONS } from './support/pages/ambient-declarations.js';
 import { type Block, blocksOf, pages, read, spansOf } from './support/pages/pages.js';
 import { root } from './support/pages/root.js';
@@ -145,7 +145,7 @@ function faultOfNpx(words: readonly string[]): string | undefined {
 
 function faultOfCommand(
   [program = '', ...words]: readonly string[],
-  declared: ReadonlyMap<string, Declared>,
+  declared: ReadonlyMap<string, CommandInfo>,
   known: ReadonlySet<string>,
   isComplete: boolean,
 ): string | undefined {
@@ -215,9 +215,9 @@ describe('code in the docs', function () {
   });
 
   describe('on a command line', () => {
-    const declared = new Map<string, Declared>();
+    const declared = new Map<string, CommandInfo>();
     before(() => {
-      for (const program of PROGRAMS) declared.set(program, declaredBy(program));
+      for (const program of PROGRAMS) declared.set(program, describeProgram(program));
     });
 
     it('is validated as its program would validate it', () => {

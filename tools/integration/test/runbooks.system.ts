@@ -7,14 +7,6 @@ import { REFERENCE, RUNBOOKS, textOf } from './runbooks/pages.js';
 import { daysFor, runDays } from './runbooks/run-days.js';
 import { scriptOf } from './runbooks/scripts.js';
 
-/** The pages and headings that messages of this build or of a released one name. */
-const PRINTED = {
-  'backup-and-restore.md': [],
-  'damaged-directory.md': ['More than one', 'A second cluster'],
-  'losing-a-majority.md': ['Excluded hosts', 'A second map'],
-  'replacing-a-dead-node.md': [],
-};
-
 describe('the runbooks', function () {
   this.timeout(600_000);
 
@@ -25,11 +17,6 @@ describe('the runbooks', function () {
 
   it('have at most 4,000 words together', () => {
     expect(RUNBOOKS.map(textOf).join('\n').match(/\S+/g)?.length).to.be.at.most(4_000);
-  });
-
-  it('keep the pages and headings that messages name', () => {
-    for (const [page, headings] of Object.entries(PRINTED))
-      expect(textOf(page).split('\n')).to.include.members(headings.map((heading) => `## ${heading}`));
   });
 
   it('become no script if an address, a path or a program has no stand-in', () => {

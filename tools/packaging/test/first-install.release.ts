@@ -47,11 +47,11 @@ describe('a first install', function () {
     const found = await programsOf('README.md');
     expect([...found.keys()]).to.deep.equal(['counter.mts']);
     // A client with the same declaration and members.
-    const client = `const client = connect(counter, Object.values($1));
+    const client = `const client = connect(app, Object.values(members));
       console.log(await client.commands.add(100), await client.commands.add(0));
       await client.close();`;
     const program = found.get('counter.mts')!.replace('defineApp, start', 'connect, defineApp');
-    found.set('client.mts', program.replace(/const node = .*?members: (\{.*?\}).*/s, client));
+    found.set('client.mts', program.replace(/const node = .*/s, client));
     for (const [name, text] of found) writeFileSync(path.join(where, name), text);
     const problems = compileIn(where, [...found.keys()], {
       ...{ target: ts.ScriptTarget.ES2022, rewriteRelativeImportExtensions: true },
@@ -73,6 +73,13 @@ describe('a first install', function () {
     );
     const script = `for (const name of ${JSON.stringify(imports)}) if (Object.keys(await import(name)).length === 0) throw new Error(name + ' exports nothing');`;
     await run(process.execPath, ['--input-type=module', '--eval', script], { cwd: where, env });
+  }
+
+  function hasManual(where: string): void {
+    const installed = (file: string): string => path.join(where, 'node_modules/lolraft', file);
+    const pages = readFileSync(installed('llms.txt'), 'utf8').match(/(?<=\]\()[^)]+/g) ?? [];
+    expect(pages).to.include('docs/guide.md');
+    expect(pages.filter((page) => !existsSync(installed(page)))).to.deep.equal([]);
   }
 
   async function hasCommands(where: string): Promise<void> {
@@ -115,6 +122,7 @@ describe('a first install', function () {
       ).to.deep.equal([]);
       expect(existsSync(path.join(installed, 'test')), name).to.equal(false);
     }
+    hasManual(where);
     await hasPackages(where);
     await runsTheReadme(where);
     await hasCommands(where);
@@ -125,6 +133,7 @@ describe('a first install', function () {
     const where = project.folder;
     await project.sh(/^ {2}(npm install .+)$/m.exec((await tarballs()).output)?.[1] ?? 'false');
     expect(await project.components()).to.include.members(publishedPackages().map(({ name }) => name));
+    hasManual(where);
     await hasPackages(where);
     await runsTheReadme(where);
     await hasCommands(where);

@@ -12,6 +12,7 @@ import { type Tarballs, tarballs } from './support/tarballs.js';
 /** What a package may contain. */
 const ALLOWED = [
   /^(package\.json|README\.md|LICENSE)$/,
+  /^(llms\.txt|CHANGELOG\.md|docs\/.*\.md|docs\/files\/.*)$/,
   /^bin\/[\w-]+\.[cm]js$/,
   /^dist\/program\/(\w+\.cjs(\.map)?|LICENSES\.txt)$/,
   /^dist\/program\/files\/[\w-]+\/.*\.proto$/,

@@ -54,8 +54,8 @@ describe('metrics of the lock service', () => {
   });
 
   it('are documented with their help texts', () => {
-    const text = readFileSync(new URL('../../../../../docs/lock.md', import.meta.url), 'utf8');
-    for (const { name, type, help } of LOCK_METRICS) expect(text).to.include(`| \`${name}\` | ${type} | ${help} |`);
+    const text = readFileSync(new URL('../../../../../docs/reference/generated/metrics.md', import.meta.url), 'utf8');
+    for (const { name, type, help } of LOCK_METRICS) expect(text).to.include(`| \`${name}\` | ${type} |  | ${help} |`);
     expect([...text.matchAll(/^\| `lol_lock_/gm)]).to.have.length(LOCK_METRICS.length);
   });
 });

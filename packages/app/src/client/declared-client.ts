@@ -31,7 +31,30 @@ type Method<Input, Options, Result> = undefined extends Input
   ? (input?: Input, options?: Options) => Result
   : (input: Input, options?: Options) => Result;
 
-/** A method for each command or query. */
+/**
+ * Each command or query is a method. If the app refuses the call, it rejects with an `AppError`, and nothing has
+ * changed. Its `appCode` is your own, or one of these.
+ *
+ * - `COMMAND_FAILED`, `QUERY_FAILED`: The function has thrown something other than an `AppError`. The nodes log the
+ *   stack of a `TypeError` and the like.
+ * - `INVALID_INPUT`: The schema has refused the input, has thrown, or is asynchronous.
+ * - `INVALID_VALUE`, `INVALID_KEY`: A value or the key of a row cannot be stored. The message says which.
+ * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a
+ *   promise.
+ * - `VERSION_PENDING`: The call has timed out while it waited for a deploy. Finish the deploy, and retry.
+ * - `SQLITE_CONSTRAINT`, `SQLITE_ERROR`: A statement breaks a constraint, or is wrong. Other result codes of SQLite
+ *   have the same prefix.
+ * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
+ * - `OTHER_SHARD`: On shards, the call has used a row outside of its shard key.
+ * - `KEY_TOO_LARGE`: On shards, the rows or the timers and effects of one shard key would exceed their limit.
+ * - `OUTSIDE_COMMAND`: A query has tried to change a table, or a table or context was used after its command.
+ * - `UNKNOWN_COMMAND`, `UNKNOWN_QUERY`, `UNKNOWN_EFFECT`: The version in force has no such name.
+ * - `UNKNOWN_FAILURE`: No failed timer or effect has this key.
+ * - `INVALID_TIMER`: The delay or date of a timer is invalid.
+ * - `WRONG_APP`, `WRONG_CLUSTER`: The client has reached another app or cluster. Check its addresses.
+ * - `WRONG_CODE`: A node stops with this cause if its code cannot apply the log. The message says which version it
+ *   needs.
+ */
 export type Calls<F, I, Options> = {
   readonly [N in keyof F]: Method<InputOf<F[N], I, N>, Options, Promise<ResultOf<F[N]>>>;
 };

@@ -7,6 +7,26 @@ export const QUOTA_EXCEEDED = 'QUOTA_EXCEEDED';
 /** The `appCode` with which a sharded store rejects a request that needs an unsharded one. */
 export const NOT_ON_SHARDS = 'NOT_ON_SHARDS';
 
+/**
+ * The `code` of a `KvsError`. The store has changed nothing, and would reject a retry too.
+ *
+ * - `QUOTA_EXCEEDED`: The store is full. Delete keys and compact, or raise the quota.
+ * - `COMPACTED`: The revision is no longer kept. For a watch, `oldestRevision` is the earliest valid start, or 0 if it
+ *   must start now.
+ * - `LEASE_NOT_FOUND`: The lease has ended, or never existed. It is a `LeaseLostError` if this client held it.
+ * - `STALE_TOKEN`: A newer fencing token was seen under the guard's name.
+ * - `INVALID`: The request breaks a rule or a limit, which the message names.
+ * - `RESPONSE_TOO_LARGE`: Request less data at a time.
+ * - `TOO_MANY_KEYS`: The transaction would change or compare too many keys.
+ * - `FUTURE_REVISION`: The store has not reached this revision.
+ * - `KEY_NOT_FOUND`: A put was to keep the value or lease of a key that does not exist.
+ * - `LEASE_EXISTS`: The lease id is in use.
+ * - `TOO_MANY_GUARDS`: The limit on guard names is reached.
+ * - `MOVED`: Keys have moved between shards since this revision.
+ * - `NOT_ON_SHARDS`: A store with shards cannot do this.
+ * - `RESPONSE_LOST`: Not a `KvsError`, but the `appCode` of an `AppError`. The command has run, but its response has a
+ *   damaged value. Read the keys to learn its effect.
+ */
 export type KvsErrorCode = FailureCode | typeof QUOTA_EXCEEDED | typeof NOT_ON_SHARDS;
 
 /** The store rejected the request. Nothing was changed, and a retry will be rejected too. */

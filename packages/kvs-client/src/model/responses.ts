@@ -20,20 +20,7 @@ export type Result =
   | LeasesResult;
 export type OperationResult = PutResult | DeleteRangeResult | RangeResult | TxnResult;
 
-/**
- * Why nothing was changed or read:
- * - `INVALID`: the request breaks a documented rule.
- * - `COMPACTED`: the requested revision is compacted.
- * - `FUTURE_REVISION`: the store has not reached that revision yet.
- * - `TOO_MANY_KEYS`: the transaction would change or compare too many keys.
- * - `RESPONSE_TOO_LARGE`: the response would exceed its size limit.
- * - `STALE_TOKEN`: a newer token was seen under the guard's name.
- * - `TOO_MANY_GUARDS`: a new guard name would exceed the limit.
- * - `LEASE_NOT_FOUND`: the lease does not exist.
- * - `LEASE_EXISTS`: a lease with this id exists.
- * - `KEY_NOT_FOUND`: a key that should keep its value or its lease does not exist.
- * - `MOVED`: the requested revision is unreadable, because keys have since moved to or from the shard.
- */
+/** Why nothing was changed or read. `KvsErrorCode` describes the codes. */
 export type FailureCode =
   | 'INVALID'
   | 'COMPACTED'

@@ -6,7 +6,23 @@ import { kindOf } from '../model/kinds.js';
 import type { LockErrorCode as ServiceCode } from '../protocol/errors.js';
 import type { KindName } from '../protocol/kinds.js';
 
-/** The error codes of the service, plus those that the client raises itself. */
+/**
+ * The `code` of a `LockError`. The client raises the first two itself. The service sends the others as the `appCode` of
+ * an `AppError` with `ErrorDetails`, and gives a repeated request the same response.
+ *
+ * - `NOT_ACQUIRED`: Others held the lock for the whole `wait`.
+ * - `LOCK_LOST`: The hold has ended. Stop the work that it protected.
+ * - `SESSION_GONE`: The session has ended, or never existed. The outcome is `unknown`, because an earlier attempt may
+ *   have been granted.
+ * - `NOT_HELD`: The session does not hold this, or nothing is held under this token.
+ * - `KIND_MISMATCH`: The object is in use as another `kind`.
+ * - `SIZE_MISMATCH`: The object is in use with another number of permits or parties, its `size`.
+ * - `UPGRADE_REFUSED`: The session holds or awaits the read lock, so it would deadlock. Release that first.
+ * - `QUOTA_EXCEEDED`: The `quota` has reached its `limit`.
+ * - `REUSED`: The request id or session id was used before with other arguments.
+ * - `ENDED`: The request is over. `ending` is `released`, `cancelled`, `broken`, `left` or `forgotten`, and `token` is
+ *   that of its hold. The outcome is `unknown` if it held something or is forgotten.
+ */
 export type LockFailureCode = ServiceCode | 'NOT_ACQUIRED' | 'LOCK_LOST';
 
 export interface LockErrorOptions {

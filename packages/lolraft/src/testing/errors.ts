@@ -12,23 +12,29 @@ export interface ReplayDifference {
   readonly replayed?: unknown;
 }
 
-/** A problem found by a test cluster or a replay. */
+/**
+ * `testCluster` and `replay` report a fault in the app by an `AppTestError` with one of these codes.
+ *
+ * - `NONDETERMINISTIC`: A command, `migrate` or `state` has used `Date.now()`, `new Date()`, `Math.random()`, random
+ *   functions of `crypto`, `performance.now()`, `setTimeout`, `fetch` or the like. The message names the line.
+ * - `NODES_DIFFER`: Two nodes have different results or states. The message names the command and both values.
+ * - `MISSED_CHANGE`: The result of a watched query depends on something outside the state.
+ * - `TIMEOUT`: A handler does not finish, or a timer keeps firing.
+ * - `MIGRATION_FAILED`: The migration has thrown the `cause`.
+ * - `NODE_FAILED`: A node cannot run the code, or cannot store the state.
+ * - `REPLAY_DIFFERS`: The new code gives another result than the old code.
+ * - `NOTHING_TO_COMPARE`: Nothing is known about the old results.
+ */
 export class AppTestError extends Error {
   override readonly name = 'AppTestError';
-  readonly code: /** Code that must be deterministic has used the clock, random numbers or a timer of the process. */
+  readonly code:
     | 'NONDETERMINISTIC'
-    /** The result of a watched query has changed, although nothing that it had read has. */
     | 'MISSED_CHANGE'
-    /** Two nodes have different results or states. */
     | 'NODES_DIFFER'
-    /** The new code gives another result than the old code. */
     | 'REPLAY_DIFFERS'
-    /** Nothing is known about the old results. */
     | 'NOTHING_TO_COMPARE'
     | 'MIGRATION_FAILED'
-    /** A node cannot run the code, or cannot store the state. */
     | 'NODE_FAILED'
-    /** A handler does not end, or timers never stop firing. */
     | 'TIMEOUT';
 
   /** With `REPLAY_DIFFERS`. */

@@ -5,14 +5,17 @@ import { checkSettings, FINITE, type SettingDefinitions } from '../model/setting
 
 /** Settings of the protocol. Times are milliseconds; sizes are bytes. */
 export interface ConsensusOptions {
-  /** Time between a leader's heartbeat rounds. */
+  /** Time between a leader's heartbeat rounds. At most half of `electionTimeoutMin`. */
   readonly heartbeatInterval: number;
   /**
    * How long a voter rejects candidates after contact with a leader, and how long a leader continues without a quorum.
-   * Cluster-wide, fixed at bootstrap, never adaptive (rule 9).
+   * It must be equal on all nodes, and is never adaptive (rule 9).
    */
   readonly electionTimeoutMin: number;
-  /** The longest that adaptive failure detection may wait before it suspects the leader. */
+  /**
+   * The longest that adaptive failure detection may wait before it suspects the leader. Also how long a leader waits
+   * for its disk, or for a follower's acknowledgement before it probes again. At least `electionTimeoutMin`.
+   */
   readonly electionTimeoutMax: number;
   /**
    * The phi value at which the leader is presumed dead. 8 means one false suspicion in 10^8 normally distributed
@@ -20,19 +23,29 @@ export interface ConsensusOptions {
    */
   readonly phiThreshold: number;
   /**
-   * Longest random delay of a pre-vote that does not wait for the election timeout, as after the connection to the
-   * leader has closed, or after a split vote.
+   * Longest random delay of a pre-vote that does not wait for the election timeout: after the connection to the leader
+   * has closed, after a leaderless voter has refused an older log, after a split vote, or once the leader's host no
+   * longer covers a quiescent group. With `group.leases`, the delay begins no sooner than `electionTimeoutMin` after
+   * the leader's last message.
    */
   readonly closedConnectionSpread: number;
-  /** Maximum bytes of entries in one append message. A larger entry is sent alone. */
+  /**
+   * Maximum bytes of entries in one append message. A larger entry is sent alone. At most what the transport carries.
+   */
   readonly maxAppendBytes: number;
   /** Maximum append messages in flight to one follower. */
   readonly maxInflightMessages: number;
   /** Maximum bytes of entries in flight to one follower. */
   readonly maxInflightBytes: number;
-  /** A leader refuses commands while more bytes than this are appended but not committed. */
+  /**
+   * A leader refuses commands while more bytes than this are appended but not committed. Entries of former leaders
+   * count too, so a cluster without a majority cannot fill its log.
+   */
   readonly maxUncommittedBytes: number;
-  /** Durable entries kept in memory for replication and apply, in bytes. */
+  /**
+   * Bytes of durable entries that each group keeps in memory for replication and apply. Above 1 MiB, it keeps only
+   * those that its app or a follower still needs.
+   */
   readonly logCacheBytes: number;
   /**
    * How long a snapshot fetch may make no progress before the follower is offered another snapshot. Also the timeout
@@ -46,7 +59,10 @@ export interface ConsensusOptions {
    * after all, a write is delayed by at most this much. With 0, all followers get each entry immediately.
    */
   readonly appendDelay?: number;
-  /** Whether an idle group may become quiescent. Its hosts then detect failures on its behalf. */
+  /**
+   * Whether heartbeats are coalesced per host, and an idle group may become quiescent. Its hosts then detect failures
+   * on its behalf. For hosts with hundreds of groups.
+   */
   readonly rest: boolean;
   /** How soon after a write the replicas are compared. With `Infinity` this node takes no part in the comparison. */
   readonly checkInterval?: number;

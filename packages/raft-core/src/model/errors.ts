@@ -10,7 +10,60 @@ import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
  */
 export type Outcome = 'not_applied' | 'unknown';
 
-/** Stable, documented error codes, the same on every transport. */
+/**
+ * The `code` of a `RaftError`. Codes are stable, and the same on every transport.
+ *
+ * - `APP_ERROR`: The app has refused the call. `appCode` says why.
+ * - `DEADLINE_EXCEEDED`: The call has timed out, usually because no majority responds. Retry a command only if
+ *   `outcome` is `not_applied`.
+ * - `UNAVAILABLE`: No node was reachable, or a connection broke. Check the addresses. The outcome is `unknown` if the
+ *   request may have arrived.
+ * - `ABORTED`: The caller's `AbortSignal` has fired. The outcome is `unknown` if the command may be in the log.
+ * - `CLOSED`: The node, client or store is closed, or is shutting down. The outcome can be `unknown`.
+ * - `NOT_LEADER`: No effect. Retry at the `leader` that the error names, or at another node.
+ * - `LEADERSHIP_LOST`: The leader stepped down after it had appended the command. The outcome is `unknown`. A client
+ *   retries safely in its session.
+ * - `OVERLOADED`: A queue is full. Retry after a backoff. No effect, unless a streaming call was under way.
+ * - `STORAGE_FULL`: The disk is nearly full. Free some space, and retry if `outcome` is `not_applied`.
+ * - `UNAUTHENTICATED`: The token or certificate is missing or invalid. No effect.
+ * - `PERMISSION_DENIED`: The caller's role is too low. No effect.
+ * - `INVALID_ARGUMENT`: The call can never work as it is. But with `sessionWindow`, the command was too far ahead of
+ *   its session: send it again once the earlier ones have settled.
+ * - `ENTRY_TOO_LARGE`: The command exceeds `limits.maxEntryBytes`, or fits in no message between nodes. Split it.
+ * - `SESSION_EXPIRED`: The client's session has ended. This attempt has no effect, but an earlier one may have had.
+ * - `RESPONSE_EVICTED`: The command was applied once, at `index`, but its response is gone. Do not retry.
+ * - `SEQUENCE_FORGOTTEN`: The client has acknowledged or abandoned this sequence number. This attempt has no effect.
+ * - `TOO_MANY_SESSIONS`: `group.maxSessions` is reached. Reuse clients, and retry after a backoff.
+ * - `CHANGE_IN_PROGRESS`: Another change of members or a transfer is under way, or the leader is new. Retry.
+ * - `QUORUM_AT_RISK`: No majority of the future voters responds within `electionTimeoutMin`. Repair them first. `force`
+ *   overrides this.
+ * - `LEARNER_BEHIND`: A new voter does not catch up, and is still a learner. Check it, and retry.
+ * - `CONFIGURATION_CHANGED`: The configuration is not the `expected` one. Read it again.
+ * - `TRANSFER_FAILED`: The other node did not become leader. Retry.
+ * - `CLUSTER_VERSION`: A member's build does not know the cluster version. Upgrade that member.
+ * - `STORAGE_LOCKED`: Another process has the data directory open. Give each node its own.
+ * - `IDENTITY_MISMATCH`: A data directory, peer or client belongs to another cluster or node.
+ * - `STORE_REFUSED`: The cluster knows another data directory under this node's id, or this one is an old copy. The
+ *   message says what to do.
+ * - `REMOVED`: The node was removed from the cluster. Its id can return with an empty data directory.
+ * - `APP_FAILED`: The app has thrown at `index`, and its group has stopped on this node. Fix the app.
+ * - `STORAGE_FAILED`: A write or sync has failed, and the node's groups have stopped. The outcome is `unknown`. Check
+ *   the disk, and restart the node.
+ * - `CORRUPTION`: Stored or received bytes fail their checksum, or contradict each other.
+ * - `DATA_LOSS`: A member has committed entries that the leader lacks, because a majority of the data directories was
+ *   lost or put back from old copies. The leader has stopped.
+ * - `STORAGE_FORMAT`: The data directory has a newer format, or was not created by lol.
+ * - `UNKNOWN_ENTRY`: The log has an entry of a newer build. Upgrade this node.
+ * - `SNAPSHOT_STORE`: The snapshot store has failed, or is unreachable.
+ * - `SNAPSHOT_NOT_FOUND`: The snapshot that a tag names does not exist.
+ * - `SNAPSHOT_EXISTS`: A snapshot of this name was written before. Names are used once.
+ * - `GROUP_NOT_FOUND`: The node does not run this group.
+ * - `GROUP_EXISTS`, `GROUP_REMOVED`: A new group needs an id that this host has never had.
+ * - `METHOD_NOT_FOUND`: The node has no such service or method.
+ * - `ALREADY_EXISTS`: What the call would create exists already.
+ * - `PROTOCOL`: A peer or client has violated the protocol.
+ * - `INTERNAL`: A bug in lol, or corrupt memory. The outcome is `unknown`. The node's log says more.
+ */
 export type ErrorCode =
   | 'INVALID_ARGUMENT'
   | 'ENTRY_TOO_LARGE'
@@ -452,8 +505,14 @@ export const MAX_APP_DETAILS = 4096;
 const APP_CODE = /^[A-Z0-9_]{1,64}$/;
 
 /**
- * An app-defined error from a method of a mounted service. Every transport carries it unchanged. A client retries
- * automatically only if it is `retryable`, and the call either had no effect or may be repeated.
+ * An `AppError` comes from an app or a service, and every transport carries it unchanged. A client retries it only if
+ * it is `retryable`, and the call had no effect or may be repeated. The wrappers of apps, such as `typedApp`, use these
+ * values of `appCode`.
+ *
+ * - `APPLY_FAILED`: `apply` of a class app or a shard has thrown another error. It may have changed the state.
+ * - `ASYNC_APPLY`: `apply` has returned a promise. It must change the state at once.
+ * - `BAD_ANSWER`: The command was applied, but its response cannot be encoded.
+ * - `NOT_JSON`: A value of a `keyedApp` would not survive JSON.
  */
 export class AppError extends RaftError {
   /** The app's code, such as `SESSION_GONE`: 1 to 64 upper-case letters, digits and `_`. May equal an `ErrorCode`. */

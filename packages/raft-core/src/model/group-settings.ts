@@ -2,9 +2,9 @@ import { InvalidArgumentError } from './errors.js';
 import { checkSettingValue, type SettingDefinitions } from './setting-definition.js';
 
 /**
- * Settings that all members must agree on. They are part of the configuration, so they take effect when appended and
- * are rolled back when truncated. Those that affect apply hold from the entry that changes them (rules 9 and 15).
- * `features.ts` has the cluster version of each.
+ * Settings that all members must agree on. They are part of the configuration: the leader makes one change at a time,
+ * which takes effect when appended and is rolled back when truncated. Those that affect apply hold from the entry that
+ * changes them (rules 9 and 15). A new cluster can set `leases` and `maxClockDrift` by the option `settings`.
  */
 export interface GroupSettings {
   /** Whether reads may use a leader lease. If so, a voter keeps its promise even if its connection closes (rule 9). */
@@ -14,13 +14,17 @@ export interface GroupSettings {
    * advances 1000 ms. Leases are shortened accordingly (thesis §6.4.1).
    */
   readonly maxClockDrift: number;
-  /** A session expires after this much inactivity, in milliseconds of log time. */
+  /** A session expires after this much inactivity, in milliseconds of log time: the time with a leader. */
   readonly sessionTtl: number;
   /** Maximum number of open sessions. */
   readonly maxSessions: number;
   /** How far a command's sequence number may be ahead of the oldest one that its client still awaits. */
   readonly sessionWindow: number;
-  /** Maximum applied but unacknowledged commands across all sessions. Further commands are rejected. */
+  /**
+   * Maximum applied but unacknowledged commands across all sessions. Further commands are `OVERLOADED`, except the
+   * oldest open one of each session. It must exceed the number of open sessions. A lower value takes effect once usage
+   * has fallen to it.
+   */
   readonly maxSessionSequences: number;
   /** Maximum number of cached responses per session. */
   readonly maxSessionResponses: number;

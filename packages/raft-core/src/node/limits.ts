@@ -2,12 +2,19 @@ import { withDefaults } from '../internal/with-defaults.js';
 import { checkOptionNames } from '../model/option-names.js';
 import { checkSettings, FINITE, type SettingDefinitions } from '../model/setting-definition.js';
 
-/** Bounds of a host's queues (rule 18). Over a bound a caller gets `OverloadedError`, at once. */
+/**
+ * Limits of a host's queues (rule 18). Over a limit, a caller gets `OVERLOADED` at once. If one is lowered below what
+ * is in use, open calls finish.
+ */
 export interface HostLimits {
-  /** Largest command, in bytes. */
+  /**
+   * Largest command that this node accepts; it applies larger ones. A command must also fit into a message between
+   * nodes: the smallest `maxMessageBytes` of their transports, less 64 KiB.
+   */
   readonly maxEntryBytes: number;
   /** Writes of one group that are not settled yet. */
   readonly maxPendingWrites: number;
+  /** The same limit in bytes. */
   readonly maxPendingWriteBytes: number;
   /** Reads of one group that are not settled yet. */
   readonly maxPendingReads: number;

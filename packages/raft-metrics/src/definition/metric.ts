@@ -1,6 +1,18 @@
 /**
- * The possible labels, in the order used in `MetricDefinition.labels`. All have low cardinality: see
- * `docs/metrics.md`.
+ * No label takes values from commands, keys or clients, so the numbers of groups and members limit the series.
+ *
+ * - `group`, `peer`: the id of a group of the host, and that of another member.
+ * - `role`: `follower`, `preCandidate`, `candidate` or `leader`; for members, `voter`, `incoming`, `outgoing` or
+ *   `learner`.
+ * - `state`: the leader searches for the last matching entry (`probe`), streams entries (`replicate`), or waits for a
+ *   `snapshot`.
+ * - `activity`: what the node does with snapshots: `idle`, `taking`, `fetching`, `installing` or `unreadable`.
+ * - `operation`: what has failed: `take`, `fetch`, `read`, `serve` or `delete`.
+ * - `level`: the consistency of a read: `linearizable`, `lease` or `local`.
+ * - `code`: the code of an error.
+ * - `outcome`: whether a failed write may have been applied: `not_applied` or `unknown`.
+ * - `node`, `cluster`: their ids.
+ * - `version`, `commit`: the release, and 8 hex digits or "unknown".
  */
 export type LabelName =
   | 'group'

@@ -21,8 +21,19 @@ const SPLIT_OPTIONS = { ...ADMIN_CALL_OPTIONS, hosts: true };
 const RECOVERY_OPTIONS = { hosts: true, group: true, allowEmpty: true, timeout: true };
 
 /**
- * Changes the shards of a running service. The hosts do the work. Each call waits for completion, and can be repeated
- * if the wait was interrupted.
+ * `ShardAdmin` changes the shards of a running service. The hosts do the work. Each call waits for completion, and can
+ * be repeated if the wait was interrupted. A sharded service has these values of `appCode`.
+ *
+ * - `SHARD_CHANGE_REFUSED`: The change does not fit the shard map. The message says why.
+ * - `SHARD_BUSY`: The group takes part in another move or change of members. Retry after it.
+ * - `SHARD_MAP_CHANGED`: The change expected another epoch. Read the map again.
+ * - `SHARD_MOVE_CANCELLED`: The move was cancelled while the call waited for it.
+ * - `SHARD_MOVE_NOT_FOUND`: No such move is under way.
+ * - `SHARD_PLAN_UNFINISHED`: Some planned changes could not be made. Plan again.
+ * - `SHARD_NOT_HERE`: The key has moved to another group. No effect; clients retry by themselves.
+ * - `BAD_KEY`: The app has returned no valid keys for a command.
+ * - `RECOVERY_REFUSED`: A recovery is not possible or not safe as requested, with or without shards. The message says
+ *   why.
  */
 export class ShardAdmin implements AsyncDisposable {
   readonly #options: DirectoryClientOptions;

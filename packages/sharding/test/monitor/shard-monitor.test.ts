@@ -29,9 +29,9 @@ const MAP: ShardMap = {
 describe('the monitor of a host', function () {
   this.timeout(120_000);
 
-  it('has the gauges of docs/metrics.md', () => {
-    const page = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
-    const rows = shardMetrics(() => undefined).metrics.map(({ name, help }) => `| \`${name}\` | ${help} |`);
+  it('has the gauges of the reference', () => {
+    const page = readFileSync(new URL('../../../../../docs/reference/generated/metrics.md', import.meta.url), 'utf8');
+    const rows = shardMetrics(() => undefined).metrics.map(({ name, help }) => `| \`${name}\` | gauge |  | ${help} |`);
     expect(page.match(/^\| `lol_shards_.*/gm)).to.deep.equal(rows);
   });
 

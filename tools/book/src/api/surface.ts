@@ -17,9 +17,12 @@ export interface Surface {
   readonly internal: ReadonlySet<ts.Symbol>;
 }
 
-/** Reads the exports of these entries, which map importable names to source files. */
-export function readSurface(entries: Readonly<Record<string, [string]>>): Surface {
-  const program = ts.createProgram(Object.values(entries).flat(), {
+/** Maps importable names to source files. */
+type Entries = Readonly<Record<string, [string]>>;
+
+/** Parses these files. Imports of packages resolve to their sources. */
+export function createProgram(files: readonly string[], entries: Entries): ts.Program {
+  return ts.createProgram(files, {
     strict: true,
     target: ts.ScriptTarget.ESNext,
     module: ts.ModuleKind.NodeNext,
@@ -27,6 +30,11 @@ export function readSurface(entries: Readonly<Record<string, [string]>>): Surfac
     types: ['node'],
     paths: entries,
   });
+}
+
+/** Reads the exports of these entries. */
+export function readSurface(entries: Entries): Surface {
+  const program = createProgram(Object.values(entries).flat(), entries);
   const checker = program.getTypeChecker();
   const modules = new Map<string, Export[]>();
   const internal = new Set<ts.Symbol>();

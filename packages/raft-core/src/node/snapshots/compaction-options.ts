@@ -8,7 +8,7 @@ const APPLY_TIME = 5_000;
 
 /**
  * When a group takes snapshots, and what it retains. Times are milliseconds and sizes are bytes. `Infinity` disables a
- * limit.
+ * limit. A node without a snapshot store has none of these.
  */
 export interface CompactionOptions {
   /** How to make a snapshot if the app supports both methods. */
@@ -31,6 +31,7 @@ export interface CompactionOptions {
   readonly interval: number;
   /** Entries before a snapshot that are retained for slightly lagging followers. Also limited by `trailingBytes`. */
   readonly trailingEntries: number;
+  /** The same limit in bytes. */
   readonly trailingBytes: number;
   /**
    * The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards. A durable
@@ -41,7 +42,7 @@ export interface CompactionOptions {
   readonly keep: number;
   /** The first retry delay after a failure. It doubles with each further failure. */
   readonly retryMin: number;
-  /** The maximum retry delay. */
+  /** The maximum retry delay. At least `retryMin`. */
   readonly retryMax: number;
   /** How long an older snapshot is retained for an inactive follower that it was offered to. */
   readonly pinLimit: number;

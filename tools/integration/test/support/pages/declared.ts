@@ -1,31 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import path from 'node:path';
-import process from 'node:process';
-import { fileURLToPath } from 'node:url';
-import { root } from './root.js';
+import type { CommandInfo } from '@lolraft/tool-process-kit';
 
-/** A command as its program declares it. */
-export interface Declared {
-  readonly names: readonly string[];
-  readonly options: readonly {
-    readonly names: readonly string[];
-    readonly takesValue: boolean;
-    readonly mayTakeValue: boolean;
-  }[];
-  /** The minimum and maximum number of positional arguments. null: unlimited. */
-  readonly least: number;
-  readonly most: number | null;
-  readonly commands: readonly Declared[];
-}
-
-const PRINT = fileURLToPath(new URL('./print-declared.js', import.meta.url));
 const EVERYWHERE = ['-h', '--help', '-V', '--version'];
-
-/** Reads the declarations from the program itself. */
-export function declaredBy(program: string): Declared {
-  const file = path.join(root, `apps/${program}/dist/src/main.js`);
-  return JSON.parse(execFileSync(process.execPath, [PRINT, file], { encoding: 'utf8' })) as Declared;
-}
 
 /**
  * The reason why the program would reject a command line, if any.
@@ -33,7 +8,7 @@ export function declaredBy(program: string): Declared {
  * @param words The command line without the program name.
  * @param isComplete False for an abbreviated command line that omits arguments.
  */
-export function faultOf(program: Declared, words: readonly string[], isComplete: boolean): string | undefined {
+export function faultOf(program: CommandInfo, words: readonly string[], isComplete: boolean): string | undefined {
   const chain = [program];
   let argumentCount = 0;
   let isHelp = false;

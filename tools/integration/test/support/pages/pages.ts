@@ -16,7 +16,7 @@ export interface Block {
 export function pages(): string[] {
   return execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.md'], { cwd: root, encoding: 'utf8' })
     .split('\n')
-    .filter((page) => page !== '' && !page.startsWith('docs/api/') && page !== 'CHANGELOG.md')
+    .filter((page) => page !== '' && !/^docs\/(api|reference\/generated)\//.test(page) && page !== 'CHANGELOG.md')
     .filter((page) => existsSync(path.join(root, page)));
 }
 

@@ -1,0 +1,42 @@
+import { type CommandInfo, describeProgram } from '@lolraft/tool-process-kit';
+import { code, escapeText, paragraph, table } from './markdown.js';
+
+/** An option that at least this many commands have with the same text is described once. */
+const MIN_SHARED = 5;
+
+type Parameter = CommandInfo['parameters'][number];
+
+function flatten(command: CommandInfo, parents: readonly string[] = []): [path: string[], command: CommandInfo][] {
+  const path = [...parents, command.names[0] ?? ''];
+  return [[path, command], ...command.commands.flatMap((each) => flatten(each, path))];
+}
+
+const tableOf = (parameters: readonly Parameter[]): string =>
+  table(
+    ['argument', 'meaning'],
+    parameters.map(([syntax, text]) => [code(syntax), escapeText(text)]),
+  );
+
+const sentence = (text: string): string => text.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, '.');
+
+/** The help of a program and of all its commands. */
+export function commandsPage(app: string): string[] {
+  const commands = flatten(describeProgram(app));
+  const options = commands.flatMap(([, { parameters }]) => parameters).filter(([syntax]) => syntax.startsWith('-'));
+  const isShared = (option: Parameter): boolean =>
+    options.filter((each) => each.join() === option.join()).length >= MIN_SHARED;
+  const shared = new Map(options.filter(isShared).map((option) => [option.join(), option]));
+
+  const sections = commands.flatMap(([path, { usage, description, parameters, notes }]) => {
+    const flags = parameters.filter(isShared).map(([syntax]) => code(syntax.replace(/ [<[].*/, '')));
+    return [
+      `${'#'.repeat(path.length)} ${path.join(' ')}`,
+      paragraph(escapeText(sentence(description))),
+      `\`\`\`text\n${path.join(' ')} ${usage}\n\`\`\``,
+      tableOf(parameters.filter((each) => !isShared(each))),
+      flags.length === 0 ? '' : paragraph(`[Shared options](#shared-options): ${flags.join(', ')}.`),
+      notes === '' ? '' : `\`\`\`text\n${notes}\n\`\`\``,
+    ];
+  });
+  return shared.size === 0 ? sections : [...sections, '## Shared options', tableOf([...shared.values()])];
+}

@@ -1,0 +1,53 @@
+import type ts from 'typescript';
+import { slug } from 'github-slugger';
+import { code, paragraph, table } from './markdown.js';
+import type { Sources } from './sources.js';
+
+/** Each heading with the place of its options, and their types. */
+const SECTIONS: Readonly<Record<string, readonly [usage: string, ...types: string[]]>> = {
+  start: ['`start(options)`; see [start and connect](../start.md)', 'lolraft/DeclaredStartOptions'],
+  connect: ['`connect(app, addresses, options)`', 'lolraft/ConnectOptions'],
+  Effects: ['`node.handle(name, handler, options)`', 'app/EffectOptions'],
+  Cron: ['`node.cron`', 'app/CronOptions'],
+  SQLite: ['`sqlite` in the options of `start`', 'app/SqliteOptions'],
+  Shards: ['`shards` in the options of `start`', 'sharding/ShardOptions'],
+  testCluster: ['`testCluster(app, options)`', 'lolraft/TestClusterOptions'],
+  replay: ['`replay` of `lolraft/testing`', 'lolraft/ReplayOptions'],
+  RaftNode: ['`RaftNode.start(options)`', 'raft-core/NodeOptions'],
+  RaftClient: ['`new RaftClient(options)`', 'raft-client/RaftClientOptions'],
+  'kvs client': ['`connect` of `@lolraft/kvs-client`', 'kvs-client/ConnectOptions'],
+  'lock client': ['`connect` of `@lolraft/lock-client`', 'lock-client/ConnectOptions'],
+  WsTransport: ['`new WsTransport(options)`', 'transport-ws/WsTransportOptions'],
+  GrpcTransport: ['`new GrpcTransport(options)`', 'transport-grpc/GrpcTransportOptions'],
+  'Transport limits': ['`limits` in the options of a transport', 'transport-kit/TransportLimits'],
+  TLS: ['`tls` in the options of a transport or of `start`', 'transport-kit/TlsOptions'],
+  WalStorage: ['`WalStorage.open(folder, options)`', 'storage-wal/WalStorageOptions'],
+  RocksStorage: ['`RocksStorage.open(folder, options)`', 'storage-rocksdb/RocksStorageOptions'],
+  FsSnapshots: ['`FsSnapshots`', 'snapshot-fs/FsSnapshotsOptions'],
+  S3Snapshots: ['`new S3Snapshots(options)`', 'snapshot-s3/S3SnapshotsOptions'],
+  AppBridge: ['`AppBridge`', 'app-bridge/AppBridgeOptions'],
+};
+
+/** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
+export function optionsPage(sources: Sources): string[] {
+  const headings = new Map<ts.Node, string>();
+  const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, ...types]]) => {
+    const options = types.flatMap((type) => sources.properties(type));
+    const own = options.filter(({ node }) => !headings.has(node));
+    const inherited = [...new Set(options.flatMap(({ node }) => headings.get(node) ?? []))].map((other) => {
+      const names = options.filter(({ node }) => headings.get(node) === other).map(({ name }) => code(name));
+      return paragraph(`As for [${other}](#${slug(other)}): ${names.join(', ')}.`);
+    });
+    for (const { node } of own) headings.set(node, heading);
+    const rows = own.map(({ name, node }) => [code(name), sources.describe(node)]);
+    const required = options.filter(({ isOptional }) => !isOptional).map(({ name }) => code(name));
+    // A type without any optional property holds the values after the defaults are applied.
+    const needs = required.length % options.length === 0 ? '' : `Required: ${required.join(', ')}.`;
+    return [`## ${heading}`, paragraph(`For ${usage}. ${needs}`), table(['option', 'meaning'], rows), ...inherited];
+  });
+  return [
+    '# Options',
+    'Times are in milliseconds. [Settings](settings.md) has `consensus`, `compaction` and `limits` of a node.',
+    ...sections,
+  ];
+}

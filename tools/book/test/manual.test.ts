@@ -1,0 +1,67 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { MANUAL } from '../src/contents.js';
+import { readPackages } from '../src/pages/packages.js';
+import { filesOf, readContents } from '../src/pages/sidebar.js';
+import { GENERATED } from '../src/reference/markdown.js';
+import { Repository } from '../src/repository.js';
+
+/** The pages and headings that messages and alerts of this build or of a released one name. */
+const PRINTED = {
+  'background.md': [],
+  'comparison.md': [],
+  'kvs-storage.md': ['Damage'],
+  'membership.md': [],
+  'security.md': [],
+  'sharding.md': [],
+  'sqlite.md': ['Files and failures', 'Bundle the server'],
+  'upgrade.md': [],
+  'runbooks/backup-and-restore.md': [],
+  'runbooks/damaged-directory.md': ['More than one', 'A second cluster'],
+  'runbooks/losing-a-majority.md': ['Excluded hosts', 'A second map'],
+  'runbooks/replacing-a-dead-node.md': [],
+};
+
+const countWords = (text: string): number => text.match(/\S+/g)?.length ?? 0;
+
+describe('the docs', () => {
+  const repository = new Repository();
+  const read = (...files: string[]): string => files.map((file) => repository.read(file)).join('\n');
+  const manual = filesOf(MANUAL);
+
+  it('have a manual of at most 30,000 words', () => {
+    expect(countWords(read(...manual))).to.be.at.most(30_000);
+  });
+
+  it('have at most 65,000 handwritten words', () => {
+    const pages = readContents(repository).files.filter((file) => file.startsWith('docs/'));
+    expect(countWords(read(...pages.filter((file) => !file.startsWith(GENERATED))))).to.be.at.most(65_000);
+  });
+
+  it('name class apps and keyedApp only in the reference', () => {
+    expect(manual.filter((file) => /class[\s-]app|keyedApp/i.test(read(file)))).to.deep.equal([]);
+  });
+
+  it('keep the pages and headings that messages name', () => {
+    for (const [page, headings] of Object.entries(PRINTED))
+      expect(read(`docs/${page}`).split('\n')).to.include.members(headings.map((heading) => `## ${heading}`));
+  });
+
+  it('have a README with at most 12 links', () => {
+    expect(read('README.md').match(/\]\(/g)).to.have.length.at.most(12);
+  });
+
+  it('have a short README for each package, which links to the book', () => {
+    for (const { folder } of readPackages(repository.root).filter((each) => !each.folder.includes('/retired/'))) {
+      const text = read(`${folder}/README.md`);
+      expect(countWords(text), folder).to.be.at.most(300);
+      expect(text, folder).to.include('](../../docs/').and.include('```');
+    }
+  });
+
+  it('begin the changelog with the steps of an upgrade, in under 300 words', () => {
+    const [title = '', steps = ''] = read('CHANGELOG.md').split(/^## /m);
+    expect(steps).to.match(/^Upgrading\n/);
+    expect(countWords(title + steps)).to.be.below(300);
+  });
+});
