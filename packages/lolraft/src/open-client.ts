@@ -6,19 +6,26 @@ import { WsClientTransport } from '@lolraft/transport-ws/client/internal';
 import { checkClusterName, onlyClusterNamed } from './cluster-check.js';
 
 export interface ConnectOptions {
-  /** The name of the cluster, as in `start`. Nodes of any other cluster are refused, at each new connection. */
+  /**
+   * The name of the cluster, as in `start`. At each new connection, a node of another cluster is refused with
+   * `IDENTITY_MISMATCH`. So is a node whose build is too old to report its name. Default: the name of the app,
+   * checked at each call instead.
+   */
   readonly cluster?: string;
   /** Timeout in milliseconds of calls that have none of their own. Default: 10,000. */
   readonly timeout?: number;
   /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
   readonly attemptTimeout?: number;
-  /** For `wss:` addresses. */
+  /**
+   * For `wss:` addresses: `ca` is the authority of the nodes, and `cert` and `key` are the client's own certificate, if
+   * it has one. Each is the content of a PEM file, not its path. Default: trusts Node's built-in authorities.
+   */
   readonly tls?: ClientTlsOptions;
   /** Token to send with every call, if the nodes have an access policy. */
   readonly credential?: string;
-  /** Replaces WebSockets: the `clientTransport` of the nodes. */
+  /** Another transport, like the `clientTransport` of the nodes. Pass `tls` to it instead. Default: WebSockets. */
   readonly transport?: ClientTransport;
-  /** Called with warnings. Default: prints them to standard error. */
+  /** Called with each warning of a class app's client. Default: prints to standard error. */
   readonly log?: (line: string) => void;
 }
 

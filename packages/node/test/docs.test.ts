@@ -6,8 +6,8 @@ import { HOST_LINES } from '../src/log/host-lines.js';
 import { REFUSAL_MESSAGE } from '../src/log/log-host.js';
 import { barrier, Cluster } from './support/cluster.js';
 
-describe('docs/operations.md', () => {
-  const document = readFileSync(new URL('../../../../docs/operations.md', import.meta.url), 'utf8');
+describe('docs/reference/server.md', () => {
+  const document = readFileSync(new URL('../../../../docs/reference/server.md', import.meta.url), 'utf8');
   const lines = new Map(
     [...document.matchAll(/^\| (\w+) \| `([^`]+)` \|([^|]*)\|[^|]*\|$/gm)].map(([, level, message, fields = '']) => [
       message,

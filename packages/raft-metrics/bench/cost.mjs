@@ -1,6 +1,6 @@
 // Measures the CPU time per call with and without metrics, in alternating rounds. Runs on one node with in-memory
 // storage and transport, which isolates the cost, and on three nodes over WebSockets, all in this process. See
-// README.md.
+// docs/reference/server.md.
 import process from 'node:process';
 import { RaftHost } from '@lolraft/raft-core';
 import { OpenTelemetryMetrics } from '@lolraft/raft-metrics/opentelemetry';

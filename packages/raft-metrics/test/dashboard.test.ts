@@ -97,8 +97,8 @@ describe('the alerts', () => {
     for (const { alert, expr } of rules) expect(examine(expr).problems, alert).to.deep.equal([]);
   });
 
-  it('are at the path that the first-cluster guide configures for Prometheus', () => {
-    const page = readFileSync(new URL('../../../../docs/first-cluster.md', import.meta.url), 'utf8');
+  it('are at the path that the page on monitoring configures for Prometheus', () => {
+    const page = readFileSync(new URL('../../../../docs/metrics.md', import.meta.url), 'utf8');
     const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
     const { scrape_configs: scraped, rule_files: files } = parse(yaml) as {
       readonly scrape_configs: readonly {
@@ -106,10 +106,12 @@ describe('the alerts', () => {
       }[];
       readonly rule_files: readonly string[];
     };
-    expect(files).to.deep.equal(['/opt/kvs/node_modules/@lolraft/raft-metrics/prometheus/alerts.yml']);
+    expect(files).to.deep.equal(['/opt/shop/node_modules/@lolraft/raft-metrics/prometheus/alerts.yml']);
     const targets = scraped.flatMap(({ static_configs: each }) => each.flatMap(({ targets }) => targets));
     expect(targets).to.have.length(3);
-    for (const target of targets) expect(page).to.include(`KVS_HTTP_LISTEN=${target}`);
+    const cluster = readFileSync(new URL('../../../../docs/first-cluster.md', import.meta.url), 'utf8');
+    const [, listen = ''] = / HTTP_LISTEN=(\S+)/.exec(cluster) ?? [];
+    expect(targets).to.deep.equal(['1', '2', '3'].map((n) => listen.replace('$n', n)));
   });
 
   it('describe the problem and its subject', () => {

@@ -14,12 +14,12 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { Journal } from './support/journal.js';
 
-const OPERATIONS = fileURLToPath(new URL('../../../../docs/operations.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../../../docs/reference/server.md', import.meta.url));
 const MIB = 1024 * 1024;
 
 /** The documented configuration with these ports: the proxy's and the node's for each server, in order. */
 function configuration(ports: readonly number[]): string {
-  const [, example = ''] = /```nginx\n([^]*?)```/.exec(readFileSync(OPERATIONS, 'utf8')) ?? [];
+  const [, example = ''] = /```nginx\n([^]*?)```/.exec(readFileSync(PAGE, 'utf8')) ?? [];
   const left = [...ports];
   const servers = example.replaceAll(/10\.0\.0\.\d+:\d+/g, () => `127.0.0.1:${left.shift() ?? 'none'}`);
   expect(left, 'addresses in the example').to.deep.equal([]);

@@ -17,7 +17,9 @@ import { appNotes } from './notes.js';
 export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOptions, 'cluster'> {
   /** The result of `defineApp`. */
   readonly app: A;
-  /** The name of the cluster: 1 to 63 letters, digits, `-` or `_`. By default the name of the app. */
+  /**
+   * The name of the cluster, the same on each node: 1 to 63 letters, digits, `-` or `_`. Default: the name of the app.
+   */
   readonly cluster?: string;
 }
 

@@ -24,95 +24,128 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly cluster: string;
   /**
    * The initial members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Pass the same value to each node.
-   * With the automatic bootstrap, never change it: together with the name, it identifies the cluster. To add, remove
-   * or move members later, use `raftctl`.
+   * With the automatic bootstrap, never change it: together with the name, it identifies the cluster. With the manual
+   * one, it later only lists the nodes to contact if the folder is new. To add, remove or move members, use `raftctl`.
    */
   readonly members: Readonly<Record<string, string>>;
   /**
-   * How a new cluster begins. `auto`, the default: when its members have met. `manual`, for production: only by
-   * `raftctl init`. With a new folder, `start` then waits for that command, or until one of `members` has the cluster.
+   * How a new cluster begins. With `auto`, it begins when its members have met. With `manual`, which production needs,
+   * only `raftctl init` creates it. With a new folder, `start` then waits for that command, or until one of `members`
+   * has the cluster. A cluster from `raftctl init` must keep `manual`. Default: `auto`.
    */
   readonly bootstrap?: 'auto' | 'manual';
-  /** Whether the cluster takes a member back that returns with an empty folder. Default: with the manual bootstrap. */
+  /**
+   * Whether the cluster takes a member back that returns with an empty folder. Default: true with the manual bootstrap.
+   */
   readonly autoRenew?: boolean;
   /** Ends the wait of the manual bootstrap: `start` rejects with `ABORTED`. It has no effect on a node that runs. */
   readonly signal?: AbortSignal;
-  /** Folder for the data of this node. Default: `data/CLUSTER/ID`. */
+  /** Folder for the log, the snapshots and the other data of this node. Default: `data/CLUSTER/ID`. */
   readonly folder?: string;
   /**
-   * The storage engine of a new folder. Default: `wal`, or `rocksdb` if the system cannot lock the folder for `wal`. An
-   * existing folder keeps its engine, and is refused if this names another. `memory` keeps nothing beyond `close`, for
-   * tests. The node closes a storage that you pass.
+   * The storage engine of a new folder: `wal`, `rocksdb`, `memory`, or an open storage, which the node closes. An
+   * existing folder keeps its engine, and is refused if this names another. `memory` is for tests, and keeps nothing
+   * beyond `close`. Default: `wal`, or `rocksdb` if the system cannot lock the folder for `wal`.
    */
   readonly storage?: StorageName | 'memory' | RaftStorage;
   /** The snapshot store, such as `S3Snapshots`. The node closes it. Default: `snapshots` in the folder. */
   readonly snapshots?: SnapshotStore;
   /**
-   * Replaces WebSockets, together with `clientTransport`. The node starts and closes it. The manual bootstrap needs a
-   * function that makes a new one at each call.
+   * Another transport, such as gRPC, together with `clientTransport`. The node starts and closes it. The manual
+   * bootstrap needs a function that makes a new one at each call. Pass `listen`, `tls` and `access` to the transport
+   * instead of `start`. With `tlsCert` or `accessFile`, its `reload` gets each change of the files. Default:
+   * WebSockets.
    */
   readonly transport?: Transport | (() => Transport);
-  /** How this node calls nodes that listen on `transport`. */
+  /** How this node calls nodes that listen on `transport`. Default: WebSockets. */
   readonly clientTransport?: ClientTransport;
-  /** Services of your own, which clients call with `RaftClient.call`. */
+  /**
+   * Services of your own, which clients call with `RaftClient.call`, or a function that makes them from the `RaftNode`
+   * (with shards, the `RaftHost`).
+   */
   readonly services?: Mounting<RaftNode<unknown, unknown>>;
   /**
    * A file from `raftctl snapshot save` to bootstrap a new cluster from. Pass the same file to each initial member. It
    * is read only if the folder is new.
    */
   readonly restore?: string;
-  /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
+  /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
-  /** Serves `/livez`, `/readyz` and `/metrics`: on this port of the loopback interface, or on `host:port`. */
+  /**
+   * Serves `/livez`, `/readyz` and `/metrics`, without TLS or tokens: on this port of the loopback interface, or on
+   * `host:port`. `node.httpUrl` has the URL. Default: not served.
+   */
   readonly http?: number | string;
   /** Serves a web page at `/status` of `http`, to all who may read `/metrics`. Default: false. */
   readonly statusPage?: boolean;
   /**
-   * Timeout in milliseconds of calls that have none of their own. Without this option it is 10,000, except that calls
-   * made before this node has seen its first leader wait until the cluster is up.
+   * Timeout in milliseconds of calls that have none of their own. Unless you set it, calls made before this node has
+   * seen its first leader wait until the cluster is up. Default: 10,000.
    */
   readonly timeout?: number;
   /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
   readonly attemptTimeout?: number;
-  /** Address at which others reach this node. Default: the one in `members`. */
+  /**
+   * Address at which others reach this node. A cluster of one node with the automatic bootstrap may use port 0:
+   * `node.raft.address` then has the chosen port. Default: the one in `members`.
+   */
   readonly address?: string;
   /**
-   * `host:port` to listen on. Default: that of the address. If the address has a name instead of an IP address, the
-   * node listens on this port of all interfaces.
+   * `host:port` to listen on. Default: that of the address, or its port on all interfaces if it has a host name other
+   * than `localhost`.
    */
   readonly listen?: string;
-  /** Set this to true to add the node to a running cluster. It then waits until a member adds it (`raftctl add`). */
+  /**
+   * Whether this node joins a running cluster. It then waits for `raftctl add`, or with shards gets replicas by itself.
+   * The manual bootstrap does not need it. Default: false.
+   */
   readonly join?: boolean;
   /**
-   * The cluster id that `raftctl recover` printed. Set it on all nodes of the recovered cluster. It replaces the id
-   * derived from `cluster` and `members`. A node with this option never bootstraps a cluster.
+   * The cluster id that `raftctl recover` printed. Set it on all nodes of the recovered cluster, unless they use the
+   * manual bootstrap. A node with this option never bootstraps a cluster. Default: derived from `cluster` and
+   * `members`.
    */
   readonly clusterId?: string;
-  /** Certificates, for `wss:` addresses. */
+  /** Fixed certificates, as `{ ca, cert, key }`, instead of the files of `tlsCert`. New ones need a restart. */
   readonly tls?: TlsOptions;
   /**
-   * Instead of `tls`: the paths of the node's certificate, its key, and the authorities, as PEM. The node reads them
-   * again within seconds of a change, and its connections follow.
+   * Path of this node's certificate, as PEM, for `wss:` addresses. The node reads it, `tlsKey` and `tlsCa` again within
+   * seconds of a change, and its connections follow. Default: no TLS.
    */
   readonly tlsCert?: string | undefined;
+  /** Path of the private key of `tlsCert`, as PEM. */
   readonly tlsKey?: string | undefined;
+  /** Path of a PEM file with the authorities that sign the certificates of nodes and clients. */
   readonly tlsCa?: string | undefined;
-  /** With `tlsCert`: as `require` and `nodeName` of `tls`. */
+  /**
+   * With `tlsCert`: which callers must present a certificate. `peers` means other nodes, and `everybody` clients too.
+   * With `nobody`, TLS only encrypts, and any caller can impersonate a node. Default: `peers`.
+   */
   readonly tlsRequire?: TlsOptions['require'];
+  /**
+   * With `tlsCert`: the name that a node's certificate must have. It begins with `URI:`, `DNS:` or `CN:`, contains
+   * `{node}`, and may contain `{cluster}` for the cluster's id. Default: `URI:lol://node/{node}`.
+   */
   readonly tlsNodeName?: string | undefined;
-  /** Instead of `access`: the path of an access file. The node reads it again within seconds of a change. */
+  /**
+   * Path of the file that gives tokens and certificates their roles. The node reads it again within seconds of a
+   * change. Default: every caller may do everything.
+   */
   readonly accessFile?: string | undefined;
-  /** Who may call the node. Default: everyone who can reach it. */
+  /** A fixed access policy instead of `accessFile`, such as from `parseAccessFile` of `@lolraft/transport-ws`. */
   readonly access?: AccessPolicy;
-  /** Token for this node's own calls. With an access policy, `node.commands` need one of the role `write`. */
+  /**
+   * Token for this node's own calls. With an access policy, `node.commands` need one of the role `write`, and a sharded
+   * app one of the role `admin`. A new token needs a restart.
+   */
   readonly credential?: string;
   /**
-   * Whether SIGINT and SIGTERM stop the node cleanly and then end the process. Default: true. If the program has its
-   * own handler for the signal, the process is not ended, and the node serves until you close it, for at most 30
-   * seconds.
+   * Whether SIGINT and SIGTERM stop the node cleanly and then end the process. If the program has its own handler for
+   * the signal, the process is not ended, and the node serves until you close it, for at most 30 seconds. With false,
+   * the node handles no signal, not even SIGHUP for new certificates. Default: true.
    */
   readonly endOnSignals?: boolean;
-  /** Called with a message if something keeps the node from working. Default: prints it to standard error. */
+  /** Called with each warning and error of the node, as one line of text. Default: prints to standard error. */
   readonly log?: (line: string) => void;
 }
 

@@ -48,9 +48,9 @@ export interface ShardedStartOptions<S extends StartableApp>
   extends Omit<NodeOptions, 'cluster' | 'services' | 'sqlite'> {
   /** The result of `shardApp`. */
   readonly app: S;
-  /** The name of the cluster: 1 to 63 letters, digits, `-` or `_`. By default the name of the app. */
+  /** The name of the cluster: 1 to 63 letters, digits, `-` or `_`. Default: the name of the app. */
   readonly cluster?: string;
-  /** The zone of this node, and the replicas, shards and policy of a new service. */
+  /** For the result of `shardApp`: this node's `zone`, and the `replicas`, `splitAt` and `policy` of a new service. */
   readonly shards?: Parameters<S['createNodeParts']>[0];
   /** Services of your own, which clients call with `RaftClient.call`. */
   readonly services?: Mounting<RaftHost>;

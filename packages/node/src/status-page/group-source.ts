@@ -17,7 +17,7 @@ export interface StatusCaller {
   readonly credential?: string | undefined;
 }
 
-/** Each group costs one request for each member. */
+/** @limit Groups that the status page surveys without shards. Each group costs one request for each member. */
 const MAX_GROUPS = 64;
 const TOO_MANY = unknownOf(
   'notSurveyed',

@@ -35,7 +35,11 @@ const DEFAULT_MAX_WATCHERS = 32;
 /** The call capacity reserved for `Read`, in addition to the streams. */
 const MAX_READS = 64;
 
-/** The service `lol.metrics.v1.Metrics`, which serves clients the same metrics as the host's other exporters. */
+/**
+ * The service `lol.metrics.v1.Metrics`, which serves clients the same metrics as the host's other exporters. Callers
+ * need the role `read`. Mount it with `services: (host) => [new MetricsService(host).mounted]`. To count only once,
+ * pass the same `CountedMetrics` as `metrics` here and to `PrometheusMetrics.attach`.
+ */
 export class MetricsService implements Disposable {
   /** To be mounted on the host. */
   readonly mounted: MountedService;

@@ -266,25 +266,25 @@ describe('the status page in the docs', function () {
   const startInFolder = (nodes: Nodes, command: string): Promise<void> =>
     nodes.start('n1', ['bash', '-c', `cd "$0" && PATH="$0:$PATH" exec ${command}`, nodes.folder]);
 
-  it('is served by the command of docs/reference/status-page.md', async () => {
+  it('is served by the command of docs/reference/server.md', async () => {
     await using nodes = await Nodes.plan(1);
     linkPrograms(nodes.folder);
-    await startInFolder(nodes, blockOf('docs/reference/status-page.md', 'sh', nodes));
+    await startInFolder(nodes, blockOf('docs/reference/server.md', 'sh', nodes).replace(/ > n1\.log.*/s, ''));
     await serves(nodes.url('n1'), HEALTHY);
   });
 
-  it('is served by the program of docs/reference/start.md', async () => {
+  it('is served by the program of docs/metrics.md', async () => {
     await using nodes = await Nodes.plan(1);
     symlinkSync(fileURLToPath(new URL('node_modules', ROOT)), path.join(nodes.folder, 'node_modules'));
     const options = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 };
-    nodes.file('main.mjs', ts.transpile(blockOf('docs/reference/start.md', 'ts', nodes), options));
+    nodes.file('main.mjs', ts.transpile(blockOf('docs/metrics.md', 'ts', nodes), options));
     await startInFolder(nodes, 'node main.mjs');
     await serves(nodes.url('n1'), HEALTHY);
   });
 
-  it('is logged by the commands of docs/operations.md, which find a leader', async () => {
+  it('is logged by the commands of docs/reference/server.md, which find a leader', async () => {
     await using nodes = await Nodes.plan(1);
-    const script = `${blockOf('docs/operations.md', 'sh', nodes)}cat n1.log`;
+    const script = `${blockOf('docs/reference/server.md', 'sh', nodes)}cat n1.log`;
     const { code, out, err } = await runShell(script, nodes.folder, 120_000);
     expect(code, err).to.equal(0);
     expect(out)

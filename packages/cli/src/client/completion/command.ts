@@ -3,7 +3,9 @@ import { Argument, Command } from 'commander';
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
 /**
- * The `completion` command, which prints a shell completion script for its parent program.
+ * The `completion` command, which prints a shell completion script for its parent program. It completes the
+ * values of options and arguments that have choices, or are called `<one|other>`, `<file>`, `<path>`, `<dir>` or
+ * `<command>`.
  * @param print Receives the script.
  */
 export function completionCommand(print: (script: string) => void): Command {

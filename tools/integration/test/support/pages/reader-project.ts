@@ -9,7 +9,7 @@ import { endGroup, linkPrograms } from '../shell.js';
 import { openingOf, statedOutput } from './opening.js';
 
 const MODULES = await quickModules();
-const PORTS = /\b(?:[78]00\d|2379|238[01])\b/g;
+const PORTS = /\b(?:[78]00\d|2379|238[01]|9464)\b/g;
 /** Marks the end of a script's output. The pipe stays open while its background processes run. */
 const END = 'the script has exited with';
 /** Keeps a command that names no endpoint away from a real cluster on the default port. */
