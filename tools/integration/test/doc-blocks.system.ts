@@ -32,10 +32,12 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   python: ['docs/other-languages.md', 1],
   'python readme': ['packages/app-bridge/README.md', 1],
   // packages/raft-metrics/test/dashboard.test.ts compares it with what is there.
-  yaml: ['docs/first-cluster.md', 1],
+  yaml: ['docs/metrics.md', 1],
+  // first-cluster.system.ts runs its command.
+  'ini systemd': ['docs/first-cluster.md', 1],
   // They need other machines, with systemd and a firewall: only their commands and options are checked here.
-  'sh install': ['docs/first-cluster.md', 2],
-  'sh machine': ['docs/first-cluster.md', 2],
+  'sh install': ['docs/first-cluster.md', 3],
+  'sh machine': ['docs/first-cluster.md', 1],
   // packages/raft-wire/test/docs.test.ts encodes them.
   'hex hello': ['docs/reference/protocol.md', 1],
   'hex hello-reply': ['docs/reference/protocol.md', 1],
@@ -44,7 +46,7 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   // guide.system.ts runs the rest of the page, with these packages from the checkout.
   'sh packages': ['docs/guide.md', 1],
   // nginx.system.ts takes it as it is.
-  nginx: ['docs/operations.md', 1],
+  nginx: ['docs/reference/server.md', 1],
 };
 
 /** Third-party programs that a reader has or is told to install. */

@@ -13,6 +13,7 @@ const SELF_CONTAINED = [
   'docs/deploying.md',
   'docs/reference/class-apps.md',
   'apps/kvs/README.md',
+  'docs/operations.md',
   'docs/comparison.md',
   'docs/reference/durability.md',
   'docs/sharding.md',
