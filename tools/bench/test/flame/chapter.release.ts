@@ -31,7 +31,7 @@ describe('the chapter on performance analysis', function () {
   });
 
   it('names only metrics that exist', () => {
-    const metrics = readFileSync(path.join(ROOT, 'docs/metrics.md'), 'utf8');
+    const metrics = readFileSync(path.join(ROOT, 'docs/reference/generated/metrics.md'), 'utf8');
     for (const [name] of CHAPTER.matchAll(/lol_\w+/g))
       expect(metrics).to.include(`\`${name.replace(/_(sum|count)$/, '')}\``);
   });
