@@ -23,7 +23,7 @@ const counter = (name: string, help: string, read: LockValue['read']): LockValue
   read,
 });
 
-/** The metrics of the lock service on one node. Names are stable; docs/lock.md lists them. */
+/** The metrics of the lock service on one node. Names are stable. */
 export const LOCK_VALUES: readonly LockValue[] = [
   gauge('lol_lock_keeps_sessions', '1 if the node leads and decides when sessions end, else 0.', ({ status }) =>
     Number(status.keepsSessions),
