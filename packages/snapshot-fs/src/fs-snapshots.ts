@@ -30,10 +30,14 @@ import { HEADER_BYTES } from './resource-header.js';
 export interface FsSnapshotsOptions {
   /**
    * If all nodes mount the same folder, set this to the same name on each. Followers then read the leader's snapshots
-   * from the folder instead of through the leader.
+   * from the folder instead of through the leader. Other nodes must see a renamed file before `rename` returns, as on
+   * NFS. Default: none.
    */
   readonly shared?: string;
-  /** Bytes to leave free on the disk. With less, writers get `StorageFullError`. Default: 256 MiB. */
+  /**
+   * Bytes to leave free on the disk, because a snapshot can wait and a log cannot. With less, writers get
+   * `StorageFullError`. A checkpoint frees space, so it may use three quarters of the reserve. Default: 256 MiB.
+   */
   readonly reserveBytes?: number;
 }
 

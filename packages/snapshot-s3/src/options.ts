@@ -9,44 +9,51 @@ const MIN_PART = 5 * MIB;
 const MAX_PART = 5 * GIB;
 
 export interface S3SnapshotsOptions {
+  /** The name of an existing bucket. */
   readonly bucket: string;
   /** Keys start with this prefix and a slash, so that the bucket can hold other objects too. Default: none. */
   readonly prefix?: string;
   /**
    * An SDK client, which the caller must destroy, or the configuration for one (region, endpoint, credentials, ...).
+   * For servers other than AWS, give your own client `expectContinueHeader: false`, and set its
+   * `requestChecksumCalculation` and `responseChecksumValidation` to `'WHEN_REQUIRED'`.
    */
   readonly client: S3Client | S3ClientConfig;
-  /** Set this if other nodes cannot read the bucket. They then get snapshots through the leader. */
+  /** Set this if other nodes cannot read the bucket. They then get snapshots through the leader. Default: false. */
   readonly private?: boolean;
   /**
-   * Identifies the bucket and prefix across nodes. Default: derived from the endpoint (or region), bucket and prefix.
-   * Set it if nodes reach one bucket through different endpoints, or pass in their own clients for different buckets.
+   * Nodes with the same realm read each other's objects. Set it if nodes reach one bucket through different endpoints,
+   * or if you pass an `S3Client`, which does not expose its endpoint. Default: derived from the endpoint (or region),
+   * bucket and prefix.
    */
   readonly realm?: string;
+  /** The storage class of new objects. Default: the bucket's setting. */
   readonly storageClass?: StorageClass;
-  /** Server-side encryption. Default: the bucket's setting. */
+  /**
+   * Server-side encryption of new objects, but not with customer-provided keys (SSE-C). Default: the bucket's setting.
+   */
   readonly encryption?: { readonly type: ServerSideEncryption; readonly keyId?: string };
-  /** Sends the MD5 of each upload for the server to verify. Default: true. Node in FIPS mode has no MD5. */
+  /** Sends the MD5 of each upload for the server to verify. Turn it off for Node in FIPS mode. Default: true. */
   readonly contentMd5?: boolean;
   /**
-   * Bytes per upload part. Default and minimum: 5 MiB. A writer buffers `parallelParts` + 1 parts. An upload has at
-   * most 10,000 parts, so snapshots over 48 GiB need larger parts.
+   * Bytes per upload part, from 5 MiB to 5 GiB. An upload has at most 10,000 parts, so snapshots over 48 GiB need
+   * larger parts. Default: 5 MiB.
    */
   readonly partBytes?: number;
-  /** Parts of one resource that are uploaded at once; 3 by default. One more part is held in memory. */
+  /** Parts of one snapshot that are uploaded at once. One more part is held in memory. Default: 3. */
   readonly parallelParts?: number;
-  /** Larger resources are copied in parts of this size; 256 MiB by default, 5 GiB at most. */
+  /** Bytes per part when a larger object is copied, at most 5 GiB. Default: 256 MiB. */
   readonly copyPartBytes?: number;
-  /** Milliseconds for one request, with the SDK's retries; 60,000 by default. */
+  /** Milliseconds for one request, with the SDK's retries. Default: 60,000. */
   readonly timeoutMs?: number;
   /**
    * Milliseconds for a request that completes a multipart upload or copies an object. These take longer for larger
    * objects. Default: 15 times `timeoutMs`.
    */
   readonly finishTimeoutMs?: number;
-  /** Milliseconds without data after which a download counts as interrupted; 20,000 by default. */
+  /** Milliseconds without data after which a download counts as interrupted. Default: 20,000. */
   readonly idleTimeoutMs?: number;
-  /** How many times in a row an interrupted download is resumed without progress; 5 by default. */
+  /** How many times in a row an interrupted download is resumed without progress. Default: 5. */
   readonly maxResumes?: number;
 }
 

@@ -32,7 +32,7 @@ export interface S3WriterDeps {
 /**
  * Uploads a snapshot with one PUT if it fits in one part, and otherwise in parallel parts. The object is invisible
  * until the last request. An interrupted upload cannot resume, because its parts cannot be read back, so `suspend`
- * aborts it.
+ * aborts it. It does not use `@aws-sdk/lib-storage`, which cannot verify each part by its MD5.
  */
 export class S3Writer implements SnapshotWriter {
   readonly offset = 0;

@@ -4,21 +4,21 @@ import { integerInRange } from '@lolraft/storage-kit/internal';
 const MIB = 1024 * 1024;
 
 export interface RocksStorageOptions {
-  /** Formats a directory that is empty or missing. Otherwise that is a `StorageFormatError`. Default true. */
+  /** Formats a directory that is empty or missing. Otherwise that is a `StorageFormatError`. Default: true. */
   readonly create?: boolean;
   /**
    * Bytes to leave free on the disk. With less, writes with entries fail with `StorageFullError`, but compaction
-   * continues. Should be at least a few times `writeBufferBytes`. Default 256 MiB.
+   * continues. Should be at least a few times `writeBufferBytes`. Default: 256 MiB.
    */
   readonly reserveBytes?: number;
   /**
    * Bytes that RocksDB buffers in memory before it writes a table. It holds up to two such buffers. Its write-ahead
-   * logs hold the same bytes, and are replayed after a crash. Default 32 MiB.
+   * logs hold the same bytes, and are replayed after a crash. Default: 32 MiB.
    */
   readonly writeBufferBytes?: number;
   /**
    * Milliseconds from a write until the lower bound of its log is raised. The bound cannot reveal the loss of entries
-   * above it. Default 200.
+   * above it. Default: 200.
    */
   readonly boundIntervalMs?: number;
 }

@@ -36,8 +36,8 @@ const DESCRIPTOR_RETRY_MS = 20;
 
 /**
  * Stores any number of groups in one directory: logs and snapshot records in a RocksDB database, and hard states in a
- * small separate file. Acknowledged writes survive a crash or a power loss. `docs/reference/durability.md` explains how, and
- * which damage no storage on RocksDB can detect.
+ * small separate file. Acknowledged writes survive a crash or a power loss. `docs/reference/durability.md` says which
+ * damage cannot be detected. One sync is in flight at a time, so libuv's default thread pool is enough.
  */
 export class RocksStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };

@@ -5,18 +5,18 @@ const MIB = 1024 * 1024;
 export const DEFAULT_SEGMENT_BYTES = 64 * MIB;
 
 export interface WalStorageOptions {
-  /** Formats a directory that is empty or missing; otherwise it is refused. Default true. */
+  /** Formats a directory that is empty or missing; otherwise it is refused. Default: true. */
   readonly create?: boolean;
-  /** Bytes that are left free on the disk: with less, writes with entries are refused. Default 256 MiB. */
+  /** Bytes that are left free on the disk: with less, writes with entries are refused. Default: 256 MiB. */
   readonly reserveBytes?: number;
   /**
-   * Approximate size of a segment file. Only entire files are deleted, so the log takes up to twice the size of its
-   * live entries, plus two segments. Default 64 MiB.
+   * Approximate bytes of a segment file. Only entire files are deleted, so the log takes up to about twice the size of
+   * its live entries, plus three segments. Default: 64 MiB.
    */
   readonly segmentBytes?: number;
   /**
    * Milliseconds from a write until the high-water mark covers it. If the disk silently loses the end of the log,
-   * writes acknowledged within this time before a crash may be lost undetected. Default 100.
+   * writes acknowledged within this time before a crash may be lost undetected. Default: 100.
    */
   readonly markIntervalMs?: number;
 }

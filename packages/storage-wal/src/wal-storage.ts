@@ -31,8 +31,8 @@ const COMMIT_DELAY_MS = 1000;
 
 /**
  * Stores the hard states, logs and snapshot records of any number of groups in one log of plain files, without native
- * code. Acknowledged writes survive a crash or a power loss. The package's README explains how, and which damage
- * cannot be detected.
+ * code. One sync covers all groups of a write. Acknowledged writes survive a crash or a power loss.
+ * `docs/reference/durability.md` says which damage cannot be detected.
  */
 export class WalStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };

@@ -24,8 +24,9 @@ import type { TakenSnapshot } from './snapshots/snapshot-waiters.js';
 import type { CodedApp } from './app/typed-app.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
+  /** The state machine: a `RaftApp` with a `codec`, such as the result of `typedApp`. */
   readonly app: CodedApp<C, R, Q, A>;
-  /** See `GroupOptions.restore`. */
+  /** A backup to bootstrap from. It must be the same on each initial member, and is ignored after the bootstrap. */
   readonly restore?: RestoreSource;
   /** Services of the app; a function is called before the node listens. */
   readonly services?: Mounting<RaftNode<C, R, Q, A>>;

@@ -50,8 +50,12 @@ export interface SnapshotSource {
    */
   read(written?: WrittenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   /**
-   * The same bytes as `read`, in parts. The node may call it instead of `read`, and then does not read or store a named
-   * part that its previous snapshot has.
+   * The same bytes as `read`, in parts. The node may call it instead of `read`, and the tag then names a manifest of
+   * the parts. A named part that the previous snapshot has is verified in the store, and stored again only if it is
+   * damaged. A part is deleted with the last snapshot that names it. `install`, followers and backups still get one
+   * complete stream.
+   *
+   * Make parts of megabytes: each costs a sync or an upload, and a snapshot has fewer than 100,000.
    */
   readInParts?(): Iterable<StatePart>;
   /** Called once, at the end, whether it was read or not. */

@@ -32,7 +32,8 @@ export interface StoredState {
   readonly removed?: readonly GroupId[];
   /**
    * How often the store was opened or loaded, including this time. The increment is durable before `load` resolves.
-   * Peers use it to detect a store restored from an old copy. Absent if not tracked.
+   * Peers use it to detect a store restored from an old copy. Absent if not tracked. The count of a wrapped
+   * `MemoryStorage` is ignored, unless the storage declares `remembers`.
    */
   readonly opened?: number;
   /** @internal The count of a `MemoryStorage`. If `opened` equals it, a wrapping storage has only passed it on. */

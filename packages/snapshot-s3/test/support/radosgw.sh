@@ -2,6 +2,7 @@
 # A real S3 server for tests: Ceph's object gateway over one monitor and one OSD in memory, all on loopback.
 #   radosgw.sh start FOLDER    starts it (about 15 s) and prints its endpoint; everything it makes is in FOLDER
 #   radosgw.sh stop FOLDER     ends it and removes FOLDER
+# To run the tests against it, export that endpoint as LOL_S3_ENDPOINT.
 # Needs the Debian packages radosgw, ceph-mon and ceph-osd.
 set -euo pipefail
 

@@ -53,6 +53,10 @@ export interface NewGroupOptions extends GroupOptions {
 export interface HostOptions {
   /** This node's id: 1 to 63 letters, digits, `-` or `_`. */
   readonly id: string;
+  /**
+   * `{ name, token }`, equal on all initial members, from which the cluster's id is derived. A joining node may pass `{
+   * id }`.
+   */
   readonly cluster: ClusterOption;
   /**
    * `new` bootstraps the cluster with `members`, unless this store is already bootstrapped. `existing` never
@@ -68,11 +72,11 @@ export interface HostOptions {
    * or returns undefined, the group stays stopped until `RaftHost.startGroup`.
    */
   readonly storedGroups?: (group: GroupId) => GroupOptions | undefined;
-  /** The host takes ownership, and starts and closes it. */
+  /** Carries messages and calls. The host takes ownership, and starts and closes it. */
   readonly transport: Transport;
-  /** The host takes ownership, and closes it. */
+  /** Keeps the log, the term and the vote. The host takes ownership, and closes it. */
   readonly storage: RaftStorage;
-  /** The host takes ownership, and closes it. Without a store there are no snapshots, and logs grow forever. */
+  /** Keeps snapshots. The host takes ownership, and closes it. Without a store, logs grow forever. */
   readonly snapshots?: SnapshotStore;
   /** When groups take snapshots and what they keep. */
   readonly compaction?: Partial<CompactionOptions>;
@@ -86,15 +90,21 @@ export interface HostOptions {
    * with a `NotLeaderError` that names the leader.
    */
   readonly forward?: ForwardOptions;
-  /** A list that is read at each status request. Everyone who may read the status sees their text. */
+  /**
+   * Checks whose findings appear in the status. The list is read at each status request. Everyone who may read the
+   * status sees their text.
+   */
   readonly problems?: readonly ProblemCheck[] | undefined;
   /**
    * If true, and this node has lost its data directory, it asks the leader to renew it, and waits. If false, it also
    * refuses such requests as a leader. Default: it grants them, but stops with `STORE_REFUSED` after its own loss.
    */
   readonly autoRenew?: boolean | undefined;
+  /** The source of time, timers and randomness. Default: the system's. */
   readonly clock?: Clock;
+  /** The settings `consensus.*`, such as election timeouts. */
   readonly consensus?: Partial<ConsensusOptions>;
+  /** The settings `limits.*` of this host. */
   readonly limits?: Partial<HostLimits>;
 }
 

@@ -16,6 +16,8 @@ import type { SavedSnapshot } from '../../../ports/snapshots.js';
  * | 9 | | payload |
  *
  * Order: one `Header`, `Sessions` up to an empty one, any number of `State`, one `End` with the state's size in bytes.
+ *
+ * Version 1 is a snapshot, 2 a checkpoint, and 3 a manifest of parts. Peers and backups get only version 1.
  */
 export const BlockKind = {
   /** The `ResourceHeader` as JSON. */
