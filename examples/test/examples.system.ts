@@ -36,12 +36,6 @@ describe('the examples', function () {
     expect(read('counter.ts').replace(/^\/\/.*\n/, '')).to.equal(block);
   });
 
-  it('many-groups is the program of the README of raft-core', () => {
-    const page = read('../packages/raft-core/README.md');
-    const program = read('many-groups.ts').replace(/^\/\/.*\n/, '');
-    expect(page).to.include(`\`\`\`ts\n${program}\`\`\``);
-  });
-
   it('many-groups keeps a group for each customer until the customer is removed', async () => {
     await using shop = await Example.prepare('many-groups', folder);
     const outputOf = async (...args: readonly string[]): Promise<string> => {

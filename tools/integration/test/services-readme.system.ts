@@ -6,7 +6,7 @@ import { freePorts } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import ts from 'typescript';
-import { blocksOf } from './support/pages/pages.js';
+import { read } from './support/pages/pages.js';
 
 /** Beside this test, so that the packages are found from there. */
 const PROGRAM = fileURLToPath(new URL('./services-readme-add.mjs', import.meta.url));
@@ -15,9 +15,9 @@ describe('the example of a service that streams both ways', () => {
   afterEach(() => rmSync(PROGRAM, { force: true }));
 
   it('runs, and responds to each message', async () => {
-    const block = blocksOf('packages/raft-core/README.md').find(({ text }) => text.startsWith('// add.ts\n'));
+    const source = read('tools/integration/test/support/duplex-counter.ts');
     const [port] = await freePorts(1);
-    const { outputText } = ts.transpileModule(block?.text ?? '', {
+    const { outputText } = ts.transpileModule(source, {
       compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext },
     });
     writeFileSync(PROGRAM, outputText.replaceAll('7001', String(port)));

@@ -29,7 +29,7 @@ describe('lolraft without optional dependencies', () => {
 
   before(async () => {
     project = new Project();
-    await project.sh(shellBlocks('Without optional dependencies')[0]);
+    await project.sh(shellBlocks('Without optional dependencies', 'docs/reference/install.md')[0]);
   });
   after(() => project[Symbol.dispose]());
 

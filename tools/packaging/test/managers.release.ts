@@ -39,7 +39,10 @@ async function expectWorkingNode(project: Project): Promise<void> {
 }
 
 describe('package managers', () => {
-  const [release, installs = '', installOfYarn4 = ''] = shellBlocks('From your own registry');
+  const [release, installs = '', installOfYarn4 = ''] = shellBlocks(
+    'From your own registry',
+    'docs/reference/install.md',
+  );
   let managers: Managers;
   let registry: Registry;
 
