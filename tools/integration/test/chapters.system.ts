@@ -8,17 +8,17 @@ import { openingOf } from './support/pages/opening.js';
 import { type Block, blocksOf, read } from './support/pages/pages.js';
 import { ReaderProject } from './support/pages/reader-project.js';
 
-/** The files of examples/ that a page shows. The tests of the examples run their conformance suites. */
+/** The files of examples/ that a page's program imports. The tests of the examples run their conformance suites. */
 const LISTINGS = {
-  'docs/own-storage.md': ['journal/storage.ts', 'own-storage.ts'],
-  'docs/own-transport.md': ['tcp/transport.ts', 'tcp/channel.ts', 'own-transport.ts'],
+  'docs/own-storage.md': ['journal/storage.ts'],
+  'docs/own-transport.md': ['tcp/transport.ts', 'tcp/channel.ts'],
 };
 const PACKAGES = ['raft-core', 'storage-memory', 'storage-rocksdb', 'storage-wal', 'transport-grpc', 'transport-ws'];
 
 const textsOf = (blocks: readonly Block[], language: string): string[] =>
   blocks.filter((block) => block.language === language).map(({ text }) => text);
 
-/** An example as a page shows it: its file name replaces the comment in its first line. */
+/** An example for `save`: its file name replaces the comment in its first line. */
 const listingOf = (name: string): string => read(`examples/${name}`).replace(/^\/\/.*/, `// ${name}`);
 
 describe('the programs of the chapters', function () {
@@ -43,12 +43,16 @@ describe('the programs of the chapters', function () {
     for (const script of scripts) await project.run(`${setup}\n${script}`);
   }
 
-  for (const page of ['docs/introduction.md', 'docs/snapshots.md', ...Object.keys(LISTINGS)])
+  for (const page of ['docs/introduction.md', 'docs/snapshots.md'])
     it(`${page} prints what it states`, () => follow(blocksOf(page)));
 
   for (const [page, names] of Object.entries(LISTINGS))
-    it(`${page} shows the files of its example`, () => {
-      expect(textsOf(blocksOf(page), 'ts').slice(1)).to.deep.equal(names.map(listingOf));
+    it(`${page} prints what it states, with the files that it links to`, async () => {
+      for (const name of names) {
+        expect(read(page)).to.include(`[${name}](../examples/${name})`);
+        await save(listingOf(name));
+      }
+      await follow(blocksOf(page));
     });
 
   it('docs/snapshots.md says what to do if the snapshots are in another folder', async () => {
