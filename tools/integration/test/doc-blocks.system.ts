@@ -185,6 +185,9 @@ describe('code in the docs', function () {
       expect(blocks.has(file), `${block.page} has two programs ${name}`).to.equal(false);
       sources.set(file, `${block.text}\nexport {};\n`);
       blocks.set(file, block);
+      // A program may also import the examples that its page links to by their names.
+      for (const [, linked = ''] of read(block.page).matchAll(/\[(\w+\/\w+\.ts)\]\(\.\.\/examples\/\1\)/g))
+        sources.set(path.join(path.dirname(file), linked), read(`examples/${linked}`));
     }
     const options: ts.CompilerOptions = {
       ...{ strict: true, noEmit: true, skipLibCheck: true, allowImportingTsExtensions: true, types: ['node'] },
