@@ -101,7 +101,7 @@ describe('settings of kvs serve', () => {
     expect(new Set(SETTINGS.map(environmentName)).size).to.equal(SETTINGS.length);
   });
 
-  it('of operations have defaults, bounds and combinations, and are in docs/operations.md', () => {
+  it('of operations have defaults, bounds and combinations, and are in the reference', () => {
     const base = { id: 'n1', members: MEMBERS };
     expect(checkSettings(base)).to.include({
       httpListen: undefined,
@@ -126,7 +126,7 @@ describe('settings of kvs serve', () => {
       [{ drainDelay: -1 }, /drainDelay must be an integer from 0/],
     ] as const)
       expect(() => checkSettings({ ...base, ...input }), JSON.stringify(input)).to.throw(InvalidArgumentError, message);
-    const document = readFileSync(new URL('../../../../../docs/operations.md', import.meta.url), 'utf8');
+    const document = readFileSync(new URL('../../../../../docs/reference/generated/kvs.md', import.meta.url), 'utf8');
     for (const key of [
       'httpListen',
       'httpTls',
@@ -137,7 +137,8 @@ describe('settings of kvs serve', () => {
       'logLevel',
     ]) {
       const setting = SETTINGS.find((each) => each.key === key) ?? { flag: '?' };
-      expect(document).to.contain(`| \`${setting.flag.split(' ')[0] ?? ''}\` | \`${environmentName(setting)}\` | `);
+      const row = document.split('\n').find((line) => line.startsWith(`| \`${setting.flag.split(' ')[0] ?? ''} `));
+      expect(row?.replaceAll('\\', ''), key).to.contain(`env: ${environmentName(setting)})`);
     }
   });
 
