@@ -102,7 +102,7 @@ describe('the playground in Chromium', function () {
     const ui = await open('#seed=1&at=1000');
     const [leader, node] = [await ui.nodeWithRole('leader'), await ui.nodeWithRole('follower')];
     const cuts = ui.root.locator('.pg-link.is-cut');
-    await ui.press(node, `Pause ${node}`);
+    await ui.press('More', node, `Pause ${node}`);
     await ui.button(new RegExp(`^${node}: paused`)).waitFor();
     await ui.press(`Resume ${node}`, `Cut link to ${leader}`);
     expect(await cuts.count()).to.equal(1);
@@ -122,6 +122,20 @@ describe('the playground in Chromium', function () {
     expect(await ui.root.locator('.pg-node.is-voter').count()).to.equal(6);
     await ui.press('Remove n6');
     await ui.playUntil(ui.root.locator('.pg-node.is-none'));
+  });
+
+  it('shows rare actions and the details of replication only on request', async () => {
+    const ui = await open('#seed=1&at=1000');
+    const rare = ui.root.getByText(/^Wipe disk$|^Cut link to$|^only at|match\/next/);
+    await ui.press(/: leader, term/);
+    expect(await rare.count()).to.equal(0);
+    await ui.press('More');
+    expect(await rare.count()).to.equal(4);
+    const [kill, wipe] = await Promise.all([/^Kill/, /^Wipe/].map((name) => ui.button(name).boundingBox()));
+    expect(kill!.height).to.be.above(wipe!.height);
+    await ui.root.getByLabel('only at').check();
+    await ui.press('More');
+    expect(await rare.allTextContents(), 'a setting in effect stays visible').to.match(/^only at n\d$/);
   });
 
   it('works by keyboard alone, and keeps the focus', async () => {
@@ -326,17 +340,17 @@ describe('the playground in Chromium', function () {
   });
 
   it('starts an embedded scene when it is visible, animates a step, and leaves the address alone', async () => {
-    const page = await browser.open(book.url(''), { viewport: { width: 800, height: 560 } });
-    await page.locator('.pg-placeholder').waitFor();
+    const page = await browser.open(book.url('raft.html'), { viewport: { width: 800, height: 300 } });
+    await page.locator('.pg-placeholder').first().waitFor();
     expect(page.workers()).to.have.length(0);
-    await page.locator('.pg').scrollIntoViewIfNeeded();
+    await page.locator('.pg').first().scrollIntoViewIfNeeded();
     const ui = await PlaygroundPage.on(page);
     const secondStep = ui.root.getByText(/^2 of \d+$/);
     await ui.root.getByLabel('Speed').press('End');
     await ui.press('Next');
     await secondStep.waitFor();
     await ui.idle();
-    expect(page.url()).to.equal(book.url(''));
+    expect(page.url()).to.equal(book.url('raft.html'));
     await ui.root.getByRole('link', { name: 'Open in the playground' }).click();
     await page.locator('.pg-full').waitFor();
     await secondStep.waitFor();

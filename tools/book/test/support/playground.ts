@@ -5,14 +5,14 @@ export const STILL = { reducedMotion: 'reduce' } as const;
 
 const MAX_STEPS = 200;
 
-/** The playground on a page, as a user operates it. */
+/** The first playground on a page, as a user operates it. */
 export class PlaygroundPage {
   readonly page: Page;
   readonly root: Locator;
 
   private constructor(page: Page) {
     this.page = page;
-    this.root = page.locator('.pg');
+    this.root = page.locator('.pg').first();
   }
 
   /** Waits until the page shows a cluster or an error. */

@@ -21,6 +21,8 @@ export interface PlayerState {
   slowdown: number;
   /** The name of a node, or the id of a message. */
   selected: NodeName | number | undefined;
+  /** Whether the view shows rare actions and the details of replication. */
+  showsMore: boolean;
   /** The URL hash of the state after the last command, or after its latest effect. */
   link: string | undefined;
   /** Identifies the run of `link`: the `openCount` at which it was requested. */
@@ -41,6 +43,7 @@ export class Player {
     playback: 'paused',
     slowdown: DEFAULT_SLOWDOWN,
     selected: undefined,
+    showsMore: false,
     link: undefined,
     run: 0,
     seekingTo: undefined,
@@ -60,13 +63,19 @@ export class Player {
   #isVisible = false;
   #isAnimating = false;
   #readingUntil = 0;
+  readonly #isDemo: boolean;
 
-  /** Opens a URL hash. Only a new cluster plays at once: other links are meant to show one moment. */
+  /** A demo plays its scene at once, without stops, and repeats it. */
+  constructor({ isDemo }: { isDemo: boolean }) {
+    this.#isDemo = isDemo;
+  }
+
+  /** Opens a URL hash. Only a new cluster or a demo plays at once: other links are meant to show one moment. */
   open(link: string): void {
     this.#load(async (engine) => {
       const frame = await engine.call('open', link);
       this.#isUntouched = /^(seed=\d+)?$/.test(link);
-      if (this.#isUntouched && !prefersReducedMotion()) this.#play('playing');
+      if ((this.#isUntouched || this.#isDemo) && !prefersReducedMotion()) this.#play('playing');
       return frame;
     });
   }
@@ -93,7 +102,11 @@ export class Player {
 
   togglePlay(): void {
     if (this.state.playback !== 'paused') void this.pause();
-    else if (this.state.frame?.halted === undefined) this.#play('playing');
+    else if (this.canPlay) this.#play('playing');
+  }
+
+  get canPlay(): boolean {
+    return this.#isDemo || this.state.frame?.halted === undefined;
   }
 
   /** Resolves when `state.link` describes the paused state. */
@@ -263,6 +276,7 @@ export class Player {
   async #advance(engine: EngineWorker, elapsed: number): Promise<void> {
     const { frame: before, playback, slowdown } = this.state;
     if (before === undefined || playback === 'paused') return;
+    if (this.#isDemo) return this.#advanceDemo(engine, before, elapsed);
     const frame = await engine.call('advance', (elapsed / slowdown) * sceneSpeedup(before));
     // Browsers list each address as a visit, so the link does not follow every frame.
     if (!this.#isUntouched && progressOf(frame) !== progressOf(before)) {
@@ -272,9 +286,23 @@ export class Player {
     this.state.frame = frame;
     const reached = frame.scene?.step === before.scene?.step ? undefined : frame.scene?.steps[frame.scene.step];
     if (frame.halted !== undefined || (reached !== undefined && playback === 'toNextStep')) void this.pause();
-    else if (reached !== undefined)
-      this.#readingUntil = performance.now() + reached.text.length * READING_MS_PER_CHARACTER;
+    else if (reached !== undefined) this.#readingUntil = performance.now() + readingTime(reached.text);
   }
+
+  /** Each step lasts as long as its sentence takes to read, so the drawing keeps moving. */
+  async #advanceDemo(engine: EngineWorker, { scene, start }: Frame, elapsed: number): Promise<void> {
+    const [from, to] = scene?.steps.slice(scene.step) ?? [];
+    if (from === undefined || to === undefined) {
+      this.state.frame = await engine.call('seek', start);
+      return;
+    }
+    this.state.frame = await engine.call('advance', ((to.at - from.at) * elapsed) / readingTime(from.text));
+    if (this.state.frame.halted !== undefined) this.#readingUntil = performance.now() + readingTime(to.text);
+  }
+}
+
+function readingTime(sentence: string): number {
+  return sentence.length * READING_MS_PER_CHARACTER;
 }
 
 /** Changes with everything that a reload should keep, but not with heartbeats and timers. */

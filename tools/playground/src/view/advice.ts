@@ -18,7 +18,7 @@ export function adviceFor({ nodes, cuts, requests }: Frame, isPaused: boolean): 
     return 'No leader has a majority. Wait for an election.';
   if (requests.some(({ status }) => status === 'pending')) return 'The client is waiting for a response.';
   const wiped = nodes.find(isWiped);
-  if (wiped !== undefined) return `${wiped.id} has lost its disk. Select it and press Replace.`;
+  if (wiped !== undefined) return `${wiped.id} has lost its disk. Select it and press Replace, under More.`;
   if (running.length < voters.length || cuts.length > 0) return 'The leader has a majority. Try a read or a write.';
   return requests.some(({ kind, status }) => kind === 'write' && status === 'ok')
     ? 'Select the leader and kill it, then read the value.'

@@ -12,14 +12,19 @@ export function caption(player: Player, frame: Frame): VNode {
   return h('div', { class: ['pg-caption', { 'is-violation': violation !== undefined }] }, content);
 }
 
-function sceneCaption(player: Player, frame: Frame, { steps, step }: SceneView): VNodeChild[] {
-  const isLast = step === steps.length - 1;
-  // All sentences share one grid cell, so the longest sets the height and the buttons never move.
+/** All sentences share one grid cell, so the longest sets the height and nothing around them moves. */
+export function sentence({ now }: Frame, { steps, step }: SceneView): VNode {
   const sentences = steps.map(({ text, at }, index) =>
-    h('p', { class: { 'is-past': frame.now > at }, 'aria-hidden': index !== step }, text),
+    h('p', { class: { 'is-past': now > at }, 'aria-hidden': index !== step }, text),
   );
+  return h('div', { class: 'pg-sentence' }, sentences);
+}
+
+function sceneCaption(player: Player, frame: Frame, scene: SceneView): VNodeChild[] {
+  const { steps, step } = scene;
+  const isLast = step === steps.length - 1;
   return [
-    h('div', { class: 'pg-sentence' }, sentences),
+    sentence(frame, scene),
     row('Steps of the scene', [
       hint(`${step + 1} of ${steps.length}`),
       button('Previous', () => player.previousSceneStep(), { disabled: frame.now <= frame.start }),
@@ -39,7 +44,7 @@ function runCaption(player: Player, frame: Frame): VNodeChild[] {
       violation && h('p', { role: 'alert' }, [h('b', `Violation of ${violation.rule}: `), violation.what]),
       h('p', replay?.text ?? halted ?? adviceFor(frame, player.state.playback === 'paused')),
     ]),
-    replay === undefined && hint(`seed ${seed}`),
+    replay === undefined && player.state.showsMore && hint(`seed ${seed}`),
     replay !== undefined &&
       replay.groups.length > 1 &&
       row('Groups', [

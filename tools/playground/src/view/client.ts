@@ -40,17 +40,22 @@ export const ClientForm = defineComponent(
     }
 
     return () =>
-      h('form', { class: 'pg-row', 'aria-label': 'Client', onSubmit: write }, [
+      h('form', { class: 'pg-row pg-main', 'aria-label': 'Client', onSubmit: write }, [
         h('label', [
           'x =',
           h('input', { type: 'number', min: 0, max: MAX_VALUE, required: true, value: value.value, onInput }),
         ]),
         h('button', { type: 'submit', class: 'is-primary' }, 'Write'),
         button('Read', () => props.player.act({ type: 'read', ...target() })),
-        h('label', { title: 'The client can reach only the selected node.' }, [
-          h('input', { type: 'checkbox', checked: isPinned.value, onChange: () => (isPinned.value = !isPinned.value) }),
-          `only at ${selectedNode() ?? ''}`,
-        ]),
+        (props.player.state.showsMore || isPinned.value) &&
+          h('label', { title: 'The client can reach only the selected node.' }, [
+            h('input', {
+              type: 'checkbox',
+              checked: isPinned.value,
+              onChange: () => (isPinned.value = !isPinned.value),
+            }),
+            `only at ${selectedNode() ?? ''}`,
+          ]),
       ]);
   },
   { props: ['player', 'frame'] },

@@ -14,23 +14,24 @@ import {
 import type { Frame } from '../model.js';
 import { useLocationHash } from '../player/location.js';
 import { Player } from '../player/player.js';
-import { caption } from './caption.js';
+import { caption, sentence } from './caption.js';
 import { ClientForm, describeRequest, requestList } from './client.js';
 import { button, formatTime } from './elements.js';
 import { inspector, selectionSummary } from './inspector.js';
 import { Legend } from './legend.js';
 import { Logs } from './logs.js';
 import { ring } from './ring.js';
-import { handleShortcut, timeControls } from './time-controls.js';
+import { handleShortcut, playButton, timeControls, timeline } from './time-controls.js';
 import { embedHeader, sharing, Toolbar } from './toolbar.js';
 
 /**
  * Without props, the full playground, which reads and writes `location.hash`. With `scene` and `href` (the URL of the
- * full playground), one scene for a chapter, which starts its worker when it becomes visible.
+ * full playground), one scene for a chapter, which starts its worker when it becomes visible. With `demo` too, the
+ * scene plays by itself and has few controls.
  */
 export const Playground = defineComponent(
-  (props: { scene?: string; href?: string }) => {
-    const player = new Player();
+  (props: { scene?: string; href?: string; demo?: boolean }) => {
+    const player = new Player({ isDemo: props.demo === true });
     const root = ref<HTMLElement>();
     const wasSeen = ref(false);
 
@@ -46,19 +47,25 @@ export const Playground = defineComponent(
     onUnmounted(() => player.close());
 
     return () => {
-      const { scene, href = '' } = props;
+      const { scene, href = '', demo = false } = props;
       const attributes = {
         ref: root,
-        class: ['pg', scene === undefined ? 'pg-full' : 'pg-embed', { 'is-busy': player.state.pendingCommands > 0 }],
+        class: [
+          'pg',
+          scene === undefined ? 'pg-full' : 'pg-embed',
+          { 'pg-demo': demo, 'is-busy': player.state.pendingCommands > 0 },
+        ],
         tabindex: -1,
         'aria-label': scene === undefined ? 'Playground' : `Scene ${scene}`,
         onKeydown: (event: KeyboardEvent) => handleShortcut(player, event),
       };
-      const layout = scene === undefined ? fullLayout(player) : embedLayout(player, scene, href);
-      return h('section', attributes, [...layout, announcements(player)]);
+      const sceneLayout = demo ? demoLayout : embedLayout;
+      const layout = scene === undefined ? fullLayout(player) : sceneLayout(player, scene, href);
+      // A demo would interrupt a screen reader without end.
+      return h('section', attributes, [...layout, !demo && announcements(player)]);
     };
   },
-  { props: ['scene', 'href'] },
+  { props: ['scene', 'href', 'demo'] },
 );
 
 function fullLayout(player: Player): VNodeChild[] {
@@ -73,12 +80,13 @@ function fullLayout(player: Player): VNodeChild[] {
     h('div', { class: ['pg-stage', { 'is-replay': isReplay, 'is-guided': isGuided }], onClick: revealActions }, [
       ring(player, frame),
       h(Logs, { nodes: frame.nodes }),
-      inspector(player, frame),
+      isReplay && inspector(player, frame),
       h(
         'div',
         { class: 'pg-activity' },
         isReplay ? eventList(frame) : [h(ClientForm, { player, frame }), requestList(frame)],
       ),
+      !isReplay && inspector(player, frame),
     ]),
     h('div', { class: 'pg-bar' }, [timeControls(player, frame), sharing(player), notice(player)]),
     h('div', { class: 'pg-footer' }, [h(Legend), !isReplay && eventList(frame)]),
@@ -106,6 +114,18 @@ function embedLayout(player: Player, scene: string, href: string): VNodeChild[] 
     ]),
     h('div', { class: 'pg-bar' }, [timeControls(player, frame), notice(player)]),
     h('details', [h('summary', 'Legend'), h(Legend)]),
+  ];
+}
+
+function demoLayout(player: Player, scene: string, href: string): VNodeChild[] {
+  const { frame } = player.state;
+  const header = embedHeader(player, scene, href);
+  if (frame?.scene === undefined) return [header, placeholder(player)];
+  return [
+    header,
+    h('div', { class: 'pg-caption' }, sentence(frame, frame.scene)),
+    h('div', { class: 'pg-stage', inert: true }, [ring(player, frame), h(Logs, { nodes: frame.nodes })]),
+    h('div', { class: 'pg-bar' }, [playButton(player), timeline(player, frame), notice(player)]),
   ];
 }
 

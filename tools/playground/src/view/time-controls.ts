@@ -11,19 +11,23 @@ const ICONS = {
 };
 
 export function timeControls(player: Player, frame: Frame): VNode {
-  const isHalted = frame.halted !== undefined;
   return row(
     'Time',
     [
       iconButton('Step back', '←', () => player.step(-1), frame.now <= frame.start),
-      iconButton(player.state.playback === 'paused' ? 'Play' : 'Pause', 'P', () => player.togglePlay(), isHalted),
-      iconButton('Step forward', '→', () => player.step(1), isHalted),
+      playButton(player),
+      iconButton('Step forward', '→', () => player.step(1), frame.halted !== undefined),
       timeline(player, frame),
       h('span', { class: 'pg-clock' }, formatTime(player.position)),
       speed(player),
     ],
     'pg-time',
   );
+}
+
+export function playButton(player: Player): VNode {
+  const label = player.state.playback === 'paused' ? 'Play' : 'Pause';
+  return iconButton(label, 'P', () => player.togglePlay(), !player.canPlay);
 }
 
 /** Handles the shortcuts while the focus is in the playground. Inputs and the scrolling logs keep their own keys. */
@@ -48,7 +52,7 @@ function iconButton(label: keyof typeof ICONS, key: string, press: () => void, d
   });
 }
 
-function timeline(player: Player, { start, end }: Frame): VNode {
+export function timeline(player: Player, { start, end }: Frame): VNode {
   return h('input', {
     type: 'range',
     class: 'pg-timeline',
