@@ -25,7 +25,7 @@ export function buildBook(options: BuildOptions): Promise<string> {
   return cachedSite(repository, options, async (project) => {
     const { files, sidebar } = readContents(repository);
     const { pages: chapters, images, broken } = collectPages(repository, files);
-    const pages = [homePage(), ...chapters];
+    const pages = [homePage(repository), ...chapters];
     if (only !== undefined) {
       const selected = pages.filter(({ route }) => only.includes(route));
       if (selected.length < only.length)

@@ -1,4 +1,4 @@
-type BookErrorCode = 'BROKEN_LINK' | 'UNLISTED_PAGE' | 'UNDOCUMENTED' | 'FOLDER_IN_USE' | 'PORT_IN_USE';
+type BookErrorCode = 'BROKEN_LINK' | 'UNLISTED_PAGE' | 'NO_PROGRAM' | 'UNDOCUMENTED' | 'FOLDER_IN_USE' | 'PORT_IN_USE';
 
 /** A failure that the user can fix. The command prints its message without a stack trace. */
 export class BookError extends Error {

@@ -3,12 +3,48 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { PHONE, useBrowser } from '@lolraft/tool-browser-kit';
+import { type Page, PHONE, useBrowser } from '@lolraft/tool-browser-kit';
 import { SCENES } from '@lolraft/tool-playground/scenes';
 import { expect } from 'chai';
+import { MANUAL, PLAYGROUND, REFERENCE } from '../src/contents.js';
+import { routeOf } from '../src/pages/page.js';
 import { ROOT } from '../src/repository.js';
 import { useBook } from './support/book.js';
 import { useFolders } from './support/folder.js';
+import { PlaygroundPage, STILL } from './support/playground.js';
+
+/** Headless Chromium has no scroll bar, which takes 15 of a window's 1280 pixels. */
+const SCROLL_BAR = 15;
+const LAPTOP = { viewport: { width: 1280, height: 720 } };
+const CHAPTERS = [MANUAL, REFERENCE].flatMap((parts) => Object.values(parts).flatMap((part) => Object.keys(part)));
+
+const linkTo = (file: string): string => `/${routeOf(file)}.html`.replace(/index\.html$/, '');
+
+/** The beginnings of the elements that scroll sideways. */
+function overflowing(page: Page, selector: string): Promise<string[]> {
+  return page
+    .locator(selector)
+    .evaluateAll((all) =>
+      all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent.slice(0, 60)),
+    );
+}
+
+/** The lines of code that wrap although they have at most `length` characters. */
+function wrappedLines(page: Page, length: number): Promise<string[]> {
+  return page
+    .locator('pre .line')
+    .evaluateAll(
+      (all, max) =>
+        all
+          .filter(
+            (line) =>
+              line.textContent.length <= max &&
+              line.clientHeight > 1.5 * Number.parseFloat(getComputedStyle(line).lineHeight),
+          )
+          .map((line) => line.textContent),
+      length,
+    );
+}
 
 describe('the book', () => {
   const book = useBook();
@@ -70,7 +106,7 @@ describe('the book', () => {
       ['peer_inflight', 'metrics.html'],
     ] as const)
       it(`finds "${query}"`, async () => {
-        const page = await browser.open(book.url('glossary.html'));
+        const page = await browser.open(book.url('reference/glossary.html'));
         await page.locator('.VPSwitchAppearance[title^="Switch"]').first().waitFor();
         await page.getByRole('button', { name: 'Search' }).click();
         await page.locator('#localsearch-input').fill(query);
@@ -93,22 +129,60 @@ describe('the book', () => {
       expect(dark).not.to.deep.equal(light);
     });
 
-    it('leads through every chapter on a phone, and no page is wider than the screen', async function () {
+    for (const viewport of [LAPTOP.viewport, { width: 1366, height: 768 }])
+      it(`shows the README's program and a running scene on a first screen of ${viewport.width} pixels`, async () => {
+        const page = await browser.open(book.url(''), { viewport });
+        await page.locator('.pg-node.is-paused').waitFor();
+        const program = await page.locator('pre').textContent();
+        expect(readFileSync(path.join(ROOT, 'README.md'), 'utf8')).to.include(`\n${program}\n\`\`\``);
+        expect(await wrappedLines(page, Infinity)).to.deep.equal([]);
+        for (const part of ['h1', 'pre', '.pg']) {
+          const { y, height } = (await page.locator(part).boundingBox())!;
+          expect(y + height, part).to.be.at.most(viewport.height);
+        }
+      });
+
+    it('plays the first scene only on request if motion is reduced, and repeats it', async () => {
+      const ui = await PlaygroundPage.on(await browser.open(book.url(''), { ...PHONE, ...STILL }));
+      expect(await ui.button('Play').count()).to.equal(1);
+      expect(await overflowing(ui.page, 'html, pre')).to.deep.equal([]);
+      await ui.root.getByLabel('Timeline').press('End');
+      await ui.idle();
+      await ui.press('Play');
+      await ui.root.locator('.pg-node.is-paused').waitFor();
+    });
+
+    it('links to every chapter from its first page', async () => {
+      const page = await browser.open(book.url(''), STILL);
+      const links = await page.locator('.home-part a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
+      expect(links).to.deep.equal(CHAPTERS.map(linkTo));
+    });
+
+    /** Goes to each chapter with the book's router, and collects the faults that `check` finds there. */
+    async function faultsOfChapters(page: Page, check: () => Promise<string[]>): Promise<string[]> {
+      await page.locator('.VPSwitchAppearance[title^="Switch"]').first().waitFor({ state: 'attached' });
+      const faults = [];
+      for (const link of CHAPTERS.filter((file) => file !== PLAYGROUND).map(linkTo)) {
+        await page.locator(`:is(.VPSidebar, .VPNavBarMenu) a[href="${link}"]`).first().dispatchEvent('click');
+        await page.locator(`.VPSidebar .is-active a[href="${link}"]`).waitFor({ state: 'attached' });
+        faults.push(...(await check()).map((fault) => `${link}: ${fault}`));
+      }
+      return faults;
+    }
+
+    it('cuts off no code and no table on a laptop, and wraps no line of up to 88 characters', async function () {
+      this.timeout(900_000);
+      const page = await browser.open(book.url('introduction.html'), LAPTOP);
+      await page.addStyleTag({ content: `html { padding-right: ${SCROLL_BAR}px }` });
+      const check = async () => [...(await overflowing(page, 'html, pre, table')), ...(await wrappedLines(page, 88))];
+      expect(await faultsOfChapters(page, check)).to.deep.equal([]);
+    });
+
+    it('leads through every chapter on a phone, and no page or program is wider than the screen', async function () {
       this.timeout(900_000);
       const page = await browser.open(book.url('introduction.html'), PHONE);
-      const links = await page
-        .locator('.VPSidebar a')
-        .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-      expect(links.length).to.be.above(60);
-      await page.locator('.VPSwitchAppearance[title^="Switch"]').first().waitFor({ state: 'attached' });
-      const tooWide = [];
-      for (const link of links.filter((each) => each !== '/playground.html')) {
-        await page.locator(`.VPSidebar a[href="${link}"]`).dispatchEvent('click');
-        await page.locator(`.VPSidebar .is-active a[href="${link}"]`).waitFor({ state: 'attached' });
-        if ((await page.evaluate(() => document.documentElement.scrollWidth)) > PHONE.viewport!.width)
-          tooWide.push(link);
-      }
-      expect(tooWide).to.deep.equal([]);
+      const check = () => overflowing(page, 'html, :is(.language-ts, .language-sh) pre');
+      expect(await faultsOfChapters(page, check)).to.deep.equal([]);
     });
   });
 });

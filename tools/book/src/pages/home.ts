@@ -1,29 +1,40 @@
-import type { Page } from './page.js';
+import { MANUAL, type Parts, REFERENCE } from '../contents.js';
+import { BookError } from '../errors.js';
+import type { Repository } from '../repository.js';
+import { type Page, routeOf } from './page.js';
 
-/** The first page only leads to others, so it has no file under docs/. */
-export function homePage(): Page {
-  return {
-    route: 'index',
-    markdown: '## See it run\n\n[Scene: an election](/playground.md#scene=election)\n',
-    frontMatter: {
-      layout: 'home',
-      search: false,
-      hero: {
-        name: 'lol',
-        text: 'Raft for TypeScript',
-        tagline: 'Write a small state machine. Get a replicated service that keeps its data when machines fail.',
-        actions: [
-          { theme: 'brand', text: 'Your first app', link: '/guide' },
-          { theme: 'alt', text: 'What lol is for', link: '/introduction' },
-          { theme: 'alt', text: 'Playground', link: '/playground' },
-        ],
-      },
-      features: [
-        { title: 'Your own app', details: 'Typed commands, queries, timers and side effects.', link: '/apps' },
-        { title: 'Key-value server', details: "Watches, leases, shards, and etcd's API.", link: '/apps/kvs/' },
-        { title: 'Lock service', details: 'Locks with fencing tokens, semaphores and elections.', link: '/apps/lock/' },
-        { title: 'Single packages', details: 'A node with your own transport or storage.', link: '/composing' },
-      ],
-    },
-  };
+/**
+ * The first page: the README's program beside a running scene, then a link to every page. It has no text that others
+ * lack, so it has no file under docs/.
+ * @throws {BookError} if the README has no program.
+ */
+export function homePage(repository: Repository): Page {
+  const program = /^```ts\b.*?^```$/ms.exec(repository.read('README.md'))?.[0];
+  if (program === undefined) throw new BookError('NO_PROGRAM', 'the home page needs a ts block in:', ['README.md']);
+  const markdown = [
+    box('home-intro', [
+      '# Raft for TypeScript',
+      'Write a small state machine. lol runs it on several machines, inside your Node.js processes, and keeps its data when one of them fails.',
+      box('home-actions', ['[Your first app](/guide.md) [What lol is for](/introduction.md)']),
+    ]),
+    box('home-showcase', [program, '<BookPlayground scene="election" :demo="true" />']),
+    '## Manual',
+    directory(MANUAL),
+    '## Reference',
+    directory(REFERENCE),
+  ].join('\n\n');
+  return { route: 'index', markdown, frontMatter: { layout: 'home', search: false } };
+}
+
+function directory(parts: Parts): string {
+  const lists = Object.entries(parts).map(([title, pages]) => {
+    const links = Object.entries(pages).map(([file, label]) => `- [${label}](/${routeOf(file)}.md)`);
+    return box('home-part', [`### ${title}`, links.join('\n')]);
+  });
+  return box('home-directory', lists);
+}
+
+/** The blank lines make Markdown work inside the element. */
+function box(className: string, blocks: readonly string[]): string {
+  return [`<div class="${className}">`, ...blocks, '</div>'].join('\n\n');
 }

@@ -25,7 +25,12 @@ export function siteConfig({ base, sidebar }: SiteSettings): UserConfig<DefaultT
     themeConfig: {
       logo: '/logo.svg',
       nav: [
-        { text: 'Guide', link: '/introduction', activeMatch: '^/(?!api/|playground|$)' },
+        {
+          text: 'Manual',
+          link: '/introduction',
+          activeMatch: '^/(runbooks/|(?!playground|changelog|contributing)[^/]+$)',
+        },
+        { text: 'Reference', link: '/reference/', activeMatch: '^/reference/' },
         { text: 'Playground', link: '/playground' },
         { text: 'API', link: '/api/', activeMatch: '^/api/' },
       ],

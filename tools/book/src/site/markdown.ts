@@ -13,6 +13,19 @@ export const MARKDOWN: MarkdownOptions = {
   attrs: { disable: true },
   linkify: false,
   image: { lazyLoading: true },
+  codeTransformers: [
+    {
+      // The stylesheet indents the rest of a wrapped line deeper than its beginning.
+      line({ properties }, number) {
+        const indent =
+          this.tokens[number - 1]
+            ?.map(({ content }) => content)
+            .join('')
+            .search(/\S/) ?? 0;
+        if (indent > 0) properties['style'] = `--indent:${indent}ch`;
+      },
+    },
+  ],
   config(markdown) {
     markdown.use(renderFences).use(embedScenes).use(escapeInterpolation);
   },

@@ -3,7 +3,7 @@ import { type Component, defineComponent, h, onMounted, shallowRef, type VNode }
 
 /** The playground or one scene. Only pages that show it load its code. The slot is shown until then. */
 export const BookPlayground = defineComponent(
-  (props: { scene?: string }, { slots }) => {
+  (props: { scene?: string; demo?: boolean }, { slots }) => {
     const playground = shallowRef<Component>();
     const failure = shallowRef<string>();
     onMounted(async () => {
@@ -16,10 +16,10 @@ export const BookPlayground = defineComponent(
     function content(): VNode {
       if (playground.value === undefined)
         return h('p', failure.value ?? slots['default']?.() ?? 'Loading the playground.');
-      const embedded = props.scene === undefined ? {} : { scene: props.scene, href: withBase('/playground.html') };
+      const embedded = props.scene === undefined ? {} : { ...props, href: withBase('/playground.html') };
       return h('div', { class: 'vp-raw' }, h(playground.value, embedded));
     }
     return (): VNode => h('div', { class: ['book-playground', { 'is-full': props.scene === undefined }] }, content());
   },
-  { props: ['scene'] },
+  { props: ['scene', 'demo'] },
 );
