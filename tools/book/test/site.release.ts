@@ -8,6 +8,7 @@ import { SCENES } from '@lolraft/tool-playground/scenes';
 import { expect } from 'chai';
 import { MANUAL, PLAYGROUND, REFERENCE } from '../src/contents.js';
 import { routeOf } from '../src/pages/page.js';
+import { filesOf } from '../src/pages/sidebar.js';
 import { ROOT } from '../src/repository.js';
 import { useBook } from './support/book.js';
 import { useFolders } from './support/folder.js';
@@ -16,7 +17,7 @@ import { PlaygroundPage, STILL } from './support/playground.js';
 /** Headless Chromium has no scroll bar, which takes 15 of a window's 1280 pixels. */
 const SCROLL_BAR = 15;
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
-const CHAPTERS = [MANUAL, REFERENCE].flatMap((parts) => Object.values(parts).flatMap((part) => Object.keys(part)));
+const CHAPTERS = [MANUAL, REFERENCE].flatMap(filesOf);
 
 const linkTo = (file: string): string => `/${routeOf(file)}.html`.replace(/index\.html$/, '');
 

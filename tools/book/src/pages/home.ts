@@ -4,8 +4,8 @@ import type { Repository } from '../repository.js';
 import { type Page, routeOf } from './page.js';
 
 /**
- * The first page: the README's program beside a running scene, then a link to every page. It has no text that others
- * lack, so it has no file under docs/.
+ * The first page: the README's program beside a running scene, then a link to every page. It only leads to
+ * others, so it has no file under docs/.
  * @throws {BookError} if the README has no program.
  */
 export function homePage(repository: Repository): Page {
@@ -14,7 +14,7 @@ export function homePage(repository: Repository): Page {
   const markdown = [
     box('home-intro', [
       '# Raft for TypeScript',
-      'Write a small state machine. lol runs it on several machines, inside your Node.js processes, and keeps its data when one of them fails.',
+      'Write a small state machine. lol runs it on several machines, inside your Node.js processes, and keeps its data when a machine fails.',
       box('home-actions', ['[Your first app](/guide.md) [What lol is for](/introduction.md)']),
     ]),
     box('home-showcase', [program, '<BookPlayground scene="election" :demo="true" />']),

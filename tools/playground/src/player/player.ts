@@ -63,9 +63,11 @@ export class Player {
   #isVisible = false;
   #isAnimating = false;
   #readingUntil = 0;
+  /** The time of the step at which a demo last waited. */
+  #heldAt: number | undefined;
   readonly #isDemo: boolean;
 
-  /** A demo plays its scene at once, without stops, and repeats it. */
+  /** A demo plays its scene at once, and repeats it. */
   constructor({ isDemo }: { isDemo: boolean }) {
     this.#isDemo = isDemo;
   }
@@ -289,15 +291,14 @@ export class Player {
     else if (reached !== undefined) this.#readingUntil = performance.now() + readingTime(reached.text);
   }
 
-  /** Each step lasts as long as its sentence takes to read, so the drawing keeps moving. */
+  /** A sentence stays for its reading time. The drawing shows its moment for one half, and moves on in the other. */
   async #advanceDemo(engine: EngineWorker, { scene, start }: Frame, elapsed: number): Promise<void> {
     const [from, to] = scene?.steps.slice(scene.step) ?? [];
-    if (from === undefined || to === undefined) {
-      this.state.frame = await engine.call('seek', start);
-      return;
-    }
-    this.state.frame = await engine.call('advance', ((to.at - from.at) * elapsed) / readingTime(from.text));
-    if (this.state.frame.halted !== undefined) this.#readingUntil = performance.now() + readingTime(to.text);
+    if (from !== undefined && from.at !== this.#heldAt) {
+      this.#heldAt = from.at;
+      this.#readingUntil = performance.now() + readingTime(from.text) / (to === undefined ? 1 : 2);
+    } else if (from === undefined || to === undefined) this.state.frame = await engine.call('seek', start);
+    else this.state.frame = await engine.call('advance', (2 * elapsed * (to.at - from.at)) / readingTime(from.text));
   }
 }
 
