@@ -5,16 +5,15 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 
-const README = readFileSync(
-  fileURLToPath(new URL('../../../../packages/raft-testkit/README.md', import.meta.url)),
-  'utf8',
-);
+const PAGES = ['packages/raft-testkit/README.md', 'docs/reference/testkit.md']
+  .map((page) => readFileSync(new URL(`../../../../${page}`, import.meta.url), 'utf8'))
+  .join('\n');
 
 function block(language: string, start: string): string {
-  const found = [...README.matchAll(/```(\w+)\n([\s\S]*?)```/g)].find(
+  const found = [...PAGES.matchAll(/```(\w+).*\n([\s\S]*?)```/g)].find(
     ([, name, text]) => name === language && text?.startsWith(start),
   )?.[2];
-  if (found === undefined) throw new Error(`the README has no ${language} that begins with ${start}`);
+  if (found === undefined) throw new Error(`the pages have no ${language} that begins with ${start}`);
   return found;
 }
 
@@ -35,7 +34,7 @@ export const MyClientTransport = function () {
 };
 `;
 
-/** Skips the slowest cases. This test is about the README's programs: the adapters' packages run the full suites. */
+/** Skips the slowest cases. This test is about the pages' programs: the adapters' packages run the full suites. */
 const QUICK = '/^(?!.*(MiB|large|thousand|steps|step,|however often|same moment|backlog|mesh))/';
 
 describe('the examples of the test kit', () => {
@@ -73,7 +72,7 @@ describe('the examples of the test kit', () => {
     }).timeout(300_000);
   }
 
-  it('history.mjs draws what the README shows', () => {
+  it('history.mjs draws what the page shows', () => {
     expect(run('history.mjs', [], { 'history.mjs': block('js', '// history.mjs') })).to.equal(block('text', 'bob'));
   });
 });

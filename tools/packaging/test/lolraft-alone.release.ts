@@ -101,7 +101,7 @@ describe('lolraft without optional dependencies', () => {
   });
 
   it('runs no lol-sim from a registry if that command is not installed', async () => {
-    const page = readFileSync(path.join(root, 'packages/raft-testkit/README.md'), 'utf8');
+    const page = readFileSync(path.join(root, 'docs/reference/testkit.md'), 'utf8');
     const [command = 'true'] = /(?<=`)npx [^`]*lol-sim[^`]*/.exec(page) ?? [];
     await using registry = await Registry.start();
     const script = `export npm_config_cache=cache npm_config_registry=${registry.url}\n${command}`;

@@ -9,7 +9,7 @@ const FRESH_MS = 10_000;
 const FIXED = 40;
 const AT_ONCE = 20;
 
-/** Seeds that found bugs, with the simulator of that time. docs/reference/track-record.md describes the bugs. */
+/** Seeds that found bugs, with the simulator of that time. */
 const FOUND = [95, 650, 702, 957, 1_796_024_979, 1_796_028_962, 1_796_029_023, 1_796_076_466];
 
 /** Runs a seed and expects no violation. */
