@@ -103,8 +103,8 @@ describe('the book', () => {
       ['rotating certificates', 'runbooks/rotating-certificates.html'],
       ['defineApp', 'api/lolraft.html#defineApp'],
       ['how do I restore a backup', 'runbooks/backup-and-restore.html'],
-      ['NOT_LEADER', 'clients.html#error-codes'],
-      ['peer_inflight', 'metrics.html'],
+      ['NOT_LEADER', 'reference/generated/errors.html#raft'],
+      ['peer_inflight', 'reference/generated/metrics.html'],
     ] as const)
       it(`finds "${query}"`, async () => {
         const page = await browser.open(book.url('reference/glossary.html'));
@@ -144,9 +144,11 @@ describe('the book', () => {
       });
 
     it('plays the first scene only on request if motion is reduced, and repeats it', async () => {
-      const ui = await PlaygroundPage.on(await browser.open(book.url(''), { ...PHONE, ...STILL }));
+      const page = await browser.open(book.url(''), { ...PHONE, ...STILL });
+      await page.locator('.pg').scrollIntoViewIfNeeded();
+      const ui = await PlaygroundPage.on(page);
       expect(await ui.button('Play').count()).to.equal(1);
-      expect(await overflowing(ui.page, 'html, pre')).to.deep.equal([]);
+      expect(await overflowing(page, 'html, pre')).to.deep.equal([]);
       await ui.root.getByLabel('Timeline').press('End');
       await ui.idle();
       await ui.press('Play');
@@ -155,7 +157,7 @@ describe('the book', () => {
 
     it('links to every chapter from its first page', async () => {
       const page = await browser.open(book.url(''), STILL);
-      const links = await page.locator('.home-part a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
+      const links = await page.locator('.home-part li a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
       expect(links).to.deep.equal(CHAPTERS.map(linkTo));
     });
 
