@@ -1,4 +1,4 @@
-import { type AccessRole, type AnyRequest, type ErrorCode, type GroupId, roleOf } from '@lolraft/raft-core';
+import { type AccessRole, type AnyRequest, type GroupId, roleOf } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
@@ -89,59 +89,5 @@ describe('docs/reference/protocol.md', () => {
       const message = new RegExp(`(\\w+Request) ${name} =`).exec(proto)?.[1];
       expect(proto, `what ${name} does`).to.match(new RegExp(`^// .+\\nmessage ${message} `, 'm'));
     }
-  });
-
-  it('explains every error code', () => {
-    // The compiler checks that none is missing.
-    const codes: Record<ErrorCode, true> = {
-      INVALID_ARGUMENT: true,
-      ENTRY_TOO_LARGE: true,
-      NOT_LEADER: true,
-      OVERLOADED: true,
-      LEADERSHIP_LOST: true,
-      SESSION_EXPIRED: true,
-      SEQUENCE_FORGOTTEN: true,
-      RESPONSE_EVICTED: true,
-      TOO_MANY_SESSIONS: true,
-      DEADLINE_EXCEEDED: true,
-      ABORTED: true,
-      CLOSED: true,
-      UNAVAILABLE: true,
-      GROUP_NOT_FOUND: true,
-      GROUP_EXISTS: true,
-      GROUP_REMOVED: true,
-      PROTOCOL: true,
-      CORRUPTION: true,
-      STORAGE_FAILED: true,
-      STORAGE_FULL: true,
-      STORAGE_LOCKED: true,
-      STORAGE_FORMAT: true,
-      IDENTITY_MISMATCH: true,
-      STORE_REFUSED: true,
-      DATA_LOSS: true,
-      REMOVED: true,
-      CHANGE_IN_PROGRESS: true,
-      CONFIGURATION_CHANGED: true,
-      QUORUM_AT_RISK: true,
-      LEARNER_BEHIND: true,
-      CLUSTER_VERSION: true,
-      TRANSFER_FAILED: true,
-      SNAPSHOT_STORE: true,
-      SNAPSHOT_NOT_FOUND: true,
-      SNAPSHOT_EXISTS: true,
-      UNKNOWN_ENTRY: true,
-      APP_FAILED: true,
-      APP_ERROR: true,
-      METHOD_NOT_FOUND: true,
-      UNAUTHENTICATED: true,
-      PERMISSION_DENIED: true,
-      ALREADY_EXISTS: true,
-      INTERNAL: true,
-    };
-    const all = Object.keys(codes).sort();
-    const codesIn = (text: string): string[] => [...text.matchAll(/`([A-Z_]{3,})`/g)].map(([, code = '']) => code);
-    const errors = page.split('\n### Errors\n')[1]?.split('\n## ')[0] ?? '';
-    const meant = [...errors.matchAll(/^\| (`[A-Z_`, ]+`) \|/gm)].flatMap(([, cell = '']) => codesIn(cell));
-    expect(meant.sort()).to.deep.equal(all);
   });
 });

@@ -3,8 +3,8 @@ import { slug } from 'github-slugger';
 import { code, paragraph, table } from './markdown.js';
 import type { Sources } from './sources.js';
 
-/** Each heading with the place of its options, and their types. */
-const SECTIONS: Readonly<Record<string, readonly [usage: string, ...types: string[]]>> = {
+/** Each heading with the place of its options, and their type. */
+const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>> = {
   start: ['`start(options)`; see [start and connect](../start.md)', 'lolraft/DeclaredStartOptions'],
   connect: ['`connect(app, addresses, options)`', 'lolraft/ConnectOptions'],
   Effects: ['`node.handle(name, handler, options)`', 'app/EffectOptions'],
@@ -20,19 +20,22 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, ...types: strin
   WsTransport: ['`new WsTransport(options)`', 'transport-ws/WsTransportOptions'],
   GrpcTransport: ['`new GrpcTransport(options)`', 'transport-grpc/GrpcTransportOptions'],
   'Transport limits': ['`limits` in the options of a transport', 'transport-kit/TransportLimits'],
+  'Transport timings': ['`timings` in the options of a transport', 'transport-kit/TransportTimings'],
   TLS: ['`tls` in the options of a transport or of `start`', 'transport-kit/TlsOptions'],
   WalStorage: ['`WalStorage.open(folder, options)`', 'storage-wal/WalStorageOptions'],
   RocksStorage: ['`RocksStorage.open(folder, options)`', 'storage-rocksdb/RocksStorageOptions'],
   FsSnapshots: ['`FsSnapshots`', 'snapshot-fs/FsSnapshotsOptions'],
   S3Snapshots: ['`new S3Snapshots(options)`', 'snapshot-s3/S3SnapshotsOptions'],
   AppBridge: ['`AppBridge`', 'app-bridge/AppBridgeOptions'],
+  'AppBridge limits': ['its option `limits`', 'app-bridge/BridgeLimits'],
+  'AppBridge timings': ['its option `timings`', 'app-bridge/BridgeTimings'],
 };
 
 /** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
 export function optionsPage(sources: Sources): string[] {
   const headings = new Map<ts.Node, string>();
-  const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, ...types]]) => {
-    const options = types.flatMap((type) => sources.properties(type));
+  const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type]]) => {
+    const options = sources.properties(type);
     const own = options.filter(({ node }) => !headings.has(node));
     const inherited = [...new Set(options.flatMap(({ node }) => headings.get(node) ?? []))].map((other) => {
       const names = options.filter(({ node }) => headings.get(node) === other).map(({ name }) => code(name));
