@@ -19,7 +19,7 @@ describe('the generated reference', function () {
 
   for (const [page, row] of Object.entries({
     options: /^\| `bootstrap` \| .*`manual`/m,
-    settings: /^\| `limits.maxEntryBytes` \| 2 MiB \| Largest command/m,
+    settings: /^\| `limits.maxEntryBytes` \| 2 MiB \| node \| Largest command/m,
     errors: /^\| `GROUP_EXISTS`, `GROUP_REMOVED` \| A new group/m,
     limits: /^\| Bytes .* \| 256 KiB \|$/m,
     metrics: /^\| `lol_credential_expiry_timestamp_seconds` \| gauge \| `kind`, `name` \|/m,

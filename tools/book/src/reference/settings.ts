@@ -49,11 +49,10 @@ export async function settingsPage(sources: Sources): Promise<string[]> {
     const rows = sources.properties(type).flatMap(({ name, node }) => {
       const setting = settings.find((each) => each.name === `${prefix}.${name}`);
       if (setting === undefined) return [];
-      const fixed = setting.scope === 'fixed' ? 'Only at a start.' : '';
-      return [[code(setting.name), defaultOf(setting), `${sources.describe(node)} ${rangeOf(setting)} ${fixed}`]];
+      return [[code(setting.name), defaultOf(setting), setting.scope, `${sources.describe(node)} ${rangeOf(setting)}`]];
     });
     const introduction = paragraph(sources.describe(sources.declaration(type)));
-    return [`## ${prefix}`, introduction, table(['setting', 'default', 'meaning'], rows)];
+    return [`## ${prefix}`, introduction, table(['setting', 'default', 'scope', 'meaning'], rows)];
   });
   return [
     '# Settings',
