@@ -1,9 +1,10 @@
 // VitePress sends the text of these functions to the browser, so they cannot use anything outside their bodies.
 import type { DefaultTheme } from 'vitepress';
 
-/** Ranks chapters first, then sections, then the API. */
-const boostDocument = (url: string, _term: string, section?: Record<string, unknown>): number => {
+/** Ranks chapters first, then sections, then the API. An error code leads to its definition. */
+const boostDocument = (url: string, term: string, section?: Record<string, unknown>): number => {
   if (url.includes('/api/')) return url.includes('/api/lolraft') ? 0.6 : 0.4;
+  if (url.includes('/generated/errors') && term.includes('_')) return 4;
   const parents = section?.['titles'];
   return Array.isArray(parents) && parents.length === 0 ? 2 : 1;
 };
