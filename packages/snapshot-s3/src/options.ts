@@ -40,7 +40,10 @@ export interface S3SnapshotsOptions {
    * larger parts. Default: 5 MiB.
    */
   readonly partBytes?: number;
-  /** Parts of one snapshot that are uploaded at once. One more part is held in memory. Default: 3. */
+  /**
+   * Parts of one snapshot that are uploaded at once. A writer holds these and one more in memory: 20 MiB with the
+   * defaults. Default: 3.
+   */
   readonly parallelParts?: number;
   /** Bytes per part when a larger object is copied, at most 5 GiB. Default: 256 MiB. */
   readonly copyPartBytes?: number;

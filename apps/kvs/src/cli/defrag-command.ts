@@ -8,7 +8,8 @@ import { type ClientOptions, reportFailure } from './session.js';
 
 const HELP = `
 It acts only on the nodes in --endpoints, one after another, while they serve. Run "kvs compact" first.
-It needs the role admin. It rewrites the files of values that are less than 90% used, and prints their sizes.
+It needs the role admin, and covers every group or shard of a node. After a failure, it continues with the others.
+It rewrites the files of values that are less than 90% used, and prints their sizes.
 These leave out the log, which can keep a few hundred MiB until later writes shrink it.
 --timeout does not limit the work. Exit codes: 1 if a node or one of its groups has failed, else 0.
 `;
