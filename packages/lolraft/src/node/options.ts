@@ -35,7 +35,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly bootstrap?: 'auto' | 'manual';
   /**
-   * Whether the cluster takes a member back that returns with an empty folder. Default: true with the manual bootstrap.
+   * Whether the cluster takes a member back that returns with an empty folder. With shards, false is refused: use
+   * `raftctl shards pause`. Default: true with the manual bootstrap.
    */
   readonly autoRenew?: boolean;
   /** Ends the wait of the manual bootstrap: `start` rejects with `ABORTED`. It has no effect on a node that runs. */

@@ -49,7 +49,7 @@ export interface ResponderOptions {
 const DEFAULT_ROUTE_TIMEOUT_MS = 10_000;
 /** Larger bodies are read only if their route admits them. */
 const SMALL_BODY_BYTES = 64 * 1024;
-/** The limit on the total size of large bodies in progress. A single body is accepted whatever its size. */
+/** @limit Bytes of all HTTP bodies over 64 KiB in progress. Further ones get 503, but a single one may be larger. */
 const MAX_BODIES_BYTES = 64 * 1024 * 1024;
 const NO_BODY = new Uint8Array(0);
 const PREFLIGHT: HttpResponse = { status: 200, body: NO_BODY };

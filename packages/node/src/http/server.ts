@@ -42,6 +42,7 @@ export interface HttpServerOptions extends ResponderOptions {
   readonly onWebSocket?: (request: IncomingMessage, head: Buffer) => void;
 }
 
+/** @limit Connections to the HTTP port of a node. Further ones are closed at once. */
 const DEFAULT_MAX_CONNECTIONS = 256;
 /** How long responses in flight may take once the server is closing. */
 const CLOSE_GRACE_MS = 1_000;
@@ -58,11 +59,9 @@ const LIMITS = {
 /** Listen errors that a retry cannot fix: no permission for the port, or an invalid host. */
 const PERMANENT_LISTEN_ERRORS = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
-/**
- * The memory limit for pipelined requests waiting on one connection, and the estimated overhead of a request and of a
- * header name or value.
- */
+/** @limit Bytes of the pipelined HTTP requests that wait on one connection: about 25. With more, it is closed. */
 const MAX_WAITING_BYTES = 32 * 1024;
+/** The estimated overhead of a waiting request, and of a header name or value. */
 const REQUEST_BYTES = 1024;
 const TEXT_BYTES = 32;
 

@@ -31,6 +31,7 @@ export interface MetricsServiceOptions {
   readonly clock?: Clock;
 }
 
+/** @limit Streams of metrics on a node, unless `maxWatchers` is set. One more gets `OVERLOADED`. */
 const DEFAULT_MAX_WATCHERS = 32;
 /** The call capacity reserved for `Read`, in addition to the streams. */
 const MAX_READS = 64;
