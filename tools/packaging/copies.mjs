@@ -44,7 +44,8 @@ function reachableTypes(folder) {
 }
 
 /** The pages that `lolraft` includes, with the same paths as in the repository. The root's `files` names them too. */
-function bookFiles() {
+function bookFiles(name) {
+  if (name !== 'lolraft') return [];
   const docs = readdirSync(path.join(root, 'docs'), { recursive: true }).map((file) => file.replaceAll(path.sep, '/'));
   const pages = docs.filter((file) => /^(?!api\/).*\.md$|^files\//.test(file));
   return ['llms.txt', 'CHANGELOG.md', ...pages.map((file) => `docs/${file}`)];
@@ -64,13 +65,13 @@ export function publishedFiles(name) {
   const types = reachableTypes(folder);
   const isUnreachable = (file) => /^dist\/src\/.*\.d\.ts$/.test(file) && !types.has(file);
   const own = all.filter((file) => isPublished(folder, file) && !isUnreachable(file));
-  return name === 'lolraft' ? [...own, ...bookFiles()] : own;
+  return [...own, ...bookFiles(name)];
 }
 
 /** Copies a built package of this repository into a folder, as it is published. */
 export function copyPublished(name, into) {
   const { folder } = packages.get(name);
-  const book = name === 'lolraft' ? bookFiles() : [];
+  const book = bookFiles(name);
   for (const file of publishedFiles(name)) {
     const [from, to] = [path.join(book.includes(file) ? root : folder, file), path.join(into, file)];
     mkdirSync(path.dirname(to), { recursive: true });

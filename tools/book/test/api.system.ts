@@ -20,6 +20,10 @@ type Options = {
   timeout: number;
   /** @internal */
   hiddenOption: number;
+  mode:
+    | 'read'
+    /** @internal */
+    | 'hiddenMode';
 };
 /** Opens <name>. @throws {RangeError} if it is empty. */
 export function open(name: string): Store;

@@ -23,10 +23,8 @@ export interface ConsensusOptions {
    */
   readonly phiThreshold: number;
   /**
-   * Longest random delay of a pre-vote that does not wait for the election timeout: after the connection to the leader
-   * has closed, after a leaderless voter has refused an older log, after a split vote, or once the leader's host no
-   * longer covers a quiescent group. With `group.leases`, the delay begins no sooner than `electionTimeoutMin` after
-   * the leader's last message.
+   * Longest random delay of a pre-vote that does not wait for the election timeout, as after the connection to the
+   * leader has closed, or after a split vote. See docs/reference/server.md#elections.
    */
   readonly closedConnectionSpread: number;
   /**

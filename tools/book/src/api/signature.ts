@@ -24,8 +24,9 @@ export function signatureOf(checker: ts.TypeChecker, node: ts.Declaration): Sign
   let copied = node.getStart();
   const visit = (child: ts.Node): void => {
     if (child.pos >= end) return;
-    if (ts.isTypeElement(child) && hasTag(child, 'internal')) {
-      text += file.text.slice(copied, child.pos);
+    const first = firstNodeOfMember(child);
+    if (first !== undefined && hasTag(first, 'internal')) {
+      text += file.text.slice(copied, first.pos);
       copied = child.end;
       return;
     }
@@ -43,6 +44,13 @@ export function signatureOf(checker: ts.TypeChecker, node: ts.Declaration): Sign
       .replace(/^(?:export |declare )*(static )?(?:override |readonly |async )*\*?/, '$1'),
     references,
   };
+}
+
+/** The node that has the comment of a member of an object type or a union. In a union, that is the bar before it. */
+function firstNodeOfMember(node: ts.Node): ts.Node | undefined {
+  if (!ts.isUnionTypeNode(node.parent)) return ts.isTypeElement(node) ? node : undefined;
+  const siblings = node.parent.getChildAt(0).getChildren();
+  return siblings[siblings.indexOf(node) - 1];
 }
 
 function isTypeName(node: ts.Node): boolean {

@@ -13,10 +13,8 @@ const SECTIONS = {
   'Other apps': 'raft-core/AppError',
 };
 
-const INTRODUCTION = `Decide by two fields of the error, not by its code. \`outcome\` is \`not_applied\` if the call has
-  no effect, now or later, and \`unknown\` if it may have one. \`retryable\` says that the same call can succeed later.
-  Clients retry such errors by themselves until their timeout. After \`unknown\`, a new call can apply a command twice:
-  see [Clients](../../clients.md).`;
+const INTRODUCTION = `An error's \`outcome\` and \`retryable\` say whether you
+  [may retry](../../clients.md#may-i-retry-this-error) the call. Its code says why it has failed.`;
 
 function literalsOf(type: ts.Type): string[] {
   return (type.isUnion() ? type.types : [type]).flatMap((each) => (each.isStringLiteral() ? each.value : []));

@@ -5,7 +5,7 @@ import { formatBytes, paragraph, table } from './markdown.js';
 import type { Sources } from './sources.js';
 
 /** The packages that most users meet. The others follow in alphabetical order. */
-const FIRST = ['app', 'app-sqlite', 'lolraft', 'sharding', 'kvs', 'kvs-client', 'lock', 'lock-client', 'raft-core'];
+const FIRST = ['app', 'app-sqlite', 'sharding', 'kvs', 'kvs-client', 'lock', 'lock-client', 'raft-core'];
 
 /** Lists the constants that have the tag `@limit`. The text after the tag begins with the unit. */
 export function limitsPage(sources: Sources): string[] {

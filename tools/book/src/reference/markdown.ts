@@ -2,7 +2,7 @@ export const GENERATED = 'docs/reference/generated';
 
 export const code = (text: string): string => `\`${text}\``;
 
-export const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 /** Wraps a paragraph at 120 characters. */
 export const paragraph = (text: string): string =>

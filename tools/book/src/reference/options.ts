@@ -1,7 +1,8 @@
+import path from 'node:path';
 import type ts from 'typescript';
 import { slug } from 'github-slugger';
 import { code, paragraph, table } from './markdown.js';
-import type { Sources } from './sources.js';
+import type { Property, Sources } from './sources.js';
 
 /** Each heading with the place of its options, and their type. */
 const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>> = {
@@ -9,11 +10,11 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>>
   connect: ['`connect(app, addresses, options)`', 'lolraft/ConnectOptions'],
   Effects: ['`node.handle(name, handler, options)`', 'app/EffectOptions'],
   Cron: ['`node.cron`', 'app/CronOptions'],
-  SQLite: ['`sqlite` in the options of `start`', 'app/SqliteOptions'],
   Shards: ['`shards` in the options of `start`', 'sharding/ShardOptions'],
   testCluster: ['`testCluster(app, options)`', 'lolraft/TestClusterOptions'],
   replay: ['`replay` of `lolraft/testing`', 'lolraft/ReplayOptions'],
   RaftNode: ['`RaftNode.start(options)`', 'raft-core/NodeOptions'],
+  hostApp: ['`hostApp(app, options)`, beside `log` as for `start`', 'app/SqliteOptions'],
   RaftClient: ['`new RaftClient(options)`', 'raft-client/RaftClientOptions'],
   'kvs client': ['`connect` of `@lolraft/kvs-client`', 'kvs-client/ConnectOptions'],
   'lock client': ['`connect` of `@lolraft/lock-client`', 'lock-client/ConnectOptions'],
@@ -35,7 +36,11 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>>
 export function optionsPage(sources: Sources): string[] {
   const headings = new Map<ts.Node, string>();
   const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type]]) => {
-    const options = sources.properties(type);
+    const files = sources.files.get(path.dirname(type)) ?? [];
+    // Required options come first, and those of a lower layer last.
+    const rank = ({ isOptional, node }: Property): number =>
+      Number(isOptional) * (files.includes(node.getSourceFile()) ? 1 : 2);
+    const options = sources.properties(type).sort((a, b) => rank(a) - rank(b));
     const own = options.filter(({ node }) => !headings.has(node));
     const inherited = [...new Set(options.flatMap(({ node }) => headings.get(node) ?? []))].map((other) => {
       const names = options.filter(({ node }) => headings.get(node) === other).map(({ name }) => code(name));
@@ -45,7 +50,7 @@ export function optionsPage(sources: Sources): string[] {
     const rows = own.map(({ name, node }) => [code(name), sources.describe(node)]);
     const required = options.filter(({ isOptional }) => !isOptional).map(({ name }) => code(name));
     // A type without any optional property holds the values after the defaults are applied.
-    const needs = required.length % options.length === 0 ? '' : `Required: ${required.join(', ')}.`;
+    const needs = [0, options.length].includes(required.length) ? '' : `Required: ${required.join(', ')}.`;
     return [`## ${heading}`, paragraph(`For ${usage}. ${needs}`), table(['option', 'meaning'], rows), ...inherited];
   });
   return [

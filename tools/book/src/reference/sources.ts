@@ -6,6 +6,12 @@ import { BookError } from '../errors.js';
 import { type Package, readPackages } from '../pages/packages.js';
 import type { Repository } from '../repository.js';
 
+export interface Property {
+  readonly name: string;
+  readonly isOptional: boolean;
+  readonly node: ts.Declaration;
+}
+
 /** The parsed sources of the published packages. A package is named by its folder, such as `raft-core` or `kvs`. */
 export class Sources {
   readonly repository: Repository;
@@ -47,7 +53,7 @@ export class Sources {
   }
 
   /** The public properties of a type, including inherited ones. */
-  properties(name: string): { name: string; isOptional: boolean; node: ts.Declaration }[] {
+  properties(name: string): Property[] {
     const symbols = this.checker.getTypeAtLocation(this.declaration(name)).getProperties();
     return symbols.flatMap((symbol) => {
       const [node] = publicDeclarations(symbol);

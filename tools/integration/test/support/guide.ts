@@ -34,7 +34,8 @@ export async function followGuide(programs: readonly string[] = []): Promise<voi
     expect(out)
       .to.match(/ pass 1$/m)
       .and.match(/^order [\w-]+ is shipped$/m);
-    expect(err, err)
+    // A node reports a peer that stays down for some seconds, as one does that restarts on a busy machine.
+    expect(err.replaceAll(/dialling n\d failed/g, ''), err)
       .to.include('version 2 of shop is in force')
       .and.not.match(/replica|replay|stopped|failed/);
   } finally {
