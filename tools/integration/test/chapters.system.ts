@@ -73,7 +73,9 @@ describe('the programs of the chapters', function () {
 
   it('docs/clients.md prints what it states, and a repeated deposit counts once', async () => {
     await follow(blocksOf('docs/clients.md'));
-    await project.run('node --import tsx client.mts # prints "the balance is 1000"');
+    await project.run('node --import tsx client.mts # prints "the balance is 700"');
+    await project.run(`sed "s/balance()/balance(undefined, { level: 'local' })/" client.mts > local.mts`);
+    await project.run('node --import tsx local.mts # prints "the balance is 700"');
     await project.stop();
     await project.run('node --import tsx deposit.mts # prints "no effect"');
   });

@@ -15,7 +15,6 @@ const SELF_CONTAINED = [
   'apps/kvs/README.md',
   'docs/operations.md',
   'docs/comparison.md',
-  'docs/reference/durability.md',
   'docs/sharding.md',
   'docs/reference/sharding.md',
   'packages/sharding/README.md',

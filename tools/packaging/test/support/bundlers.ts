@@ -35,7 +35,11 @@ export function testBundlers(bundlers: Record<string, string>): void {
 
   /** Bundles a program into `target`, in a project that is gone afterwards: a bundle may remember its sources. */
   async function bundle(marker: string, program: string, target: Project): Promise<void> {
-    const command = shellBlocks('TypeScript and bundlers').find((block) => block.includes(marker));
+    const commands = [
+      ...shellBlocks('TypeScript and bundlers'),
+      ...shellBlocks('Bundles', 'docs/reference/install.md'),
+    ];
+    const command = commands.find((block) => block.includes(marker));
     if (command === undefined) throw new Error(`the docs have no command with ${marker}`);
     using source = new Project();
     for (const file of ['main.mts', 'main.mjs']) source.write(file, program);
