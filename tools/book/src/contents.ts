@@ -47,7 +47,7 @@ export const MANUAL: Parts = {
   },
   'Compose a node': {
     'docs/composing.md': 'RaftApp and adapters',
-    'docs/snapshots.md': 'Snapshots and SnapshotTag',
+    'docs/snapshots.md': 'Snapshots, S3, SnapshotTag',
     'docs/state-on-disk.md': 'State on disk',
     'docs/own-transport.md': 'Your own transport',
     'docs/own-storage.md': 'Your own storage',

@@ -181,10 +181,10 @@ describe('the book', () => {
       expect(await faultsOfChapters(page, check)).to.deep.equal([]);
     });
 
-    it('leads through every chapter on a phone, and no page or program is wider than the screen', async function () {
+    it('leads through every chapter on a phone, and no page, table or program is too wide', async function () {
       this.timeout(900_000);
       const page = await browser.open(book.url('introduction.html'), PHONE);
-      const check = () => overflowing(page, 'html, :is(.language-ts, .language-sh) pre');
+      const check = () => overflowing(page, 'html, table[tabindex], :is(.language-ts, .language-sh) pre');
       expect(await faultsOfChapters(page, check)).to.deep.equal([]);
     });
   });

@@ -11,10 +11,18 @@ function flatten(command: CommandInfo, parents: readonly string[] = []): [path: 
   return [[path, command], ...command.commands.flatMap((each) => flatten(each, path))];
 }
 
+const markUp = (text: string): string => escapeText(text).replaceAll(/(?<![\w-])--[a-z][\w-]*/g, code);
+
+/** The indented lines of a help text keep their layout. The others become paragraphs. */
+const blocksOf = (notes: string): string[] =>
+  (`${notes}\n`.match(/(?:^ .*\n)+|(?:^\S.*\n)+/gm) ?? []).map((block) =>
+    block.startsWith(' ') ? `\`\`\`text\n${block.replaceAll(/^ {2}/gm, '')}\`\`\`` : paragraph(markUp(block)),
+  );
+
 const tableOf = (parameters: readonly Parameter[]): string =>
   table(
     ['argument', 'meaning'],
-    parameters.map(([syntax, text]) => [code(syntax), escapeText(text)]),
+    parameters.map(([syntax, text]) => [code(syntax), markUp(text)]),
   );
 
 const sentence = (text: string): string => text.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, '.');
@@ -31,11 +39,11 @@ export function commandsPage(app: string): string[] {
     const flags = parameters.filter(isShared).map(([syntax]) => code(syntax.replace(/ [<[].*/, '')));
     return [
       `${'#'.repeat(path.length)} ${path.join(' ')}`,
-      paragraph(escapeText(sentence(description))),
-      `\`\`\`text\n${path.join(' ')} ${usage}\n\`\`\``,
+      paragraph(markUp(sentence(description))),
+      code(`${path.join(' ')} ${usage}`),
       tableOf(parameters.filter((each) => !isShared(each))),
       flags.length === 0 ? '' : paragraph(`[Shared options](#shared-options): ${flags.join(', ')}.`),
-      notes === '' ? '' : `\`\`\`text\n${notes}\n\`\`\``,
+      ...blocksOf(notes),
     ];
   });
   return shared.size === 0 ? sections : [...sections, '## Shared options', tableOf([...shared.values()])];

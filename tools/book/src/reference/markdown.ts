@@ -4,18 +4,18 @@ export const code = (text: string): string => `\`${text}\``;
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
+/** Turns the paths of pages, such as `docs/security.md`, into links from a generated page. */
+const linkPages = (text: string): string =>
+  text.replaceAll(/`?\bdocs\/(([\w/-]+)\.md(?:#[\w-]+)?)`?/g, '[$2](../../$1)');
+
 /** Wraps a paragraph at 120 characters. */
 export const paragraph = (text: string): string =>
-  oneLine(text)
+  linkPages(oneLine(text))
     .replaceAll(/(\S.{0,119})(?: |$)/g, '$1\n')
     .trimEnd();
 
 /** Escapes plain text, such as a help text. */
 export const escapeText = (text: string): string => text.replaceAll(/[\\*[]/g, '\\$&').replaceAll('<', '&lt;');
-
-/** Turns the paths of pages, such as `docs/security.md`, into links from a generated page. */
-const linkPages = (text: string): string =>
-  text.replaceAll(/`?\bdocs\/(([\w/-]+)\.md(?:#[\w-]+)?)`?/g, '[$2](../../$1)');
 
 /** Returns an empty string if there are no rows. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -27,7 +27,7 @@ export const MARKDOWN: MarkdownOptions = {
     },
   ],
   config(markdown) {
-    markdown.use(renderFences).use(embedScenes).use(escapeInterpolation);
+    markdown.use(renderFences).use(labelCells).use(embedScenes).use(escapeInterpolation);
   },
 };
 
@@ -52,6 +52,22 @@ function drawDiagram(source: string): string {
     transparent: true,
     padding: 8,
   }).replace(/<style>.*?<\/style>/s, '');
+}
+
+/** Gives each cell the heading of its column, which a phone shows in place of the table's head. */
+function labelCells(markdown: MarkdownRenderer): void {
+  markdown.core.ruler.push('labels', ({ tokens }) => {
+    let labels: string[] = [];
+    let column = 0;
+    for (const [position, token] of tokens.entries()) {
+      if (token.type === 'table_open') labels = [];
+      if (token.type === 'tr_open') column = 0;
+      if (token.type === 'th_open')
+        labels.push((tokens[position + 1]?.children ?? []).map(({ content }) => content).join(''));
+      const label = token.type === 'td_open' ? (labels[column++] ?? '') : '';
+      if (label !== '') token.attrSet('data-label', label);
+    }
+  });
 }
 
 /** Replaces a paragraph that is only a link to a scene. The link remains until the scene has loaded. */
