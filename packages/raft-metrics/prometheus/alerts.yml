@@ -177,3 +177,17 @@ groups:
         annotations:
           summary: The {{ $labels.kind }} {{ $labels.name }} expires within 14 days, or has expired
           description: Connections end with their certificates. `raftctl status` prints the command that renews it. See docs/security.md.
+      - alert: LolRaftAppTaskFailed
+        expr: max by (job) (lol_app_failures) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: A timer, effect or cron run of the app has failed permanently
+          description: Fix the cause, and retry or dismiss it. See docs/background.md.
+      - alert: LolRaftAppMigrationFailed
+        expr: max by (job) (lol_app_upgrade_failed) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The migration to a new version of the app has failed
+          description: The old version stays in force. The log of the leader has the error. See docs/deploying.md.

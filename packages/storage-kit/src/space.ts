@@ -7,8 +7,8 @@ const REFRESH_MS = 1000;
 const inMiB = (bytes: number): string => `${Math.max(0, Math.floor(bytes / 1_048_576))} MiB`;
 
 /**
- * Rejects entries while there is still space for votes, truncation and compaction (rule 17 of docs/reference/safety.md). Queries
- * the file system about once a second, and counts the bytes written in between.
+ * Rejects entries while there is still space for votes, truncation and compaction (rule 17 of
+ * docs/reference/safety.md). Queries the file system about once a second, and counts the bytes written in between.
  */
 export class SpaceGuard {
   readonly #path: string;

@@ -91,7 +91,9 @@ describe('references', function () {
   });
 
   it('to rules are to those of docs/reference/safety.md', () => {
-    const rules = new Set([...read('docs/reference/safety.md').matchAll(/^### Rule (\d+):/gm)].map(([, number]) => number));
+    const rules = new Set(
+      [...read('docs/reference/safety.md').matchAll(/^### Rule (\d+):/gm)].map(([, number]) => number),
+    );
     expect(rules.size).to.be.above(0);
     const faults = [];
     for (const file of [...pages, ...sources])

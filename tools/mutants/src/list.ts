@@ -47,7 +47,10 @@ import { WAL } from './lists/adapters/wal.js';
 import { WATCH } from './lists/apps/watch.js';
 import type { Mutant } from './mutant.js';
 
-/** All mutants. Each rule of docs/reference/safety.md and each serious fault of docs/reference/track-record.md has at least one. */
+/**
+ * All mutants. Each rule of docs/reference/safety.md and each serious fault of docs/reference/track-record.md has at
+ * least one.
+ */
 export const MUTANTS: readonly Mutant[] = [
   ...ELECTION,
   ...LOG,

@@ -10,8 +10,8 @@ export interface Edit {
 export interface Mutant {
   readonly name: string;
   /**
-   * The property that the mutant breaks: rules of docs/reference/safety.md, fault ids of docs/reference/track-record.md, or a guarantee of
-   * a port.
+   * The property that the mutant breaks: rules of docs/reference/safety.md, fault ids of
+   * docs/reference/track-record.md, or a guarantee of a port.
    */
   readonly breaks: string;
   readonly edits: readonly Edit[];

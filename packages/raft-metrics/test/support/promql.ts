@@ -40,9 +40,9 @@ for (const metric of ALL_METRICS) {
   }
 }
 
-// The gauges of kvs and of shards. Their own tests compare this page with what a node serves.
-const PAGE = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
-for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:kvs|shards)_\w+/gm))
+// The gauges of other packages, from the page that their sources generate.
+const PAGE = readFileSync(new URL('../../../../../docs/reference/generated/metrics.md', import.meta.url), 'utf8');
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:app|kvs|shards)_\w+/gm))
   SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
 for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_credential_\w+/gm))
   SERIES.set(name, { metric: { name, type: 'gauge' }, labels: [...SCRAPE_LABELS, 'kind', 'name'] });

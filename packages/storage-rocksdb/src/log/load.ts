@@ -22,9 +22,8 @@ export interface Loaded {
 }
 
 /**
- * Reads the entire database and verifies every entry (rule 16 of docs/reference/safety.md). Checks the checksums, that each log
- * has no gap and no stray block, and that it reaches the last index in its record.
- *
+ * Reads the entire database and verifies every entry (rule 16 of docs/reference/safety.md). Checks the checksums, that
+ * each log has no gap and no stray block, and that it reaches the last index in its record.
  * @param bounds The position that each group's log must reach. See `Slot.bound`.
  * @param removing Groups whose keys are only collected for deletion.
  * @throws {CorruptionError} if data is damaged or missing.
