@@ -111,13 +111,13 @@ describe('the programs of the chapters', function () {
     const credentials = { accessKeyId: 'test', secretAccessKey: 'test' };
     const client = new S3Client({ endpoint, region: 'us-east-1', forcePathStyle: true, credentials });
     try {
-      await client.send(new CreateBucketCommand({ Bucket: 'backups' }));
+      await client.send(new CreateBucketCommand({ Bucket: 'shop-snapshots' }));
       await follow(
         openingOf('packages/snapshot-s3/README.md'),
         `export S3_ENDPOINT=${endpoint} AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
          export AWS_EC2_METADATA_DISABLED=true`,
       );
-      const { Contents } = await client.send(new ListObjectsV2Command({ Bucket: 'backups', Prefix: 'raft/' }));
+      const { Contents } = await client.send(new ListObjectsV2Command({ Bucket: 'shop-snapshots', Prefix: 'raft/' }));
       // There may be two, because the node takes another snapshot when it closes.
       expect(Contents?.[0]?.Key).to.match(/^raft\/\w+\/main\/n1\/\w+\/\d+-\d+-\w+$/);
     } finally {
