@@ -24,6 +24,7 @@ describe('the runbooks', function () {
       'raftctl status --endpoints wss://node.example',
       'raftctl status --endpoints wss://10.0.0.1:7002',
       'df /var/lib/kvs',
+      'df /var/lib/shop',
       '# on each node\ndf /var/lib/other',
       'journalctl -u kvs',
     ])

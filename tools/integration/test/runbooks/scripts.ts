@@ -30,11 +30,23 @@ function checkConfined({ language }: Block, text: string, isOnMachine: boolean):
   if (unknown !== undefined) throw new Error(`nothing stands in for "${unknown}" in:\n${text}`);
 }
 
+/** Translates a block for `shop` as "Your cluster" on the first page says. Each kind translates it further. */
+function forKvs(block: Block): Block {
+  const text = block.text.replaceAll(/\bshop\b/g, 'kvs').replace(/^NODE_ID=/m, 'KVS_ID=');
+  if (block.language !== 'ts options') return { ...block, text };
+  const [, header, name, literal] = /^\/\/ ([^\n]+)\n(\w+): (.+),\n$/s.exec(text) ?? [];
+  if (name === undefined || literal === undefined) throw new Error(`nothing stands in for the options in:\n${text}`);
+  const members = [...literal.matchAll(/(\w+): '(.+)',/g)].map(([, id, address]) => `${id}=${address}`);
+  const value = name === 'members' ? members.join(',') : literal;
+  return { ...block, language: 'ini', text: `# ${header}\nKVS_${name.toUpperCase()}=${value}\n` };
+}
+
 /**
  * Turns a block of a page into a script for the practice cluster. A first line `# on n1` or `# on each node` chooses
  * the machines. A block of settings is appended to their files, where the last value wins.
  */
-export function scriptOf(block: Block, roles: Roles, all: readonly PracticeNode[]): string {
+export function scriptOf(step: Block, roles: Roles, all: readonly PracticeNode[]): string {
+  const block = forKvs(step);
   const nodeOf = (example: string): PracticeNode => {
     const node = roles[Number(/(?:^n|10\.0\.0\.)(\d+)/.exec(example)?.[1] ?? 0)];
     if (node === undefined) throw new Error(`no node stands for ${example} in:\n${block.text}`);
