@@ -37,7 +37,7 @@ function forKvs(block: Block): Block {
   const [, header, name, literal] = /^\/\/ ([^\n]+)\n(\w+): (.+),\n$/s.exec(text) ?? [];
   if (name === undefined || literal === undefined) throw new Error(`nothing stands in for the options in:\n${text}`);
   const members = [...literal.matchAll(/(\w+): '(.+)',/g)].map(([, id, address]) => `${id}=${address}`);
-  const value = name === 'members' ? members.join(',') : literal;
+  const value = name === 'members' ? members.join(',') : literal.slice(1, -1);
   return { ...block, language: 'ini', text: `# ${header}\nKVS_${name.toUpperCase()}=${value}\n` };
 }
 
