@@ -29,7 +29,8 @@ export interface Lock extends AsyncDisposable {
   readonly signal: AbortSignal;
   /**
    * Releases the lock. You stop holding it as soon as you call this. Resolves when the cluster has released it, or
-   * when its session has ended.
+   * when its session has ended. If it has ended only on the client, others see the old holder until the
+   * cluster ends it.
    *
    * If this rejects because of its signal or timeout, the client keeps retrying until the session ends. Another call
    * waits for the same release.

@@ -145,6 +145,7 @@ export class SnapshotCreator {
     if (this.#replayCost.isSnapshotDue(this.#options(), size)) return true;
     const grown = state.log.bytesAfter(index);
     const due = this.#deps.applier.applied - index >= entries || grown >= bytes;
+    // The same sum as in `deadline`. A subtraction could round differently, and make the timer fire endlessly.
     return (due && grown >= growth * size) || now >= this.#lastAt + interval || this.#appWantsSnapshot();
   }
 
