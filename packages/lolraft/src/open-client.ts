@@ -25,7 +25,7 @@ export interface ConnectOptions {
   readonly credential?: string;
   /** Another transport, like the `clientTransport` of the nodes. Pass `tls` to it instead. Default: WebSockets. */
   readonly transport?: ClientTransport;
-  /** Called with each warning of a class app's client. Default: prints to standard error. */
+  /** Called with each warning of the client. Default: prints to standard error. */
   readonly log?: (line: string) => void;
 }
 
@@ -39,6 +39,11 @@ const NAMES: OptionNames<ConnectOptions> = {
   credential: true,
 };
 
+/** The default of the option `log`. */
+export function warnOnConsole(line: string): void {
+  console.error(`lolraft: ${line}`);
+}
+
 /**
  * Creates the Raft client that `connect` uses for an app without shards. It connects at its first call.
  * @throws {InvalidArgumentError} if an address or option is invalid.
@@ -50,7 +55,7 @@ export function openClient(addresses: string | readonly string[], options: Conne
 /** @throws {InvalidArgumentError} if an address or option is invalid. */
 export function clientOptions(addresses: string | readonly string[], options: ConnectOptions): RaftClientOptions {
   checkOptionNames('connect', options, NAMES, { only: true });
-  const { cluster, tls, timeout, attemptTimeout, credential } = options;
+  const { cluster, tls, timeout, attemptTimeout, credential, log = warnOnConsole } = options;
   if (cluster !== undefined) checkClusterName(cluster);
   if (options.transport !== undefined && tls !== undefined)
     throw new InvalidArgumentError('tls is for the default transport: give it to your own transport instead');
@@ -60,5 +65,7 @@ export function clientOptions(addresses: string | readonly string[], options: Co
     throw new InvalidArgumentError('connect needs the address of a node, or a list of them');
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
   for (const endpoint of endpoints) transport.checkAddress?.(endpoint);
+  if (tls !== undefined && endpoints.some((endpoint) => endpoint.startsWith('ws:')))
+    log('an address begins with ws:, so the option tls does not encrypt its calls and tokens: write wss:');
   return { transport, endpoints, timeout, attemptTimeout, credential };
 }

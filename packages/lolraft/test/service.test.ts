@@ -126,4 +126,13 @@ describe('a start with a mistake', () => {
     expect(() => connect({} as never)).to.throw('connect needs the address of a node');
     expect(() => connect('ws://127.0.0.1:7001', { timout: 1 } as object)).to.throw('did you mean timeout?');
   });
+
+  it('warns if a client has the option tls and an unencrypted address', async () => {
+    const lines: string[] = [];
+    const options = { tls: {}, log: (line: string) => lines.push(line) };
+    await connect('wss://127.0.0.1:7001', options).close();
+    expect(lines).to.deep.equal([]);
+    await connect('ws://127.0.0.1:7001', options).close();
+    expect(lines.join()).to.include('write wss:');
+  });
 });

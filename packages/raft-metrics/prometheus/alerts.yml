@@ -10,7 +10,7 @@ groups:
           severity: critical
         annotations:
           summary: Group {{ $labels.group }} has no leader
-          description: No scraped node leads the group, so nothing can be written. A majority of its voters must run and reach each other.
+          description: No scraped node leads the group, so nothing can be written. A majority of its voters must run and reach each other. See docs/runbooks/losing-a-majority.md.
       - alert: LolRaftGroupFailed
         expr: lol_raft_group_failed == 1
         labels:
@@ -32,7 +32,7 @@ groups:
           severity: critical
         annotations:
           summary: The disk of {{ $labels.instance }} is full
-          description: Writes are refused there until there is room. Snapshots go on, and compaction makes some.
+          description: Writes are refused there until there is room. Snapshots go on, and compaction makes some. See docs/runbooks/full-disk.md.
       - alert: LolRaftLeaderChurn
         expr: max by (job, group) (increase(lol_raft_leader_changes_total[15m])) > 3
         labels:

@@ -59,7 +59,7 @@ export const MANUAL: Parts = {
     'docs/kvs-storage.md': 'Memory and disk',
   },
   'Lock service': {
-    'docs/lock.md': 'Locks and elections',
+    'docs/lock.md': 'Locks, fencing, elections',
   },
   'How it works': {
     'docs/raft.md': 'How Raft works',

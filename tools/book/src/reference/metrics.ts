@@ -43,7 +43,7 @@ function rowOf({ checker }: Sources, { parent, text }: ts.StringLiteral): string
 
 function alertRows({ repository }: Sources): string[][] {
   const withoutTemplates = (text: string): string =>
-    escapeText(text).replaceAll(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, (_, name: string) => name.toUpperCase());
+    escapeText(text).replaceAll(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, code('<$1>'));
   return (parse(repository.read(ALERTS)) as Alerts).groups
     .flatMap(({ rules }) => rules)
     .map(({ alert, labels, annotations: { summary, description } }) => [

@@ -65,7 +65,8 @@ function labelCells(markdown: MarkdownRenderer): void {
       if (token.type === 'th_open')
         labels.push((tokens[position + 1]?.children ?? []).map(({ content }) => content).join(''));
       const label = token.type === 'td_open' ? (labels[column++] ?? '') : '';
-      if (label !== '') token.attrSet('data-label', label);
+      // Two columns are a name and its meaning, which need no labels.
+      if (label !== '' && labels.length > 2) token.attrSet('data-label', label);
     }
   });
 }

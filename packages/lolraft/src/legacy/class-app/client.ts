@@ -14,7 +14,7 @@ export class AppClient<A extends App> implements AsyncDisposable {
   readonly #warn: Warn;
 
   /** @param log gets warnings; by default they go to standard error. */
-  constructor(client: RaftClient, log: (line: string) => void = (line) => console.error(`lolraft: ${line}`)) {
+  constructor(client: RaftClient, log: (line: string) => void = warnOnConsole) {
     this.#warn = rateLimited(log);
     this.client = client;
   }

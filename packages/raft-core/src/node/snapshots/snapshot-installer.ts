@@ -17,7 +17,9 @@ import { type LoadedState, RecordedSnapshot } from './stored.js';
 
 function withAdvice(error: unknown): unknown {
   if (!(error instanceof SnapshotNotFoundError)) return error;
-  const advice = 'If you changed the folder or bucket of snapshots, change it back, or move the snapshots there';
+  const advice =
+    'If you changed the folder or bucket of snapshots, change it back. ' +
+    'Or move the snapshots there, unless one is a folder and the other a bucket';
   return new SnapshotNotFoundError(`${error.message}. ${advice}`, error);
 }
 
