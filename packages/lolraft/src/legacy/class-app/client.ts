@@ -1,6 +1,6 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
 import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
-import { openClient, type ConnectOptions } from '../../open-client.js';
+import { openClient, type ConnectOptions, warnOnConsole } from '../../open-client.js';
 import { decodeQueryResult, decodeResponse, encodeRequest } from './client-codec.js';
 import type { AnswerOf, App, CommandOf, QueryOf, ReadingOf } from './types.js';
 import { rateLimited, type Warn } from './warnings.js';
