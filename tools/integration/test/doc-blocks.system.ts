@@ -75,6 +75,7 @@ const OTHERS = new Set([
   ...['rm', 'rsync', 'sed', 'sh', 'sleep', 'systemctl', 'tail', 'test', 'touch', 'ufw', 'useradd'],
   // Shell builtins.
   ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'true', 'umask', 'wait'],
+  'unset',
   // Calls a node over gRPC.
   'buf',
   // tools/packaging runs their commands.

@@ -12,7 +12,7 @@ import { kvs as run, output } from '../support/call.js';
 
 const QUOTA = 2_000_000;
 const VALUE = new Uint8Array(16_000);
-const DOCUMENT = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
+const DOCUMENT = readFileSync(new URL('../../../../../docs/reference/generated/metrics.md', import.meta.url), 'utf8');
 
 async function page(port: number, path: string, body?: object): Promise<string> {
   const request = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
