@@ -24,7 +24,7 @@ export interface ConsensusOptions {
   readonly phiThreshold: number;
   /**
    * Longest random delay of a pre-vote that does not wait for the election timeout, as after the connection to the
-   * leader has closed, or after a split vote. See docs/reference/server.md#elections.
+   * leader has closed, or after a split vote.
    */
   readonly closedConnectionSpread: number;
   /**
