@@ -13,7 +13,6 @@ import type { NetworkSettings } from './network-settings.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
 import { TraceEvent } from '../kernel/trace.js';
-import { Wire } from './wire.js';
 
 /** One incarnation of a host on the network. */
 export interface Station {
@@ -66,6 +65,13 @@ export interface Hold {
   drop(): void;
 }
 
+/** Turns sent messages into received ones, which share no memory with them. */
+export interface SimCodec {
+  transmit(sender: string, envelopes: readonly PeerEnvelope[]): PeerEnvelope[];
+}
+
+const COPYING: SimCodec = { transmit: (_sender, envelopes) => envelopes.map(copyEnvelope) };
+
 /** In sending order. */
 const CLASSES: readonly MessageClass[] = ['control', 'bulk', 'background'];
 
@@ -73,7 +79,7 @@ type Filter = (from: NodeId, to: NodeId, envelope: PeerEnvelope) => boolean;
 
 /**
  * The network between the hosts: connections that open, break and are redialled, links that are cut in one or both
- * directions, delay, loss, and ordering per message class. Every message is encoded and decoded.
+ * directions, delay, loss, and ordering per message class. Every message passes through the codec.
  *
  * Each node has one address. One more address is for a second process of any node: it dials, and is never dialled.
  */
@@ -84,7 +90,7 @@ export class SimNetwork {
   readonly #ids: readonly NodeId[];
   /** The number of addresses. */
   readonly #size: number;
-  readonly #wire: Wire;
+  readonly #wire: SimCodec;
   readonly #stations: (Station | undefined)[];
   readonly #connections = new Map<number, Connection>();
   readonly #dialling: boolean[];
@@ -101,12 +107,12 @@ export class SimNetwork {
   /** @internal Called for each packet that sets out. */
   onPacket: ((packet: Packet) => void) | undefined;
 
-  constructor(kernel: Kernel, ids: readonly NodeId[], settings: NetworkSettings) {
+  constructor(kernel: Kernel, ids: readonly NodeId[], settings: NetworkSettings, codec: SimCodec = COPYING) {
     this.#kernel = kernel;
     this.#random = kernel.random.fork();
     this.#ids = ids;
     this.#size = ids.length + 1;
-    this.#wire = new Wire(kernel);
+    this.#wire = codec;
     this.#stations = Array.from({ length: this.#size }, () => undefined);
     const links = this.#size * this.#size;
     this.#dialling = Array.from({ length: links }, () => false);

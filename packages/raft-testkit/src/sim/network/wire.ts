@@ -2,13 +2,14 @@ import type { PeerEnvelope, ReceivedEnvelope } from '@lolraft/raft-core';
 import { decodePeerBatch, MAX_BATCH_MESSAGES, writePeerBatch } from '@lolraft/raft-wire';
 import { copyEnvelope, describeMessage } from './copy-envelope.js';
 import type { Kernel } from '../kernel/kernel.js';
+import type { SimCodec } from './sim-network.js';
 
 function isUnderstood(envelope: ReceivedEnvelope): envelope is PeerEnvelope {
   return envelope.message.type !== 'notUnderstood';
 }
 
 /** Encodes and decodes peer messages as a real transport does. The receiver shares no memory with the sender. */
-export class Wire {
+export class Wire implements SimCodec {
   readonly #kernel: Kernel;
 
   constructor(kernel: Kernel) {

@@ -1,4 +1,4 @@
-import { SimCluster } from '@lolraft/raft-testkit';
+import { BaseSimCluster } from '@lolraft/raft-testkit';
 import type { Action } from '../../model.js';
 import { Recorder } from '../recording/recorder.js';
 import type { Timeline } from '../recording/timeline.js';
@@ -19,7 +19,7 @@ export class LiveRun {
   readonly seed: number;
   readonly timeline: Timeline;
   readonly #actions: TimedAction[] = [];
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #recorder: Recorder;
   readonly #operator: Operator;
 
@@ -36,7 +36,8 @@ export class LiveRun {
   }
 
   private constructor(seed: number) {
-    const cluster = new SimCluster({ ...CLUSTER, seed });
+    // No view shows encoded messages, and the codec would be a tenth of the download.
+    const cluster = new BaseSimCluster({ ...CLUSTER, seed });
     const recorder = new Recorder(cluster, 0, false);
     this.seed = seed;
     this.timeline = recorder.timeline;
