@@ -8,6 +8,7 @@ import { publishedPackages } from './packages.mjs';
 const packages = publishedPackages();
 /** Files that npm always publishes, regardless of `files`. */
 const ALWAYS = ['package.json', 'README.md', 'LICENSE'];
+const RELATIVE_IMPORT = /['"](\.\.?\/[^'"\n]+)\.js['"]/g;
 
 /** Expands an entry of `files`: a file, a folder, or a name pattern within a folder. */
 function matching(folder, entry) {
@@ -34,13 +35,25 @@ function reachableTypes(folder) {
   const found = new Set(entries.map((entry) => path.posix.normalize(entry)));
   for (const file of found) {
     const text = readFileSync(path.join(folder, file), 'utf8');
-    for (const [, imported] of text.matchAll(/['"](\.\.?\/[^'"\n]+)\.js['"]/g)) {
+    for (const [, imported] of text.matchAll(RELATIVE_IMPORT)) {
       const types = path.posix.join(path.posix.dirname(file), `${imported}.d.ts`);
       // A docstring may name a file of the user.
       if (existsSync(path.join(folder, types))) found.add(types);
     }
   }
   return found;
+}
+
+/** The compiled modules that are empty, because their sources have only types, and that nothing imports. */
+function emptyModules(folder, files) {
+  const modules = files.filter((file) => /^dist\/src\/.*\.js$/.test(file));
+  const texts = new Map(modules.map((file) => [file, readFileSync(path.join(folder, file), 'utf8')]));
+  const entries = Object.values(readManifest(folder).exports ?? {}).flatMap((target) => target.default ?? []);
+  const imported = new Set(entries.map((entry) => path.posix.normalize(entry)));
+  for (const [file, text] of texts)
+    for (const [, name] of text.matchAll(RELATIVE_IMPORT))
+      imported.add(path.posix.join(path.posix.dirname(file), `${name}.js`));
+  return modules.filter((file) => !imported.has(file) && publishedText(file, texts.get(file)).trim() === 'export {};');
 }
 
 /** The pages that `lolraft` includes, with the same paths as in the repository. The root's `files` names them too. */
@@ -65,7 +78,8 @@ export function publishedFiles(name) {
   const types = reachableTypes(folder);
   const isUnreachable = (file) => /^dist\/src\/.*\.d\.ts$/.test(file) && !types.has(file);
   const own = all.filter((file) => isPublished(folder, file) && !isUnreachable(file));
-  return [...own, ...bookFiles(name)];
+  const empty = emptyModules(folder, own);
+  return [...own.filter((file) => !empty.includes(file)), ...bookFiles(name)];
 }
 
 /** Copies a built package of this repository into a folder, as it is published. */

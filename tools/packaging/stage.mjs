@@ -1,23 +1,64 @@
 // A temporary workspace with packages as users get them. `npm pack` and `npm publish` both run in it.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { readManifest, writeManifest } from '../bootstrap/projects.mjs';
+import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
+import { compactCode } from './compact.mjs';
 import { copyPublished, find } from './copies.mjs';
+import { withoutDeadLinks } from './links.mjs';
 import { buildPackages, publishedPackages } from './packages.mjs';
 
-/**
- * Bundled dependencies, each with its unused folders to omit. The browser builds of protobufjs alone would be a third
- * of an installed `lolraft`.
- */
-const BUNDLED = { protobufjs: ['dist', 'ext', 'google'] };
+/** Bundled dependencies, each with the only module that lol imports. protobufjs is mostly a parser and its builds. */
+const BUNDLED = { protobufjs: 'minimal.js' };
+/** The files of a bundled dependency that stay although no module loads them. */
+const METADATA = ['package.json', 'LICENSE', 'index.d.ts', 'minimal.d.ts'];
 
-/** Copies an installed package, and its dependencies, into the `node_modules` of a staged package. */
+/** The files below a folder, as relative paths with slashes. */
+function filesIn(folder) {
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
+  return entries.map((each) => path.relative(folder, path.join(each.parentPath, each.name)).replaceAll(path.sep, '/'));
+}
+
+/** A CommonJS module and the files of its package that it requires, directly or not. */
+function requiredFiles(entry) {
+  const found = new Set([entry]);
+  for (const file of found) {
+    const code = compactCode(file, readFileSync(file, 'utf8'));
+    for (const [, name] of code.matchAll(/\brequire\(['"](\.[^'"]*)['"]\)/g))
+      found.add(createRequire(file).resolve(name));
+  }
+  return found;
+}
+
+/** Copies the used files of an installed package and its dependencies into a staged package's `node_modules`. */
 function bundleDependency(name, from, into) {
-  const folder = find(name, from);
-  const skipped = ['node_modules', BUNDLED[name] ?? []].flat().map((each) => path.join(folder, each));
-  cpSync(folder, path.join(into, 'node_modules', name), { recursive: true, filter: (file) => !skipped.includes(file) });
+  const folder = realpathSync(find(name, from));
+  const required = name in BUNDLED ? requiredFiles(path.join(folder, BUNDLED[name])) : undefined;
+  const isUsed = (file) =>
+    required === undefined ? !file.endsWith('.md') : METADATA.includes(file) || required.has(path.join(folder, file));
+  for (const file of filesIn(folder).filter(isUsed))
+    cpSync(path.join(folder, file), path.join(into, 'node_modules', name, file));
   for (const each of Object.keys(readManifest(folder).dependencies ?? {})) bundleDependency(each, folder, into);
+}
+
+/** Compacts the code of a staged package, and removes the links that lead out of it. */
+function finish(name, folder, into) {
+  const files = filesIn(into);
+  // The pages of `lolraft` have the same paths as in the repository.
+  const origin = name === 'lolraft' ? '' : path.relative(root, folder).replaceAll(path.sep, '/');
+  for (const file of files) {
+    const rewrite = (change) =>
+      writeFileSync(path.join(into, file), change(readFileSync(path.join(into, file), 'utf8')));
+    if (/^(?:dist\/src|src\/generated|node_modules)\/.*\.c?[jt]s$/.test(file)) {
+      // Editors show the doc comments of lol's types. Those of generated types only repeat the .proto files.
+      rewrite((text) => compactCode(file, text, { keepsDocs: /^dist\/.*ts$/.test(file) }));
+    } else if (file.endsWith('.md')) {
+      const { dirname, join } = path.posix;
+      const isPublished = (target) => files.includes(join(dirname(file), target));
+      rewrite((text) => withoutDeadLinks(text, join(origin, dirname(file)), isPublished));
+    }
+  }
 }
 
 /** Builds these packages, by name, and returns a workspace of them. It is removed when the process ends. */
@@ -33,6 +74,7 @@ export function stage(names) {
     const bundleDependencies = Object.keys(BUNDLED).filter((each) => each in dependencies);
     for (const each of bundleDependencies) bundleDependency(each, folder, into);
     if (bundleDependencies.length > 0) writeManifest(into, { ...readManifest(into), bundleDependencies });
+    finish(name, folder, into);
   }
   writeManifest(workspace, { private: true, workspaces: names });
   return workspace;

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
@@ -79,6 +80,21 @@ describe('packed packages', () => {
         readFileSync(path.join(root, 'LICENSE'), 'utf8'),
       );
     });
+
+    it(`${name} has no link to a file that it lacks`, () => {
+      const contents = contentsOf(item);
+      const read = (page: string): string =>
+        execFileSync('tar', ['-xzOf', '-', `package/${page}`], { input: tarballOf(item), encoding: 'utf8' });
+      const dead = contents
+        .filter((file) => /\.md$|^llms\.txt$/.test(file))
+        .flatMap((page) => {
+          const text = read(page).replaceAll(/^```[^]*?^```/gm, '');
+          const targets = text.match(/(?<=\]\()(?!\w+:)[^)#\s]+/g) ?? [];
+          return targets.map((target) => path.posix.join(path.posix.dirname(page), target));
+        })
+        .filter((file) => !contents.includes(file));
+      expect(dead).to.deep.equal([]);
+    }).timeout(60_000);
 
     it(`${name} is found by every tool that looks for it`, async () => {
       const { messages, pkg } = await publint({
