@@ -5,7 +5,7 @@ import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
 import { SimClientConnection, type CallMessage, type Path } from './sim-client-connection.js';
 import { SimClock, type ClockSettings } from '../kernel/sim-clock.js';
-import type { SimCluster } from '../sim-cluster.js';
+import type { BaseSimCluster } from '../base-sim-cluster.js';
 
 /** Times are in simulated milliseconds. */
 export interface ClientSettings {
@@ -32,7 +32,7 @@ export class SimClient implements ClientTransport {
   readonly process: SimProcess;
   readonly clock: SimClock;
   readonly #kernel: Kernel;
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #settings: ClientSettings;
   readonly #random: SimRandom;
   readonly #cuts = new Set<number>();
@@ -40,7 +40,7 @@ export class SimClient implements ClientTransport {
   /** @internal Called for each message of a unary call to or from `node`. */
   onMessage: ((node: string, message: CallMessage) => void) | undefined;
 
-  constructor(cluster: SimCluster, settings: Partial<ClientSettings> = {}) {
+  constructor(cluster: BaseSimCluster, settings: Partial<ClientSettings> = {}) {
     warnOfUnknownOptions('SimClient', settings, { clock: true, delayMin: true, delayMax: true, silence: true });
     const { kernel } = cluster;
     this.#kernel = kernel;

@@ -1,5 +1,5 @@
 import { findMember } from '@lolraft/raft-core';
-import type { SimCluster, SimNode } from '@lolraft/raft-testkit';
+import type { BaseSimCluster, SimNode } from '@lolraft/raft-testkit';
 import type { Action, NodeActionType, NodeName } from '../../model.js';
 import type { Recorder } from '../recording/recorder.js';
 import { addressOf, Requests } from './requests.js';
@@ -22,13 +22,13 @@ const EVENTS: Partial<Record<NodeActionType, string>> = {
 
 /** Carries out actions that `refusalOf` allows. */
 export class Operator {
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #recorder: Recorder;
   readonly #requests: Requests;
   /** The nodes that the user has killed. A replacement that began earlier must not restart them. */
   readonly #killed = new Set<SimNode>();
 
-  constructor(cluster: SimCluster, recorder: Recorder) {
+  constructor(cluster: BaseSimCluster, recorder: Recorder) {
     this.#cluster = cluster;
     this.#recorder = recorder;
     this.#requests = new Requests(cluster, recorder);

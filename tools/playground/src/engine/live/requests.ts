@@ -1,6 +1,6 @@
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, type MemberChange, RaftError, UnavailableError } from '@lolraft/raft-core';
-import { decodeValue, encodeCommand, SimClient, type SimCluster } from '@lolraft/raft-testkit';
+import { decodeValue, encodeCommand, SimClient, type BaseSimCluster } from '@lolraft/raft-testkit';
 import type { NodeName, RequestView } from '../../model.js';
 import { REGISTER } from '../recording/node-reader.js';
 import type { Recorder } from '../recording/recorder.js';
@@ -17,14 +17,14 @@ export function addressOf(node: NodeName): string {
 
 /** Makes the user's requests with real clients, and records their results. */
 export class Requests {
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #recorder: Recorder;
   readonly #process: SimClient;
   /** By the only node that the client can reach. */
   readonly #clients = new Map<NodeName | undefined, RaftClient>();
   #lastId = 0;
 
-  constructor(cluster: SimCluster, recorder: Recorder) {
+  constructor(cluster: BaseSimCluster, recorder: Recorder) {
     this.#cluster = cluster;
     this.#recorder = recorder;
     this.#process = new SimClient(cluster, DELAY);

@@ -1,5 +1,5 @@
 import { type Configuration, type ConsensusState, findMember, type GroupId, groupId } from '@lolraft/raft-core';
-import type { SimCluster, SimNode } from '@lolraft/raft-testkit';
+import type { BaseSimCluster, SimNode } from '@lolraft/raft-testkit';
 import type { EntryView } from '../../model.js';
 import { describeFailure } from '../live/failures.js';
 import { describeEntry } from './describe.js';
@@ -14,14 +14,14 @@ type Consensus = Readonly<ConsensusState> | undefined;
 
 /** Reads one replica: from the memory of its process, or else from its disk. It changes nothing. */
 export class NodeReader {
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #node: SimNode;
   readonly #group: number;
   readonly #groupId: GroupId;
   readonly #isReplay: boolean;
   #last: NodeState | undefined;
 
-  constructor(cluster: SimCluster, node: SimNode, group: number, isReplay: boolean) {
+  constructor(cluster: BaseSimCluster, node: SimNode, group: number, isReplay: boolean) {
     this.#cluster = cluster;
     this.#node = node;
     this.#group = group;

@@ -1,5 +1,5 @@
 import type { Configuration } from '@lolraft/raft-core';
-import type { SimCluster } from '@lolraft/raft-testkit';
+import type { BaseSimCluster } from '@lolraft/raft-testkit';
 import type { RequestView } from '../../model.js';
 import { NodeReader } from './node-reader.js';
 import { reuse, type State } from './state.js';
@@ -13,7 +13,7 @@ const MAX_REQUESTS = 20;
 export class Recorder {
   readonly timeline: Timeline;
   readonly traffic: Traffic;
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #group: number;
   readonly #readers: readonly NodeReader[];
   #events: State['events'] = [];
@@ -21,7 +21,7 @@ export class Recorder {
   /** The configuration of the leader with the highest term so far. */
   #latest: { readonly term: number; readonly configuration: Configuration } | undefined;
 
-  constructor(cluster: SimCluster, group: number, isReplay: boolean) {
+  constructor(cluster: BaseSimCluster, group: number, isReplay: boolean) {
     this.#cluster = cluster;
     this.#group = group;
     this.#readers = cluster.nodes.map((node) => new NodeReader(cluster, node, group, isReplay));

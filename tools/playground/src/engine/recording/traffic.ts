@@ -1,5 +1,5 @@
 import { parseEnvelopeGroup } from '@lolraft/raft-core/internal';
-import type { SimClient, SimCluster } from '@lolraft/raft-testkit';
+import type { SimClient, BaseSimCluster } from '@lolraft/raft-testkit';
 import { CLIENT, type MessageView } from '../../model.js';
 import { describeMessage } from './describe.js';
 
@@ -11,11 +11,11 @@ const CALL_NAMES: Partial<Record<string, string>> = {
 
 /** The messages of one group that are on their way. Their ids count up, so a repeated run has the same ones. */
 export class Traffic {
-  readonly #cluster: SimCluster;
+  readonly #cluster: BaseSimCluster;
   readonly #messages = new Map<number, { readonly view: MessageView; readonly drop: (() => void) | undefined }>();
   #lastId = 0;
 
-  constructor(cluster: SimCluster, group: number, canDrop: boolean) {
+  constructor(cluster: BaseSimCluster, group: number, canDrop: boolean) {
     this.#cluster = cluster;
     cluster.network.onPacket = (packet) => {
       const { from, to, arrivesAt } = packet;
