@@ -15,6 +15,16 @@ type TimerInput<I, N> = N extends keyof I
     : never
   : [input?: unknown];
 
+export interface EmitOptions {
+  /**
+   * Effects with the same ordering key run one at a time, in the order of their `emit`, even if their names differ. A
+   * failed one blocks the others until it succeeds or is dropped. On shards, the order holds within a shard key.
+   */
+  readonly orderingKey?: string | number | bigint | undefined;
+}
+
+type EmitArguments<T> = undefined extends T ? [input?: T, options?: EmitOptions] : [input: T, options?: EmitOptions];
+
 /** The third argument of a command. It is identical on all nodes and in every replay. */
 export interface Context<Name extends string = string, I = object, E extends Schemas = Schemas> {
   /**
@@ -35,7 +45,7 @@ export interface Context<Name extends string = string, I = object, E extends Sch
   /** Schedules an effect. Its handler runs at least once if this command succeeds. Returns the effect's key. */
   readonly emit: <N extends keyof E & string>(
     effect: N,
-    ...input: InputArguments<StandardSchemaV1.InferInput<E[N]>>
+    ...input: EmitArguments<StandardSchemaV1.InferInput<E[N]>>
   ) => string;
 }
 

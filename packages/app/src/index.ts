@@ -7,6 +7,7 @@ export type {
   Context,
   DatabaseState,
   DeclaredApp,
+  EmitOptions,
   MigrationContext,
   PendingTask,
   QueryContext,
@@ -19,11 +20,22 @@ export { AppError } from '@lolraft/raft-core';
 
 // Runs it on a node.
 export { hostApp, type HostAppOptions, type HostedApp, type SqliteOptions } from './host/host-app.js';
-export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOptions, Run } from './host/workers.js';
+export type {
+  Background,
+  CronOptions,
+  CronRun,
+  EffectOptions,
+  EffectRun,
+  Lead,
+  RetryOptions,
+  Run,
+} from './host/workers.js';
+export { PermanentError, RetryAfterError } from './handler-errors.js';
 export type { AppStatus, Failure } from './status.js';
 
 // Calls it from a client.
 export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
+export type { TaskFilter, TaskInfo, TaskPage, TaskQuery } from './task-list.js';
 export type { WatchOptions } from './client/watch.js';
 
 // An app's type refers to this one, so programs that emit declarations must be able to import it.

@@ -38,7 +38,9 @@ export { hasDatabase } from './state/database.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';
-export { MAX_FAILURES } from './host/requests.js';
+export { TaskCalls } from './client/task-calls.js';
+export type { EncodedPage } from './task-list.js';
+export { MAX_FAILURES } from './host/task-reports.js';
 export { assignShardKeys } from './shards/assign-keys.js';
 export { type KeyFunctions, shardKeyOfCall } from './shards/shard-keys.js';
 export { ShardReplica } from './shards/shard-replica.js';
@@ -46,4 +48,4 @@ export { checkShardable, refuseLead } from './shards/shard-runner.js';
 export type { Positioned } from './client/own-writes.js';
 export { WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
-export { decodeFailure, type EncodedFailure } from './status.js';
+export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';

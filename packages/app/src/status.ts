@@ -20,9 +20,72 @@ export interface AppStatus {
   readonly failures: number;
   /** Only for an app in SQLite: the binding, version and options of each member that has responded lately. */
   readonly sqlite?: Readonly<Record<string, string>>;
+  /**
+   * Only if clocks disagree. By member: the milliseconds by which its clock is ahead of the majority's, or without a
+   * majority, of the responding node's.
+   */
+  readonly wrongClocks?: Readonly<Record<string, number>>;
 }
 
-/** A timer, effect or cron run that has failed permanently. It is kept until `retry` or `dismiss`. */
+/** The tasks of one kind and name. */
+export interface TaskCount extends Pick<Failure, 'kind' | 'name'> {
+  readonly pending: number;
+  readonly failed: number;
+  /** Milliseconds for which the oldest pending one has been due. */
+  readonly lag: number;
+}
+
+/** What a node knows of its app, for operators. */
+export interface AppReport extends AppStatus {
+  readonly tasks: readonly TaskCount[];
+  /** By member that has responded lately: the newest version of its code. */
+  readonly members: Readonly<Record<string, number>>;
+  /** Set unless this node's clock agrees with a majority. */
+  readonly clockProblem?: string;
+}
+
+/** One count for each kind and name, sorted by them. */
+export function sumTaskCounts(counts: readonly TaskCount[]): TaskCount[] {
+  const sums = new Map<string, TaskCount>();
+  for (const count of counts) {
+    const { pending = 0, failed = 0, lag = 0 } = sums.get(`${count.kind} ${count.name}`) ?? {};
+    sums.set(`${count.kind} ${count.name}`, {
+      ...count,
+      pending: pending + count.pending,
+      failed: failed + count.failed,
+      lag: Math.max(lag, count.lag),
+    });
+  }
+  return [...sums].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, sum]) => sum);
+}
+
+/** The status of two shards together. */
+export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
+  const needed = [a, b].flatMap((part) => part.oldestVersionNeeded ?? []);
+  return {
+    name: a.name,
+    version: Math.min(a.version, b.version),
+    ...(needed.length > 0 && { oldestVersionNeeded: Math.min(...needed) }),
+    upgradeError: a.upgradeError ?? b.upgradeError,
+    timers: a.timers + b.timers,
+    effects: a.effects + b.effects,
+    failures: a.failures + b.failures,
+    ...((a.wrongClocks ?? b.wrongClocks) && { wrongClocks: { ...a.wrongClocks, ...b.wrongClocks } }),
+  };
+}
+
+/** The report of several shards together. There must be at least one. */
+export function combineReports(reports: readonly AppReport[]): AppReport {
+  const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
+  return {
+    ...(reports as readonly AppStatus[]).reduce(combineStatus),
+    tasks: sumTaskCounts(reports.flatMap(({ tasks }) => tasks)),
+    members: Object.fromEntries(reports.flatMap(({ members }) => Object.entries(members))),
+    ...(clockProblem !== undefined && { clockProblem }),
+  };
+}
+
+/** A timer, effect or cron run that has failed permanently. It is kept until `retry` or `drop`. */
 export interface Failure {
   readonly key: string;
   readonly kind: 'timer' | 'effect' | 'cron';
@@ -39,6 +102,9 @@ export interface Failure {
 export type EncodedFailure = Failure & { readonly input: string };
 
 export function decodeFailure(failure: EncodedFailure): Failure {
-  const { kind, input } = failure;
-  return { ...failure, input: kind === 'cron' ? new Date(Number(input)) : decode(input) };
+  return { ...failure, input: decodeTaskInput(failure) };
+}
+
+export function decodeTaskInput({ kind, input }: Pick<EncodedFailure, 'kind' | 'input'>): unknown {
+  return kind === 'cron' ? new Date(Number(input)) : decode(input);
 }

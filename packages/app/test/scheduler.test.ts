@@ -51,7 +51,16 @@ class Leaders {
     const write = (payload: Uint8Array) => Promise.resolve(log.append(payload)).then(() => log.responses.at(-1));
     const host = { clock: this.#clock, write } as Partial<AppHost> as AppHost;
     const { machine, requests } = log.replica;
-    new Scheduler({ machine, requests, host, clock: this.#clock, log: () => undefined, workers: this.workers, signal });
+    new Scheduler({
+      machine,
+      requests,
+      host,
+      clock: this.#clock,
+      log: () => undefined,
+      workers: this.workers,
+      signal,
+      isDraining: () => false,
+    });
     for (;;) {
       await setImmediate();
       if (signal.aborted) return log.date - begun;

@@ -14,6 +14,7 @@ export type {
   DeclaredApp,
   DeclaredClient,
   EffectOptions,
+  EffectRun,
   Failure,
   Key,
   Lead,
@@ -24,12 +25,15 @@ export type {
   Run,
   StandardSchemaV1,
   StateOf,
+  TaskFilter,
+  TaskInfo,
 } from '@lolraft/app';
 export { defineApp, effect, Table } from '@lolraft/app/client/internal';
 
 // Errors.
 export type { Outcome } from '@lolraft/raft-core';
 export { AppError, RaftError } from '@lolraft/raft-core/client/internal';
+export { PermanentError, RetryAfterError } from '@lolraft/app/client/internal';
 
 // Class apps.
 export { classApp } from './declared-app/class-version.js';

@@ -8,6 +8,8 @@ import {
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
+import type { EncodedPage, TaskFilter, TaskPage, TaskQuery } from '../task-list.js';
+import { TaskCalls } from './task-calls.js';
 import { Caller, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
 import { WatchStreams } from './watch-streams.js';
@@ -50,6 +52,7 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `OUTSIDE_COMMAND`: A query has tried to change a table, or a table or context was used after its command.
  * - `UNKNOWN_COMMAND`, `UNKNOWN_QUERY`, `UNKNOWN_EFFECT`: The version in force has no such name.
  * - `UNKNOWN_FAILURE`: No failed timer or effect has this key.
+ * - `UNKNOWN_TASK`: `drop` has found no timer, effect or cron job with this key.
  * - `INVALID_TIMER`: The delay or date of a timer is invalid.
  * - `WRONG_APP`, `WRONG_CLUSTER`: The client has reached another app or cluster. Check its addresses.
  * - `WRONG_CODE`: A node stops with this cause if its code cannot apply the log. The message says which version it
@@ -77,6 +80,10 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /** The underlying Raft client, for node status and membership. */
   readonly client: RaftClient;
   readonly #caller: Caller<undefined>;
+  readonly #tasks = new TaskCalls<ReadOptions>({
+    pages: async (query, options) => [(await this.#caller.read('tasks', '', query, undefined, options)) as EncodedPage],
+    change: (type, key, _, options) => this.#caller.write(type, key, undefined, undefined, options),
+  });
 
   /** The new client owns `client`, and closes it. @throws {InvalidArgumentError} */
   constructor(app: A, client: RaftClient, options: DeclaredClientOptions = {}) {
@@ -101,13 +108,35 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
     return (failures as EncodedFailure[]).map(decodeFailure);
   }
 
-  /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
-  async retry(key: string, options?: CallerOptions): Promise<void> {
-    warnOfUnknownOptions('DeclaredClient.retry', options, CALLER_OPTIONS);
-    await this.#caller.write('retry', key, undefined, undefined, options);
+  /** One page of the pending and failed timers, effects and cron runs. @throws {InvalidArgumentError} */
+  tasks(query?: TaskQuery, options?: ReadOptions): Promise<TaskPage> {
+    warnOfUnknownOptions('DeclaredClient.tasks', options, READ_OPTIONS);
+    return this.#tasks.list(query, options);
   }
 
-  /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
+  /** Retries all tasks that match, one write each. `timeout` applies to each. Resolves with their number. */
+  retry(filter: TaskFilter, options?: CallerOptions): Promise<number>;
+  /** Runs a task now that has failed or waits for a retry, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
+  retry(key: string, options?: CallerOptions): Promise<void>;
+  retry(which: string | TaskFilter, options?: CallerOptions): Promise<unknown> {
+    warnOfUnknownOptions('DeclaredClient.retry', options, CALLER_OPTIONS);
+    return this.#tasks.retry(which, options);
+  }
+
+  /** Deletes all tasks that match, one write each. `timeout` applies to each. Resolves with their number. */
+  drop(filter: TaskFilter, options?: CallerOptions): Promise<number>;
+  /**
+   * Deletes a pending or failed task. A running handler is not interrupted. A leader that has a dropped cron job
+   * schedules it again from now on.
+   * @throws {AppError} `UNKNOWN_TASK`
+   */
+  drop(key: string, options?: CallerOptions): Promise<void>;
+  drop(which: string | TaskFilter, options?: CallerOptions): Promise<unknown> {
+    warnOfUnknownOptions('DeclaredClient.drop', options, CALLER_OPTIONS);
+    return this.#tasks.drop(which, options);
+  }
+
+  /** `drop` for a failure or a cron job only. @throws {AppError} `UNKNOWN_FAILURE` */
   async dismiss(key: string, options?: CallerOptions): Promise<void> {
     warnOfUnknownOptions('DeclaredClient.dismiss', options, CALLER_OPTIONS);
     await this.#caller.write('dismiss', key, undefined, undefined, options);

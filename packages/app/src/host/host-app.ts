@@ -2,7 +2,7 @@ import { checkOptionNames, type CodedApp, InvalidArgumentError } from '@lolraft/
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
-import type { AppStatus } from '../status.js';
+import type { AppReport, AppStatus } from '../status.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
 
@@ -10,6 +10,8 @@ import { type Background, Workers } from './workers.js';
 export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, Uint8Array>, Background<A> {
   /** The status as far as this node has applied its log, for metrics. */
   localStatus(): AppStatus;
+  /** @internal */
+  localReport(): AppReport;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
   close(): Promise<void>;
 }
@@ -42,6 +44,7 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions &
   return {
     ...replica.app,
     localStatus: () => replica.requests.status(),
+    localReport: () => replica.report(),
     close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

@@ -1,7 +1,7 @@
 import { waitFor } from '@lolraft/raft-core';
 import { errorStack } from '../errors.js';
 import type { Leader } from './leader.js';
-import { retryDelay } from './scheduler.js';
+import { retryDelay } from './handler-runs.js';
 import type { Lead } from './workers.js';
 
 /** Runs the work of `lead` until it returns or the term ends. Never rejects. */

@@ -1,4 +1,4 @@
-import { type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
+import { AppError, type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
 import type { Machine } from '../machine/machine.js';
 import type { Operation } from '../machine/messages.js';
 import type { Requests } from './requests.js';
@@ -22,10 +22,18 @@ export interface Leader {
   readonly log: (line: string) => void;
   /** Fires when the term ends on this node. */
   readonly signal: AbortSignal;
+  /** Whether a handover waits for the running handlers, so that no other may start. */
+  readonly isDraining: () => boolean;
 }
 
 /** The delay before a rejected entry is written again. */
 const RETRY_DELAY_MS = 100;
+
+/** Waits until the leader's clock may date an entry. Resolves with false if the term has ended. */
+export async function untilDatable({ host, requests, signal }: Leader): Promise<boolean> {
+  while (!signal.aborted && requests.members.refusal() !== undefined) await waitFor(host.clock, RETRY_DELAY_MS, signal);
+  return !signal.aborted;
+}
 
 /**
  * Writes an entry, retrying until it is applied or the term ends. Entries are idempotent. Resolves with false if the
@@ -40,10 +48,11 @@ export async function writeEntry(
   // A migration that has read the tasks would have to begin again.
   while (operation.type === 'settle' && machine.migratesTasks && !signal.aborted)
     await waitFor(host.clock, RETRY_DELAY_MS, signal);
+  const write = async (): Promise<Uint8Array> => host.write(requests.entry(operation, input));
   while (!signal.aborted) {
-    const response = await host.write(requests.entry(operation, input)).catch((error: unknown) => {
-      // Backpressure, a full disk, or the end of the term. The node reports these itself.
-      if (error instanceof RaftError) return undefined;
+    const response = await write().catch((error: unknown) => {
+      // Backpressure, a full disk, a wrong clock, or the end of the term. The node reports these itself.
+      if (error instanceof RaftError && !(error instanceof AppError)) return undefined;
       throw error;
     });
     if (response !== undefined) {

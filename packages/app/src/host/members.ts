@@ -13,6 +13,8 @@ export interface Description extends Manifest {
   readonly oldestNeeded?: number;
   /** See `Upgrader.migratedFor`. Older builds do not report it. */
   readonly migratedFor?: number | undefined;
+  /** The member's clock, in milliseconds since 1970. Older builds do not report it. */
+  readonly date?: number | undefined;
 }
 
 /** The description is undefined if the member does not respond, or runs another kind of app. */
@@ -22,10 +24,10 @@ export type Member = readonly [id: string, code: Description | undefined];
 export function newDescription(
   manifest: Manifest,
   sqlite?: string,
-): (oldestNeeded: number, migratedFor?: number) => Uint8Array {
+): (oldestNeeded: number, migratedFor?: number, date?: number) => Uint8Array {
   const start = randomUUID();
-  return (oldestNeeded, migratedFor) =>
-    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded, migratedFor } satisfies Description));
+  return (oldestNeeded, migratedFor, date) =>
+    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded, migratedFor, date } satisfies Description));
 }
 
 export async function describeMembers(host: AppHost): Promise<Member[]> {
@@ -38,7 +40,7 @@ export async function runSameCode(host: AppHost | undefined, own: Manifest): Pro
   return members.every(([, code = own]) => isSameCode(code, own));
 }
 
-function parseDescription(bytes: Uint8Array): Description | undefined {
+export function parseDescription(bytes: Uint8Array): Description | undefined {
   try {
     const code = JSON.parse(textOf(bytes)) as Description | null;
     return Array.isArray(code?.sources) ? code : undefined;

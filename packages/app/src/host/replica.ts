@@ -13,13 +13,15 @@ import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
-import { watchBuilds } from './builds.js';
+import { type AppReport, sumTaskCounts } from '../status.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
+import { MemberWatch, type Sample } from './member-watch.js';
 import { newDescription, runSameCode } from './members.js';
 import { versionsInUse } from './needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
+import { countByList } from './task-reports.js';
 import { Upgrader, warnOfOtherMigration } from './upgrade.js';
 import type { Workers } from './workers.js';
 
@@ -33,6 +35,8 @@ export interface ReplicaOptions extends EngineOptions {
   readonly runner?: Runner | undefined;
   /** On shards: whether this group serves a key. */
   readonly serves?: ((key: string) => boolean) | undefined;
+  /** On shards: what the groups of this host know of the other hosts. */
+  readonly samples?: Map<string, Sample> | undefined;
 }
 
 /**
@@ -57,6 +61,8 @@ export class Replica {
   #hasCheckedSource = false;
   #hasWarnedOfKeyOrder = false;
   readonly #upgrader = new Upgrader();
+  /** The handovers in progress. It outlasts a term, because a stopping node may be elected. */
+  #handovers = 0;
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
   constructor(declared: DeclaredApp, options: ReplicaOptions) {
@@ -65,11 +71,30 @@ export class Replica {
     this.#clock = options.clock ?? systemAppClock();
     this.#startedAt = this.#clock.date();
     this.machine = new Machine(versionOf(declared), runner, options);
-    this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
+    const members = new MemberWatch({
+      clock: this.#clock,
+      log: options.log,
+      samples: options.samples,
+      lastDate: () => this.machine.meta.now,
+      changed: () => this.scheduler?.wake(),
+    });
+    this.requests = new Requests(this.machine, runner, members, () => this.#clock.date(), options.seed);
+    this.requests.raise.onEnd = () => this.scheduler?.wake();
     this.requests.classError = () => this.#upgrader.classError;
     const { engine } = this.machine;
     this.watches = new LiveQueries(this.machine, this.requests, options.log);
     this.app = engine === undefined ? this.#port() : this.#portWith(engine);
+  }
+
+  /** As far as this node has applied its log. */
+  report(): AppReport {
+    const { descriptions, problem } = this.requests.members;
+    return {
+      ...this.requests.status(),
+      tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date())),
+      members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
+      ...(problem !== undefined && { clockProblem: problem }),
+    };
   }
 
   /** An engine divides a batch itself, and may wait for its disk. It also decides when a checkpoint is due. */
@@ -112,7 +137,8 @@ export class Replica {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
       prepareEntry: (payload) => requests.prepare(payload),
-      describeCode: () => description(versionsInUse(machine, requests.host).oldestNeeded, this.#upgrader.migratedFor),
+      describeCode: () =>
+        description(versionsInUse(machine, requests.host).oldestNeeded, this.#upgrader.migratedFor, this.#clock.date()),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had.
       commandAfterRestore: () => ({
@@ -195,19 +221,33 @@ export class Replica {
   #attach(host: AppHost): void {
     const { machine, requests } = this;
     const { log, workers } = this.#options;
-    requests.host = host;
+    requests.host = requests.raise.host = host;
+    requests.members.attach(host);
     this.watches.attach(host);
     machine.attach(host);
-    if (machine.engine !== undefined) void watchBuilds(host, (builds) => (requests.builds = builds), log);
+    host.onHandover?.((resumed) => this.#drain(resumed));
+    const isDraining = (): boolean => this.#handovers > 0;
     host.onLeadership((term, signal) =>
-      this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal }, term),
+      this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal, isDraining }, term),
     );
+  }
+
+  async #drain(resumed: AbortSignal): Promise<void> {
+    if (resumed.aborted) return;
+    this.#handovers++;
+    setMaxListeners(0, resumed);
+    onAbort(resumed, () => {
+      this.#handovers--;
+      this.scheduler?.wake();
+    });
+    await this.scheduler?.drain(resumed);
   }
 
   #lead(leader: Leader, term: number): void {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
+    leader.requests.members.lead(leader.signal);
     const scheduler = new Scheduler(leader, serves);
     this.scheduler = scheduler;
     this.#upgrader

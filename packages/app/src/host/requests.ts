@@ -1,30 +1,32 @@
 import { randomBytes } from 'node:crypto';
-import { AppError, type AppHost, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
+import { AppError, type AppHost, InvalidArgumentError, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, migrating, versionPending } from '../errors.js';
 import { encodeInitialState, type InitialState } from '../machine/initial-state.js';
 import type { Machine } from '../machine/machine.js';
 import {
+  DERIVED_IDS_SINCE,
   decodeRequest,
   encodeMessage,
   isMessage,
   type Operation,
   type Request,
   UNCHECKED,
+  WRITES,
 } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
-import { FAILED, type Task, TIMERS } from '../machine/tasks.js';
+import { isDismissible } from '../machine/task-entries.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
 import { storeState } from '../state/stored-state.js';
-import type { AppStatus, EncodedFailure } from '../status.js';
+import type { AppStatus } from '../status.js';
+import type { TaskQuery } from '../task-list.js';
+import { VersionRaise } from './cluster-version.js';
+import type { MemberWatch } from './member-watch.js';
 import { oldestVersionNeeded } from './needed-versions.js';
-
-/** One response lists at most this many failures, and stops after this many bytes of their inputs. */
-export const MAX_FAILURES = 100;
-const MAX_FAILURE_BYTES = 256 * 1024;
+import { countTasks, listFailures, listTasks } from './task-reports.js';
 
 /** Turns client writes into log entries, and runs client queries. */
 export class Requests {
@@ -32,8 +34,8 @@ export class Requests {
   host: AppHost | undefined;
   /** Why this node could not migrate its class app. The log of a class app cannot record that. */
   classError: () => string | undefined = () => undefined;
-  /** See `AppStatus.sqlite`. */
-  builds: AppStatus['sqlite'];
+  readonly members: MemberWatch;
+  readonly raise = new VersionRaise();
   readonly #machine: Machine;
   readonly #runner: Runner;
   readonly #date: () => number;
@@ -43,14 +45,21 @@ export class Requests {
   #initialState: InitialState | null | undefined;
 
   /** @param date returns milliseconds since 1970. */
-  constructor(machine: Machine, runner: Runner, date: () => number, seed = randomBytes(16).toString('base64url')) {
+  constructor(
+    machine: Machine,
+    runner: Runner,
+    members: MemberWatch,
+    date: () => number,
+    seed = randomBytes(16).toString('base64url'),
+  ) {
+    this.members = members;
     this.#seed = seed;
     this.#machine = machine;
     this.#runner = runner;
     this.#date = date;
   }
 
-  /** An entry of the leader's own background work. */
+  /** An entry of the leader's own background work. @throws {UnavailableError} if its clock may be wrong. */
   entry(operation: Operation, input?: string): Uint8Array {
     const payload = this.#stamp(operation, input);
     this.#ownEntries.add(payload);
@@ -68,10 +77,10 @@ export class Requests {
       const app = this.#classApp();
       return app.prepareEntry?.(payload) ?? payload;
     }
-    const { header: request, input } = decodeRequest(payload, ['call', 'retry', 'dismiss']);
+    const { header: request, input } = decodeRequest(payload, WRITES);
     const { type, name, key } = request;
     const app = this.#rules(request);
-    if (type === 'retry' || type === 'dismiss') return this.#stamp({ type, id: name, key });
+    if (type !== 'call') return this.#stamp({ ...this.#taskOperation(request), key });
     const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
     // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
@@ -84,15 +93,35 @@ export class Requests {
     return this.#stamp({ type: 'command', name, version: app.version, key }, checkedInput(app, name, input));
   }
 
+  /** It refuses no key, because a repeated request must reach the state machine to get its first result. */
+  #taskOperation({ type, name: id, key = '' }: Request): Operation {
+    const task = this.#machine.tasks.get(key, id);
+    const awaitsRetry = task !== undefined && task.error === undefined && task.attempts > 0;
+    if (type === 'retry') return awaitsRetry ? this.#afterRaise({ type: 'runNow', id, due: task.due }) : { type, id };
+    if (type === 'dismiss' || (this.raise.isNeeded && (task === undefined || isDismissible(task))))
+      return { type: 'dismiss', id };
+    return this.#afterRaise({ type: 'dismiss', id, orPending: true });
+  }
+
+  /** @throws {AppError} `VERSION_PENDING` until the cluster version is raised. The client retries. */
+  #afterRaise(operation: Operation): Operation {
+    if (!this.raise.isNeeded) return operation;
+    const { error = 'it is being raised' } = this.raise;
+    void this.raise.start();
+    throw versionPending(`to change a pending task, the cluster needs version ${DERIVED_IDS_SINCE}: ${error}`);
+  }
+
   /** See `RaftApp.query`. @throws {RaftError} */
   query(payload: Uint8Array, timeLeft?: () => number, reads?: ReadSet): Uint8Array | Promise<Uint8Array> {
     if (!isMessage(payload)) return this.#classApp().query(payload);
-    const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures']);
+    const { header: request, input } = decodeRequest(payload, ['query', 'status', 'failures', 'tasks']);
     const { type, name, key } = request;
     if (type !== 'query') {
       this.checkNames(request);
       if (type === 'status') return this.statusResponse();
-      return Buffer.from(encode(listFailures(this.#machine.tasks.inOrder(FAILED)), () => 'the failures'));
+      const { tasks } = this.#machine;
+      const list = type === 'tasks' ? listTasks(tasks, decodeObject<TaskQuery>(input)) : listFailures(tasks);
+      return Buffer.from(encode(list, () => `the ${type}`));
     }
     const app = this.#rules(request);
     if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
@@ -117,26 +146,28 @@ export class Requests {
 
   status(): AppStatus {
     const { latest, meta, tasks, classApp } = this.#machine;
-    const effects = tasks.queues().filter((queue) => queue.startsWith('effect '));
+    const { builds, wrongClocks } = this.members;
     return {
       name: latest.app.name,
       version: meta.manifest?.version ?? (classApp === undefined ? latest.app.version : 0),
       upgradeError: meta.upgradeFailure?.error ?? (classApp && this.classError()),
-      timers: tasks.size(TIMERS),
-      effects: effects.reduce((sum, queue) => sum + tasks.size(queue), 0),
-      failures: tasks.size(FAILED),
-      ...(this.builds !== undefined && { sqlite: this.builds }),
+      ...countTasks(tasks),
+      ...(Object.keys(builds).length > 0 && { sqlite: builds }),
+      ...(Object.keys(wrongClocks).length > 0 && { wrongClocks }),
     };
   }
 
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { rules, classApp, latest } = this.#machine;
+    const now = this.#date();
+    const refusal = this.members.refusal();
+    if (refusal !== undefined) throw refusal;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
-    if (init !== undefined) this.#machine.engine?.checkFirstEntry(this.#date());
+    if (init !== undefined) this.#machine.engine?.checkFirstEntry(now);
     if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     const state = init && this.#initialState;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
-    return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init, state }), input);
+    return encodeMessage(Object.assign({}, operation, { now, seed: this.#seed, init, state }), input);
   }
 
   #classApp(): RaftApp {
@@ -172,16 +203,13 @@ export class Requests {
   }
 }
 
-/** Lists the first failed tasks, up to the limits of one response. */
-export function listFailures(tasks: Iterable<Task>): EncodedFailure[] {
-  const failures: EncodedFailure[] = [];
-  let bytes = 0;
-  for (const { id, kind, name, input, attempts, error = '', due } of tasks) {
-    failures.push({ key: id, kind, name, input, attempts, error, failedAt: new Date(due) });
-    bytes += input.length;
-    if (failures.length >= MAX_FAILURES || bytes >= MAX_FAILURE_BYTES) break;
+/** The input of a request for a report. The caller checks its fields. @throws {InvalidArgumentError} */
+export function decodeObject<T extends object>(input: string): Partial<T> {
+  try {
+    return { ...(decode(input) as Partial<T>) };
+  } catch (error) {
+    throw new InvalidArgumentError(`the input of the request is damaged: ${String(error)}`);
   }
-  return failures;
 }
 
 function unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {

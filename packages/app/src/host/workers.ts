@@ -19,6 +19,12 @@ export interface Run {
   readonly signal: AbortSignal;
 }
 
+export interface EffectRun extends Run {
+  /** Higher for each later effect with the same ordering key, also after a restore. It has gaps, and up to 53 bits. */
+  readonly sequence: number;
+  readonly orderingKey: string | undefined;
+}
+
 export interface CronRun extends Run {
   /** The date for which the run was scheduled. */
   readonly scheduledAt: Date;
@@ -26,13 +32,19 @@ export interface CronRun extends Run {
 
 export interface RetryOptions {
   /**
-   * Attempts before the failure is final. The delay between attempts doubles from 1 second to 5 minutes. Default: 10.
+   * Attempts before the failure is final. The delay between attempts doubles from 1 second to 5 minutes, and jitter
+   * takes off up to half. Default: 10.
    */
   readonly attempts?: number | undefined;
   /**
    * Milliseconds after which an attempt counts as failed. Default: 30,000 for an effect, and an hour for a cron job.
    */
   readonly timeout?: number | undefined;
+  /**
+   * Milliseconds for which a stopping node, or a transfer of leadership, waits for a running attempt and its result.
+   * After that, the next leader repeats it. Default: 5,000.
+   */
+  readonly drainTimeout?: number | undefined;
 }
 
 export interface EffectOptions extends RetryOptions {
@@ -45,6 +57,8 @@ export interface CronOptions extends RetryOptions {
   readonly timeZone?: string | undefined;
   /** Whether all missed runs are made up, in order. If false, only the first is. Default: true. */
   readonly catchUp?: boolean | undefined;
+  /** Milliseconds, at least 1,000. A run that cannot start this soon after its date is skipped. Default: no limit. */
+  readonly catchUpWindow?: number | undefined;
 }
 
 export interface Lead {
@@ -61,12 +75,13 @@ type EffectInput<A extends DeclaredApp, N extends keyof A['effects']> = A['effec
 /** Work outside of the state machine. Only the leader does it, so register the same work on every node. */
 export interface Background<A extends DeclaredApp> {
   /**
-   * Sets the handler of an effect. It runs at least once for each `emit`, and again if it throws.
+   * Sets the handler of an effect. It runs at least once for each `emit`, and again if it throws, unless that is a
+   * `PermanentError`.
    * @throws {InvalidArgumentError}
    */
   handle<N extends keyof A['effects'] & string>(
     effect: N,
-    handler: (input: EffectInput<A, N>, run: Run) => unknown,
+    handler: (input: EffectInput<A, N>, run: EffectRun) => unknown,
     options?: EffectOptions,
   ): void;
   /**
@@ -79,24 +94,31 @@ export interface Background<A extends DeclaredApp> {
   lead(work: (lead: Lead) => unknown): void;
 }
 
+export interface CronSchedule {
+  /** The pattern and the time zone. */
+  readonly schedule: string;
+  readonly catchUp: boolean;
+  readonly catchUpWindow: number;
+  /** The first date of the pattern after `date`, both in milliseconds since 1970. */
+  next(date: number): number | undefined;
+}
+
 /** The handler of one queue of tasks. */
 export interface Handler {
   readonly name: string;
-  readonly run: (input: string, run: Run, latest: Version) => unknown;
+  readonly run: (task: Task, run: Run, latest: Version) => unknown;
   readonly attempts: number;
   readonly timeout: number;
+  readonly drainTimeout: number;
   readonly concurrency: number;
-  readonly cron?: {
-    /** The pattern and the time zone. */
-    readonly schedule: string;
-    readonly catchUp: boolean;
-    /** The first date of the pattern after `date`, both in milliseconds since 1970. */
-    next(date: number): number | undefined;
-  };
+  readonly cron?: CronSchedule;
 }
 
-const EFFECT_OPTIONS: OptionNames<EffectOptions> = { attempts: true, timeout: true, concurrency: true };
-const CRON_OPTIONS: OptionNames<CronOptions> = { attempts: true, timeout: true, timeZone: true, catchUp: true };
+const RETRY_OPTIONS: OptionNames<RetryOptions> = { attempts: true, timeout: true, drainTimeout: true };
+const EFFECT_OPTIONS: OptionNames<EffectOptions> = { ...RETRY_OPTIONS, concurrency: true };
+const CRON_OPTIONS: OptionNames<CronOptions> = { ...RETRY_OPTIONS, timeZone: true, catchUp: true, catchUpWindow: true };
+/** Docker ends a container 10 seconds after its signal, and the rest of a shutdown needs time too. */
+const DRAIN_TIMEOUT = 5_000;
 /** The longest delay of a timer of Node, in milliseconds. */
 const MAX_OPTION = 2 ** 31 - 1;
 
@@ -122,17 +144,19 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
 
   handle<N extends keyof A['effects'] & string>(
     name: N,
-    handler: (input: EffectInput<A, N>, run: Run) => unknown,
+    handler: (input: EffectInput<A, N>, run: EffectRun) => unknown,
     options: EffectOptions = {},
   ): void {
     checkOptionNames('handle', options, EFFECT_OPTIONS, { only: true });
     checkFunction(`the handler of ${name}`, handler);
     if (effectsWith(versionOf(this.#app), name) === undefined)
       throw new InvalidArgumentError(`${this.#app.name} has no effect ${name}: add it to the effects of the app`);
-    const { attempts = 10, timeout = 30_000, concurrency = 16 } = options;
-    const run = (input: string, attempt: Run, latest: Version): unknown =>
-      handler(checkInput(effectsWith(latest, name) ?? {}, name, decode(input)) as EffectInput<A, N>, attempt);
-    this.#add('effect', { name, run, attempts, timeout, concurrency });
+    const { attempts = 10, timeout = 30_000, drainTimeout = DRAIN_TIMEOUT, concurrency = 16 } = options;
+    const run: Handler['run'] = ({ input, sequence, orderingKey }, attempt, latest) => {
+      const checked = checkInput(effectsWith(latest, name) ?? {}, name, decode(input)) as EffectInput<A, N>;
+      return handler(checked, { ...attempt, sequence, orderingKey });
+    };
+    this.#add('effect', { name, run, attempts, timeout, drainTimeout, concurrency });
   }
 
   cron(name: string, pattern: string, job: (run: CronRun) => unknown, options: CronOptions = {}): void {
@@ -140,10 +164,16 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
     checkFunction(`the cron job ${name}`, job);
     if (!NAME.test(name))
       throw new InvalidArgumentError(`the name of a cron job has 1 to 63 letters, digits, - or _, not "${name}"`);
-    const { attempts = 10, timeout = 3_600_000, timeZone = 'UTC', catchUp = true } = options;
-    const cron = { schedule: `${pattern} ${timeZone}`, catchUp, next: parseCron(name, pattern, timeZone) };
-    const run = (input: string, attempt: Run): unknown => job({ ...attempt, scheduledAt: new Date(Number(input)) });
-    this.#add('cron', { name, run, attempts, timeout, concurrency: 1, cron });
+    const { attempts = 10, timeout = 3_600_000, drainTimeout = DRAIN_TIMEOUT } = options;
+    const { catchUp = true, catchUpWindow = Infinity } = options;
+    if (typeof catchUpWindow !== 'number' || !(catchUpWindow >= 1_000))
+      throw new InvalidArgumentError(`catchUpWindow of ${name} must be at least 1000 ms, not ${catchUpWindow}`);
+    // For Croner, an empty zone is that of the machine, which would change with the leader.
+    const timeZone = (options.timeZone ?? '') === '' ? 'UTC' : String(options.timeZone);
+    const next = parseCron(name, pattern, timeZone);
+    const cron = { schedule: `${pattern} ${timeZone}`, catchUp, catchUpWindow, next };
+    const run: Handler['run'] = ({ input }, attempt) => job({ ...attempt, scheduledAt: new Date(Number(input)) });
+    this.#add('cron', { name, run, attempts, timeout, drainTimeout, concurrency: 1, cron });
   }
 
   lead(work: (lead: Lead) => unknown): void {
@@ -154,13 +184,16 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
 
   #add(kind: 'effect' | 'cron', handler: Handler): void {
     const { name } = handler;
-    for (const option of ['attempts', 'timeout', 'concurrency'] as const) {
+    for (const option of ['attempts', 'timeout', 'drainTimeout', 'concurrency'] as const) {
       const value = handler[option];
+      const min = option === 'drainTimeout' ? 0 : 1;
       if (
         !(value === Infinity && option === 'attempts') &&
-        !(Number.isInteger(value) && value > 0 && value <= MAX_OPTION)
+        !(Number.isInteger(value) && value >= min && value <= MAX_OPTION)
       )
-        throw new InvalidArgumentError(`${option} of ${name} must be an integer from 1 to ${MAX_OPTION}, not ${value}`);
+        throw new InvalidArgumentError(
+          `${option} of ${name} must be an integer from ${min} to ${MAX_OPTION}, not ${value}`,
+        );
     }
     const queue = queueOf({ kind, name });
     if (this.handlers.has(queue)) throw new InvalidArgumentError(`the ${kind} ${name} has a handler already`);
@@ -175,7 +208,8 @@ function checkFunction(what: string, value: unknown): void {
 
 function parseCron(name: string, pattern: string, timeZone: string): (date: number) => number | undefined {
   try {
-    const cron = new Cron(pattern, { timezone: timeZone });
+    // A list or range of hours then runs once at a change of daylight saving time, as a single hour does.
+    const cron = new Cron(pattern, { timezone: timeZone, fixedTimeRule: 'no-wildcard' });
     if (cron.nextRun(new Date(0)) === null) throw new Error('no date matches it');
     return (date) => cron.nextRun(new Date(date))?.getTime();
   } catch (error) {

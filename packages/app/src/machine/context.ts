@@ -1,11 +1,15 @@
 import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
-import type { Context, DeclaredApp } from '../declaration.js';
+import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
+import { invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;
+
+/** @limit Characters of an ordering key. */
+const MAX_ORDERING_KEY = 256;
 
 export interface CommandInfo {
   readonly index: number;
@@ -46,10 +50,10 @@ export class CommandScope {
       random: () => this.#random(6).readUIntBE(0, 6) / 2 ** 48,
       uuid: () => toUuid(this.#random(16)),
       after: (delay, command, input?: unknown) =>
-        this.#addTimer(typeof delay === 'number' ? info.now + Math.ceil(delay) : NaN, command, input),
+        this.#addTimer(typeof delay === 'number' ? info.now + Math.ceil(delay) : NaN, command, input, info.now),
       at: (date, command, input?: unknown) => this.#addTimer(Number(date), command, input),
       cancel: (id) => this.#cancel(id),
-      emit: (name, input?: unknown) => this.#emit(name, input),
+      emit: (name, input?: unknown, options?: EmitOptions) => this.#emit(name, input, options),
     };
   }
 
@@ -59,11 +63,11 @@ export class CommandScope {
   }
 
   /** Stores the timers and effects. `sequence` gives the number of the next task. */
-  commit(sequence: () => number): void {
+  commit(sequence: (isOrdered: boolean) => number): void {
     if (this.#changes === undefined) return;
     for (const [id, task] of this.#changes) {
       if (task === undefined) this.#tasks.delete(this.#info.key ?? '', id);
-      else this.#tasks.put({ ...task, sequence: sequence() });
+      else this.#tasks.put({ ...task, sequence: sequence(task.orderingKey !== undefined) });
     }
   }
 
@@ -120,23 +124,25 @@ export class CommandScope {
     return toUuid(createHash('sha256').update(`${timer} ${count} ${what}`).digest().subarray(0, 16));
   }
 
-  #addTimer(due: number, name: string, input: unknown): string {
+  #addTimer(due: number, name: string, input: unknown, since?: number): string {
     if (!this.#commands.includes(name))
       throw new AppError('UNKNOWN_COMMAND', `a timer needs the name of a command, and there is no command ${name}`);
     if (!(Math.abs(due) <= MAX_DATE))
       throw new AppError('INVALID_TIMER', `the timer for ${name} needs a number of milliseconds, or a valid Date`);
-    return this.#add('timer', name, encodeTaskInput(input, `the timer for ${name}`), due);
+    return this.#add({ kind: 'timer', name, input: encodeTaskInput(input, `the timer for ${name}`), due, since });
   }
 
-  #emit(name: string, input: unknown): string {
+  #emit(name: string, input: unknown, options: EmitOptions | null | undefined): string {
     if (!Object.hasOwn(this.#app.effects, name))
       throw new AppError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
-    return this.#add('effect', name, encodeTaskInput(input, `the effect ${name}`), this.#info.now);
+    const text = encodeTaskInput(input, `the effect ${name}`);
+    const orderingKey = checkOrderingKey(options?.orderingKey);
+    return this.#add({ kind: 'effect', name, input: text, due: this.#info.now, orderingKey });
   }
 
-  #add(kind: Task['kind'], name: string, input: string, due: number): string {
+  #add({ kind, name, input, due, since, orderingKey }: Omit<Task, 'id' | 'key' | 'sequence' | 'attempts'>): string {
     const id = this.#newId(`${kind} ${name}`);
-    this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0 });
+    this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0, since, orderingKey });
     return id;
   }
 
@@ -148,6 +154,13 @@ export class CommandScope {
     this.#change(id, undefined);
     return true;
   }
+}
+
+/** @throws {AppError} `INVALID_VALUE` */
+function checkOrderingKey(key: unknown): string | undefined {
+  if (key === undefined || (typeof key === 'string' && key.length <= MAX_ORDERING_KEY)) return key;
+  if (typeof key === 'bigint' || Number.isFinite(key)) return checkOrderingKey(String(key as number | bigint));
+  throw invalidValue(`an ordering key must be a number, or a string of at most ${MAX_ORDERING_KEY} characters`);
 }
 
 function toUuid(bytes: Buffer): string {

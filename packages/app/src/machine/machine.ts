@@ -28,20 +28,23 @@ import type {
   Environment,
 } from './engine.js';
 import { decodeInitialState } from './initial-state.js';
-import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
+import { decodeMessage, type Entry, isMessage, MAX_CLOCK_SKEW, type UpgradeFailure } from './messages.js';
 import { encodeResponse } from './response.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { TaskDraft } from './task-draft.js';
-import { begin, dismiss, retry, schedule, settle } from './task-entries.js';
+import { begin, dismiss, retry, runNow, schedule, settle } from './task-entries.js';
 import { Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
 const NO_RESPONSE = new Uint8Array();
 
-/** Milliseconds. A leader whose clock is further behind sets the date back: the former leader's clock was wrong. */
-const MAX_CLOCK_SKEW = 60_000;
+/**
+ * The sequence number of an ordered effect is at least its date in microseconds, so that a restored cluster repeats no
+ * number. Dates count up to this one, in the year 2223, which leaves safe integers for later numbers.
+ */
+const MAX_SEQUENCE_DATE = 8e12;
 
 /** Characters from which fields are worth splitting. Smaller ones leave the way back to an older build open. */
 const SPLIT_LENGTH = 200;
@@ -245,7 +248,10 @@ export class Machine implements Contents, EngineMachine {
       case 'retry':
         return retry(tasks, entry.id, info);
       case 'dismiss':
-        return dismiss(tasks, entry.id, info);
+        return dismiss(tasks, entry, info);
+      case 'runNow':
+        runNow(tasks, entry, info);
+        return undefined;
       case 'init':
         return undefined;
       case 'pause':
@@ -294,8 +300,9 @@ export class Machine implements Contents, EngineMachine {
     if (this.meta.unused !== undefined)
       for (const task of result.scope.changes?.values() ?? []) if (task?.kind === 'timer') this.use(task.name);
     this.state = result.state;
-    result.scope.commit(() => {
-      this.meta = { ...this.meta, sequence: this.meta.sequence + 1 };
+    result.scope.commit((isOrdered) => {
+      const least = isOrdered ? Math.floor(Math.min(info.now, MAX_SEQUENCE_DATE) * 1_000) : 0;
+      this.meta = { ...this.meta, sequence: Math.max(this.meta.sequence + 1, least) };
       return this.meta.sequence;
     });
     return encodeResponse(result.response, this.#digest);

@@ -15,7 +15,7 @@ export const UNCHECKED = 0;
 
 /**
  * The cluster version from which the command of a timer takes the ids of its tasks from the timer's id, and from which
- * fields may be split.
+ * fields may be split. It also brings ordering keys, `runNow`, and `dismiss` of pending tasks.
  */
 export const DERIVED_IDS_SINCE = 7;
 
@@ -25,9 +25,15 @@ export interface Message<H> {
   readonly input: string;
 }
 
-/** A client request. `name` is the command, the query, or the key of a failure. Only shards support `locate`. */
+/** Milliseconds. A leader whose clock is further behind sets the date back: the former date was wrong. */
+export const MAX_CLOCK_SKEW = 60_000;
+
+/** The types of the requests that become entries. */
+export const WRITES = ['call', 'retry', 'dismiss', 'drop'] as const;
+
+/** A client request. `name` is the command, the query, or the key of a task. Only shards support `locate`. */
 export interface Request {
-  readonly type: 'call' | 'retry' | 'dismiss' | 'query' | 'status' | 'failures' | 'locate';
+  readonly type: (typeof WRITES)[number] | 'query' | 'status' | 'failures' | 'tasks' | 'locate';
   readonly app: string;
   readonly cluster: string;
   /** The version of the client's code. */
@@ -105,7 +111,11 @@ export type Operation = { readonly key?: string | undefined } & (
       /** Why the schema has refused the input. */
       readonly error?: string | undefined;
     }
-  | { readonly type: 'retry' | 'dismiss'; readonly id: string }
+  | { readonly type: 'retry'; readonly id: string }
+  /** `orPending`: it also deletes a task that has not failed. */
+  | { readonly type: 'dismiss'; readonly id: string; readonly orPending?: true | undefined }
+  /** Ends the wait of a pending task, if that is still `due` then. */
+  | { readonly type: 'runNow'; readonly id: string; readonly due: number }
   | { readonly type: 'schedule'; readonly name: string; readonly schedule: string; readonly next: number }
   /** A leader begins an attempt that an earlier leader may have begun. See `Task.starts`. */
   | { readonly type: 'begin'; readonly id: string; readonly due: number; readonly starts: number }

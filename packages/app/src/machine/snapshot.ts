@@ -4,7 +4,7 @@ import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
-import { type Task, Tasks } from './tasks.js';
+import { comparedFields, type Task, Tasks } from './tasks.js';
 
 /** The metadata of the replicated state. */
 export interface Meta {
@@ -122,8 +122,10 @@ function* lines(section: number | string, groups: Iterable<readonly string[]>): 
 
 /** The fields have a fixed order, whichever entries made the task. */
 function* taskTexts(tasks: Iterable<Task>): Generator<[string]> {
-  for (const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error } of tasks)
-    yield [JSON.stringify({ id, key, kind, name, input, due, sequence, attempts, starts, schedule, error })];
+  for (const task of tasks) {
+    const { since, lastError, reached } = task;
+    yield [JSON.stringify(Object.assign(comparedFields(task), { since, lastError, reached }))];
+  }
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -7,6 +7,9 @@ import type { Task, Tasks } from './tasks.js';
 /** @limit Failed runs that are kept for each cron job. */
 const MAX_FAILED_RUNS = 100;
 
+/** Characters of the error that a task keeps until its next attempt. */
+const MAX_LAST_ERROR = 200;
+
 /** The key that a handler gets. It is the same for all attempts of one effect, or of one run of a cron job. */
 export function runKey({ id, name, input, schedule }: Task): string {
   return schedule === undefined ? id : `${name}@${new Date(Number(input)).toISOString()}`;
@@ -29,10 +32,10 @@ export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo):
   const { id, due, error, retryAt, next, nextStarts } = settlement;
   const begun = tasks.get(info.key ?? '', id);
   if (begun?.due !== due || begun.error !== undefined) return;
-  const task = { ...begun, starts: undefined };
+  const task = { ...begun, starts: undefined, since: undefined, lastError: undefined };
   const attempts = task.attempts + 1;
   if (retryAt !== undefined) {
-    tasks.put({ ...task, attempts, due: retryAt });
+    tasks.put({ ...task, attempts, due: retryAt, since: info.now, lastError: error?.slice(0, MAX_LAST_ERROR) });
     return;
   }
   tasks.delete(task.key, id);
@@ -40,7 +43,10 @@ export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo):
     tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error });
     if (task.kind === 'cron') pruneFailedRuns(tasks, task);
   }
-  if (next !== undefined) tasks.put({ ...task, input: String(next), due: next, attempts: 0, starts: nextStarts });
+  if (next === undefined) return;
+  const latest = Math.max(task.reached ?? -Infinity, Number(task.input));
+  const reached = latest > next ? latest : undefined;
+  tasks.put({ ...task, input: String(next), due: next, attempts: 0, starts: nextStarts, reached });
 }
 
 /** Deletes the oldest failed runs, so that a job that always fails cannot fill the state. Run ids sort by date. */
@@ -59,6 +65,11 @@ export function schedule(tasks: Tasks, entry: Extract<Operation, { type: 'schedu
   else tasks.put({ id, key, kind: 'cron', name, input: String(next), due: next, sequence: 0, attempts: 0, schedule });
 }
 
+/** Whether `dismiss` of all cluster versions deletes the task. */
+export function isDismissible({ error, schedule }: Task): boolean {
+  return error !== undefined || schedule !== undefined;
+}
+
 function noFailure(id: string): AppError {
   return new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(id)}`);
 }
@@ -66,14 +77,25 @@ function noFailure(id: string): AppError {
 export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
   const task = tasks.get(info.key ?? '', id);
   if (task?.error === undefined) return noFailure(id);
-  tasks.put({ ...task, due: info.now, attempts: 0, error: undefined });
+  tasks.put({ ...task, due: info.now, attempts: 0, error: undefined, since: info.now });
   return undefined;
 }
 
-/** Deletes a failed task or a cron job. A leader that has the job schedules it again. */
-export function dismiss(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
+/** A task that is due may be running, and its result must still match its date. */
+export function runNow(tasks: Tasks, { id, due }: Extract<Operation, { type: 'runNow' }>, info: CommandInfo): void {
   const task = tasks.get(info.key ?? '', id);
-  if (task === undefined || (task.error === undefined && task.schedule === undefined)) return noFailure(id);
+  if (task?.due === due && task.error === undefined && due > info.now)
+    tasks.put({ ...task, due: info.now, since: info.now });
+}
+
+/** Deletes a failed task or a cron job. A leader that has the job schedules it again. */
+export function dismiss(
+  tasks: Tasks,
+  { id, orPending }: Extract<Operation, { type: 'dismiss' }>,
+  info: CommandInfo,
+): AppError | undefined {
+  const task = tasks.get(info.key ?? '', id);
+  if (task === undefined || !(orPending ?? isDismissible(task))) return noFailure(id);
   tasks.delete(task.key, id);
   return undefined;
 }

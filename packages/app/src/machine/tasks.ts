@@ -3,6 +3,7 @@ import { invalidValue } from '../errors.js';
 import { encode } from '../state/codec.js';
 import { hashEncoded, hashText } from '../state/digest.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
+import { byDueDate, type TaskPosition } from './task-order.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
 export interface Task {
@@ -26,11 +27,35 @@ export interface Task {
   readonly schedule?: string | undefined;
   /** Set only after the final attempt has failed. */
   readonly error?: string | undefined;
+  /** Only for an effect: it waits for all earlier effects with the same `key` and ordering key. */
+  readonly orderingKey?: string | undefined;
+
+  // Older builds and moves drop the fields below, so none is compared or affects a result.
+
+  /** The date at which the delay until `due` began. Undefined if `due` is a fixed date, or has no delay. */
+  readonly since?: number | undefined;
+  /** Why the last attempt has failed, if another follows. */
+  readonly lastError?: string | undefined;
+  /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */
+  readonly reached?: number | undefined;
+}
+
+/** The fields of a task that all replicas have, in the order in which they are stored. */
+export function comparedFields(task: Task): Task {
+  const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey } = task;
+  return { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey };
+}
+
+/** The date at which the delay of a waiting task began. An effect is due at the date of its command. */
+export function delayStart({ since, kind, attempts, due, error }: Task): number {
+  return error === undefined ? (since ?? (kind === 'effect' && attempts === 0 ? due : -Infinity)) : -Infinity;
 }
 
 /** The queue of all timers, and the queue of all failures. Each effect and cron job has a queue of its own. */
 export const TIMERS = 'timer';
 export const FAILED = 'failed';
+/** The queue of the effects that wait for an earlier one with their ordering key. */
+export const BLOCKED = 'blocked';
 
 export function queueOf({ kind, name, error }: Pick<Task, 'kind' | 'name' | 'error'>): string {
   if (error !== undefined) return FAILED;
@@ -49,13 +74,38 @@ export function encodeTaskInput(input: unknown, what: string): string {
   );
 }
 
-function byDueDate(a: Task, b: Task): number {
-  return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
+function hashOf(task: Task): number {
+  const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey } = task;
+  const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
+  if (orderingKey !== undefined) others.push(orderingKey);
+  return hashEncoded(input, hashText(others.join()));
 }
 
-function hashOf({ id, key, kind, name, input, due, sequence, attempts, starts, schedule, error }: Task): number {
-  const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
-  return hashEncoded(input, hashText(others.join()));
+/** The tasks of one queue that have the same kind and name. It is never empty. */
+export interface TaskList extends Pick<Task, 'kind' | 'name'> {
+  readonly queue: string;
+  readonly tasks: Tree<TaskPosition, Task>;
+}
+
+/** Merges lists, the earliest task first. The tasks must not change meanwhile. */
+export function* merged(lists: readonly TaskList[], from?: TaskPosition): Generator<Task, void, undefined> {
+  const rests = lists.map(({ tasks }) => tasks.values(from));
+  const heads = rests.map((rest) => rest.next().value as Task | undefined);
+  for (;;) {
+    let first = 0;
+    for (let i = 1; i < heads.length; i++) {
+      const [head, earliest] = [heads[i], heads[first]];
+      if (head !== undefined && (earliest === undefined || byDueDate(head, earliest) < 0)) first = i;
+    }
+    const task = heads[first];
+    if (task === undefined) return;
+    yield task;
+    heads[first] = rests[first]?.next().value as Task | undefined;
+  }
+}
+
+function listName(queue: string, { kind, name }: Task): string {
+  return `${queue} ${kind} ${name}`;
 }
 
 /** The tasks of an app: part of its replicated state. */
@@ -68,7 +118,11 @@ export class Tasks {
   digest = 0;
   /** If set, it gets the former value of each task that changes, by its key in `byId`. */
   journal: Map<string, Task | undefined> | undefined;
-  readonly #queues = new Map<string, Tree<Task, undefined>>();
+  /** The latest `delayStart` of all tasks that this node has queued. */
+  latestStart = -Infinity;
+  readonly #lists = new Map<string, TaskList>();
+  /** By key and ordering key, and then by sequence: the queued effects that have an ordering key. */
+  readonly #ordered = new Map<string, Tree<number, Task>>();
 
   get(key: string, id: string): Task | undefined {
     return this.byId.get(encodeKey([key, id]));
@@ -86,18 +140,54 @@ export class Tasks {
   }
 
   isQueued(task: Task): boolean {
-    return this.#queues.get(queueOf(task))?.has(task) === true;
+    return this.#isIn(queueOf(task), task) || this.isBlocked(task);
+  }
+
+  isBlocked(task: Task): boolean {
+    return this.#isIn(BLOCKED, task);
+  }
+
+  get hasOrdered(): boolean {
+    return this.#ordered.size > 0;
   }
 
   /** Adds a stored task to its queue, or removes it. The queues are not replicated. */
   setQueued(task: Task, isQueued: boolean): void {
-    const name = queueOf(task);
-    const queue = this.#queues.get(name) ?? newTree<Task, undefined>(byDueDate);
-    if (isQueued) queue.set(task, undefined);
-    else queue.delete(task);
-    if (queue.size === 0) this.#queues.delete(name);
-    else this.#queues.set(name, queue);
+    if (task.orderingKey === undefined) this.#setIn(queueOf(task), task, isQueued);
+    else this.#setOrdered(encodeKey([task.key, task.orderingKey]), task, isQueued);
+    if (isQueued) this.latestStart = Math.max(this.latestStart, delayStart(task));
     this.changes++;
+  }
+
+  /** Only the first effect of an ordering key can run. It stays the first if it fails. */
+  #setOrdered(name: string, task: Task, isQueued: boolean): void {
+    const effects = this.#ordered.get(name) ?? newTree<number, Task>((a, b) => a - b);
+    const [before] = effects.values();
+    if (isQueued) effects.set(task.sequence, task);
+    else effects.delete(task.sequence);
+    if (effects.size === 0) this.#ordered.delete(name);
+    else this.#ordered.set(name, effects);
+    const [first] = effects.values();
+    for (const each of new Set([before ?? task, task, first ?? task])) {
+      const isPresent = effects.get(each.sequence) === each;
+      const isBlocked = each !== first && each.error === undefined;
+      this.#setIn(queueOf(each), each, isPresent && !isBlocked);
+      this.#setIn(BLOCKED, each, isPresent && isBlocked);
+    }
+  }
+
+  #isIn(queue: string, task: Task): boolean {
+    return this.#lists.get(listName(queue, task))?.tasks.has(task) === true;
+  }
+
+  #setIn(queue: string, task: Task, isIn: boolean): void {
+    const name = listName(queue, task);
+    let list = this.#lists.get(name);
+    if (isIn) {
+      list ??= { queue, kind: task.kind, name: task.name, tasks: newTree(byDueDate) };
+      this.#lists.set(name, list);
+      list.tasks.set(task, task);
+    } else if (list?.tasks.delete(task) === true && list.tasks.size === 0) this.#lists.delete(name);
   }
 
   delete(key: string, id: string): void {
@@ -109,17 +199,22 @@ export class Tasks {
     this.setQueued(task, false);
   }
 
+  /** The lists of one queue, or of all. */
+  lists(queue?: string): TaskList[] {
+    return [...this.#lists.values()].filter((list) => list.queue === (queue ?? list.queue));
+  }
+
   /** The names of the queues that are not empty. */
   queues(): string[] {
-    return [...this.#queues.keys()];
+    return [...new Set(this.lists().map(({ queue }) => queue))];
   }
 
   size(queue: string): number {
-    return this.#queues.get(queue)?.size ?? 0;
+    return this.lists(queue).reduce((sum, { tasks }) => sum + tasks.size, 0);
   }
 
   /** The tasks of a queue, the earliest first. The tasks must not change meanwhile. */
   inOrder(queue: string): Iterable<Task> {
-    return this.#queues.get(queue)?.keys() ?? [];
+    return merged(this.lists(queue));
   }
 }

@@ -1,7 +1,7 @@
 import { UnknownEntryError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
-import type { Task } from '../machine/tasks.js';
+import { comparedFields, type Task } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -75,9 +75,10 @@ export function rowBytesOf({ tables }: StoredState, key: string): number {
 const taskSizes = new WeakMap<object, number>();
 
 /** An upper bound for the size of a task in a piece, without its error message. */
-export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input'>): number {
-  const bytes =
-    taskSizes.get(task) ?? TASK_HEAD_BYTES + jsonBytes([task.id, task.key, task.name]) + Buffer.byteLength(task.input);
+export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input' | 'orderingKey'>): number {
+  const { id, key, name, input, orderingKey } = task;
+  const texts = orderingKey === undefined ? [id, key, name] : [id, key, name, { orderingKey }];
+  const bytes = taskSizes.get(task) ?? TASK_HEAD_BYTES + jsonBytes(texts) + Buffer.byteLength(input);
   taskSizes.set(task, bytes);
   return bytes;
 }
@@ -121,11 +122,10 @@ function taskLines(tasks: readonly Task[]): string {
   const length = jsonBytes(errors) > MAX_ERROR_BYTES ? MAX_ERROR_BYTES / CHARACTER_BYTES / errors.length : Infinity;
   let text = '';
   // The fields have a fixed order, so that all replicas end a piece at the same key.
-  for (const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error } of tasks)
-    text += lines(
-      { id, key, kind, name, due, sequence, attempts, starts, schedule, error: error?.slice(0, length) },
-      input,
-    );
+  for (const task of tasks) {
+    const { input, ...head } = comparedFields(task);
+    text += lines({ ...head, error: head.error?.slice(0, length) }, input);
+  }
   return text;
 }
 

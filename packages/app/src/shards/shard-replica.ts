@@ -4,7 +4,7 @@ import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import type { Machine } from '../machine/machine.js';
-import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED } from '../machine/messages.js';
+import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED, WRITES } from '../machine/messages.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
@@ -93,7 +93,7 @@ export class ShardReplica {
   #prepare(payload: Uint8Array): Uint8Array {
     const { requests } = this.replica;
     if (!isMessage(payload) || requests.isOwnEntry(payload)) return requests.prepare(payload);
-    const { type, name, key } = decodeRequest(payload, ['call', 'retry', 'dismiss']).header;
+    const { type, name, key } = decodeRequest(payload, WRITES).header;
     if (type === 'call' || key !== '') checkRequestKey(key, name);
     if (this.#options.serves(key)) return requests.prepare(payload);
     // Only the state machine may reject a key, because this may be a retry of a write that was applied before the key

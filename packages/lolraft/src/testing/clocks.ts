@@ -79,3 +79,14 @@ export class ManualClock implements Clock, AppClock {
     return true;
   }
 }
+
+/** The clock of the app. Only retries at the same date get jitter, so that a test of one retry knows its date. */
+export class AppTestClock extends ManualClock {
+  #lastDraw: number | undefined;
+
+  override random(): number {
+    const isFirst = this.#lastDraw !== this.date();
+    this.#lastDraw = this.date();
+    return isFirst ? 1 - Number.EPSILON : super.random();
+  }
+}

@@ -36,9 +36,9 @@ export class ClusterClient extends RaftClient {
     if (this.#keys === undefined) return request;
     const { header, input } = decodeMessage<Request>(request);
     const { type, name } = header;
-    if (type === 'status' || type === 'failures') return request;
+    if (type === 'status' || type === 'failures' || type === 'tasks') return request;
     const key =
-      type === 'retry' || type === 'dismiss' ? this.#keyOfTask(name) : shardKeyOfCall(this.#keys, name, decode(input));
+      type === 'call' || type === 'query' ? shardKeyOfCall(this.#keys, name, decode(input)) : this.#keyOfTask(name);
     return encodeMessage({ ...header, key }, input);
   }
 

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
 import { isSameVersion, WatchCheck, Workers } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
-import { EventLoop, ManualClock, realTimers } from './clocks.js';
+import { AppTestClock, EventLoop, realTimers } from './clocks.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { type Code, describeStep, Instance } from './instance.js';
 import { Nodes } from './nodes.js';
@@ -26,7 +26,7 @@ export class Cluster {
   readonly isSharded: boolean;
   readonly nodes: Nodes;
   /** The clock of the app. */
-  readonly clock: ManualClock;
+  readonly clock: AppTestClock;
   /** Called when the state may have changed, and at the end. */
   readonly listeners = new Set<() => void>();
   /** Closed when the cluster closes. */
@@ -50,7 +50,7 @@ export class Cluster {
   constructor(code: Code, settings: ClusterSettings, isSharded: boolean) {
     this.isSharded = isSharded;
     this.#settings = settings;
-    this.clock = new ManualClock(this.#loop, settings.now);
+    this.clock = new AppTestClock(this.#loop, settings.now);
     this.workers = new Workers(code as DeclaredApp);
     this.name = typeof code === 'function' ? 'test' : code.name;
     this.nodes = new Nodes(this.#loop, this.name, this.#factory(code, this.workers), () => this.#notify());

@@ -216,7 +216,8 @@ export class Nodes {
     return {
       ...app,
       // The entry that raises the cluster version would shift the indexes, and so the random numbers of a seed.
-      attachToHost: (host) => app.attachToHost?.({ ...host, raiseClusterVersion: undefined }),
+      // The nodes share one clock, so they compare none.
+      attachToHost: (host) => app.attachToHost?.({ ...host, raiseClusterVersion: undefined, members: undefined }),
       install: async (snapshot) => {
         await app.install(snapshot);
         this.#installed.add(instance);

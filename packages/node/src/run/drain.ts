@@ -19,7 +19,7 @@ function pending(host: RaftHost): number {
  */
 export async function drainHost(host: RaftHost, limit: number, log: Log): Promise<void> {
   const led = [...host.groups.values()].filter((group) => group.status().role === 'leader');
-  await host.handOver();
+  await host.handOverToStop();
   for (const group of led) {
     const { role, leader } = group.status();
     // If the transfer failed, the others elect a leader once this node is gone.

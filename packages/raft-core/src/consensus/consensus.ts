@@ -203,6 +203,15 @@ export class Consensus {
     if (isBlocked && s.leadership !== undefined) s.leadership.priorityAt = s.now;
   }
 
+  /** @internal See `AppHost.avoidLeading`. The next heartbeat acts on it. */
+  setAppAvoidsLeading(avoids: boolean): void {
+    const { leadership, now } = this.#s;
+    this.#s.appAvoidsLeading = avoids;
+    if (!avoids || leadership === undefined) return;
+    leadership.priorityAt = now;
+    leadership.heartbeatAt = Math.min(leadership.heartbeatAt, now);
+  }
+
   /** @internal See `ConsensusState.hasUnreported`. The next step acts on it. */
   setUnreported(hasUnreported: boolean): void {
     this.#s.hasUnreported = hasUnreported;

@@ -339,6 +339,8 @@ export class ConsensusState {
   lacksSpace = false;
   /** @internal See `AppHost.setBlocked`. */
   appBlocked = false;
+  /** @internal See `AppHost.avoidLeading`. */
+  appAvoidsLeading = false;
   /** The start time and entry bytes of each pending write, oldest first. */
   openWrites: { write: number; since: number; bytes: number }[] = [];
   #openBytes = 0;
@@ -431,6 +433,11 @@ export class ConsensusState {
   /** Whether the app has no usable state, and so cannot serve requests. */
   get lacksState(): boolean {
     return this.loading || this.needsSnapshot || this.installing !== undefined || this.appBlocked;
+  }
+
+  /** @internal Whether this node leads only while no other node can. */
+  get avoidsLeading(): boolean {
+    return this.lacksState || this.appAvoidsLeading;
   }
 
   /** @internal The app has no usable state, and applies nothing, until the snapshot of another node is installed. */

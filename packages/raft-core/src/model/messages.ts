@@ -122,7 +122,7 @@ export interface HeartbeatReply {
   readonly round: number;
   /** The length of the sender's promise to this leader, in milliseconds. Leases depend on it. Older builds omit it. */
   readonly electionTimeoutMin?: number;
-  /** The sender's app has no usable state, so as leader it could not serve requests. */
+  /** The sender avoids leading, because its app has no usable state, or could not serve requests as leader. */
   readonly lacksState?: boolean;
   /** The sender's disk is full, so new entries use its reserve. */
   readonly lacksSpace?: boolean;

@@ -1,6 +1,13 @@
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
 
+/** @internal See `AppHost.members`. */
+export interface DescribedMember {
+  readonly id: NodeId;
+  readonly isVoter: boolean;
+  describe(): Promise<Uint8Array | undefined>;
+}
+
 /** The interface that a group offers to its app's background work on this node: see `RaftApp.attachToHost`. */
 export interface AppHost {
   readonly node: NodeId;
@@ -42,6 +49,18 @@ export interface AppHost {
    * if it does not respond within an election timeout, or if its build or its app has no description. Never rejects.
    */
   describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>>;
+
+  /** @internal The members, each with a function that is `describeMembers` for that member alone. */
+  readonly members?: (() => readonly DescribedMember[]) | undefined;
+
+  /**
+   * @internal Calls `drain` before a requested transfer of leadership, and before this node stops. The app pauses its
+   * work until `resumed` fires, and resolves within a bounded time. Never rejects.
+   */
+  onHandover?(drain: (resumed: AbortSignal) => Promise<void>): void;
+
+  /** @internal Whether this node leads only while no other node can. Unlike a blocked node, it serves requests. */
+  avoidLeading?(avoids: boolean): void;
 
   /**
    * @internal The commit index, its cluster version, and the index after which this node, or a member that it sends its

@@ -1,12 +1,19 @@
 import type { AppStatus, Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
-import { assignShardKeys, ShardReplica, Workers } from '@lolraft/app/internal';
+import {
+  type AppReport,
+  assignShardKeys,
+  combineReports,
+  combineStatus,
+  type ReplicaOptions,
+  ShardReplica,
+  Workers,
+} from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import { combineStatus } from './app-status.js';
 import { checkSharded, type AppWithKeys } from './shard-keys.js';
 import { shardWatchService } from './watch-service.js';
 
@@ -18,6 +25,8 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
   Pick<Background<A>, 'handle' | 'cron'> & {
     /** The status of the shards on this host, as far as it has applied their logs. */
     readonly localStatus: () => AppStatus;
+    /** @internal */
+    readonly localReport: () => AppReport;
     /** @internal The groups on this host whose last migration has failed. */
     readonly failedMigrations: () => string[];
   };
@@ -35,8 +44,9 @@ export function hostShardedApp<A extends DeclaredApp>(
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
+  const samples: ReplicaOptions['samples'] = new Map();
   const appOf = (group: string): ShardableApp => {
-    const { shard, shardable } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
+    const { shard, shardable } = createGroup(app, { workers, samples, log: (line) => log(`group ${group}: ${line}`) });
     return {
       ...shardable,
       attachToHost: (host) => {
@@ -51,6 +61,11 @@ export function hostShardedApp<A extends DeclaredApp>(
   return Object.assign(appOf, {
     localStatus: () =>
       [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
+    localReport: () =>
+      combineReports([
+        { ...empty, tasks: [], members: {} },
+        ...[...running.values()].map(({ replica }) => replica.report()),
+      ]),
     failedMigrations: () =>
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,
@@ -64,15 +79,13 @@ export function hostShardedApp<A extends DeclaredApp>(
 
 function createGroup(
   app: DeclaredApp,
-  workers: Workers,
-  log: (line: string) => void,
+  options: ReplicaOptions,
 ): { readonly shard: ShardReplica; readonly shardable: ShardableApp } {
   let held = new KeySet();
   /** The keys whose tasks are in the queues of the scheduler. */
   let queued: readonly KeyRange[] = [];
   const shard = new ShardReplica(app, {
-    log,
-    workers,
+    ...options,
     serves: (key) => held.covers(rangeOf(key)),
     held: () => held.ranges,
   });

@@ -1,7 +1,18 @@
-import type { AppStatus, DeclaredApp, DeclaredClientOptions, Failure } from '@lolraft/app';
+import type {
+  AppStatus,
+  DeclaredApp,
+  DeclaredClientOptions,
+  Failure,
+  TaskFilter,
+  TaskPage,
+  TaskQuery,
+} from '@lolraft/app';
 import {
   Caller,
   type Calls,
+  combineStatus,
+  type EncodedPage,
+  TaskCalls,
   decodeResult,
   decodeFailure,
   type EncodedFailure,
@@ -24,7 +35,6 @@ import {
 } from '../client/shard-client.js';
 import { NOT_HERE } from '../group/not-here.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
-import { combineStatus } from './app-status.js';
 import { checkSharded, type AppWithKeys } from './shard-keys.js';
 
 export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
@@ -48,6 +58,10 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   /** Splits, merges and moves shards. It closes with this client. */
   readonly admin: ShardAdmin;
   readonly #caller: Caller<string>;
+  readonly #tasks = new TaskCalls<ShardReadOptions>({
+    pages: (query, options) => this.#queryEachShard<EncodedPage>('tasks', '', options, query),
+    change: (type, key, shardKey, options) => this.#changeTask(type, key, options, shardKey),
+  });
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
   constructor(sharded: AppWithKeys<A>, { cluster, ...options }: ShardedAppClientOptions) {
@@ -63,36 +77,49 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
 
   /**
    * The lowest version in force on any shard, and the numbers of timers, effects and failures of all shards.
-   * The shards are asked one after the other, each with the whole `timeout`. The next three methods do the same.
+   * The shards are asked one after the other, each with the whole `timeout`. The methods for tasks do the same.
    */
   async status(options?: ShardReadOptions): Promise<AppStatus> {
     warnOfUnknownOptions('ShardedAppClient.status', options, SHARD_READ_OPTIONS);
-    const parts: AppStatus[] = [];
-    for await (const part of this.#queryEachShard<AppStatus>('status', '', options)) parts.push(part);
-    return parts.reduce(combineStatus);
+    return (await this.#queryEachShard<AppStatus>('status', '', options)).reduce(combineStatus);
   }
 
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
     warnOfUnknownOptions('ShardedAppClient.failures', options, SHARD_READ_OPTIONS);
-    let oldest: Failure[] = [];
-    for await (const part of this.#queryEachShard<EncodedFailure[]>('failures', '', options))
-      oldest = [...oldest, ...part.map(decodeFailure)]
-        .sort((a, b) => Number(a.failedAt) - Number(b.failedAt))
-        .slice(0, MAX_FAILURES);
-    return oldest;
+    return (await this.#queryEachShard<EncodedFailure[]>('failures', '', options))
+      .flat()
+      .sort((a, b) => Number(a.failedAt) - Number(b.failedAt))
+      .slice(0, MAX_FAILURES)
+      .map(decodeFailure);
   }
 
-  /** Runs a failed timer, effect or cron run again, with the same key. @throws {AppError} `UNKNOWN_FAILURE` */
-  retry(key: string, options?: ShardCallOptions): Promise<void> {
+  /** See `DeclaredClient.tasks`. */
+  tasks(query?: TaskQuery, options?: ShardReadOptions): Promise<TaskPage> {
+    warnOfUnknownOptions('ShardedAppClient.tasks', options, SHARD_READ_OPTIONS);
+    return this.#tasks.list(query, options);
+  }
+
+  /** See `DeclaredClient.retry`. */
+  retry(filter: TaskFilter, options?: ShardCallOptions): Promise<number>;
+  retry(key: string, options?: ShardCallOptions): Promise<void>;
+  retry(which: string | TaskFilter, options?: ShardCallOptions): Promise<unknown> {
     warnOfUnknownOptions('ShardedAppClient.retry', options, SHARD_CALL_OPTIONS);
-    return this.#changeFailure('retry', key, options);
+    return this.#tasks.retry(which, options);
   }
 
-  /** Forgets a failure. @throws {AppError} `UNKNOWN_FAILURE` */
+  /** See `DeclaredClient.drop`. */
+  drop(filter: TaskFilter, options?: ShardCallOptions): Promise<number>;
+  drop(key: string, options?: ShardCallOptions): Promise<void>;
+  drop(which: string | TaskFilter, options?: ShardCallOptions): Promise<unknown> {
+    warnOfUnknownOptions('ShardedAppClient.drop', options, SHARD_CALL_OPTIONS);
+    return this.#tasks.drop(which, options);
+  }
+
+  /** `drop` for a failure or a cron job only. @throws {AppError} `UNKNOWN_FAILURE` */
   dismiss(key: string, options?: ShardCallOptions): Promise<void> {
     warnOfUnknownOptions('ShardedAppClient.dismiss', options, SHARD_CALL_OPTIONS);
-    return this.#changeFailure('dismiss', key, options);
+    return this.#changeTask('dismiss', key, options);
   }
 
   /** Ends all calls, watches and connections. */
@@ -105,22 +132,31 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     return this.close();
   }
 
-  async #changeFailure(type: 'retry' | 'dismiss', failure: string, options: ShardCallOptions = {}): Promise<void> {
-    for await (const shardKey of this.#queryEachShard<string | undefined>('locate', failure, options)) {
-      if (shardKey === undefined) continue;
-      await this.#caller.write(type, failure, undefined, shardKey, options);
-      return;
-    }
-    throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(failure)}`);
+  async #changeTask(
+    type: 'retry' | 'dismiss' | 'drop',
+    key: string,
+    options: ShardCallOptions | undefined,
+    known?: string,
+  ): Promise<void> {
+    const found =
+      known === undefined ? await this.#queryEachShard<string | undefined>('locate', key, options) : [known];
+    const shardKey = found.find((each) => each !== undefined);
+    if (shardKey === undefined)
+      throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(key)}`);
+    await this.#caller.write(type, key, undefined, shardKey, options);
   }
 
-  async *#queryEachShard<T>(
-    type: 'status' | 'failures' | 'locate',
+  async #queryEachShard<T>(
+    type: 'status' | 'failures' | 'tasks' | 'locate',
     name: string,
     options: ShardReadOptions | undefined,
-  ): AsyncGenerator<T, void, undefined> {
-    const requestOf = (range: KeyRange): Uint8Array => this.#caller.request(type, name, range);
-    for await (const { value } of this.shards.readRange(ALL_KEYS, requestOf, options)) yield decodeResult(value) as T;
+    query?: TaskQuery,
+  ): Promise<T[]> {
+    const requestOf = (range: KeyRange): Uint8Array => this.#caller.request(type, name, { ...query, ...range });
+    const parts: T[] = [];
+    for await (const { value } of this.shards.readRange(ALL_KEYS, requestOf, options))
+      parts.push(decodeResult(value) as T);
+    return parts;
   }
 }
 

@@ -70,7 +70,7 @@ export function electionDeadline(s: ConsensusState): number {
   if (s.leader === undefined && s.hardStateSince !== undefined) return Infinity;
   if (s.isAlone) return s.electionAt;
   const { electionTimeoutMin, electionTimeoutMax } = s.options;
-  if (s.lacksState) return s.electionAt + electionTimeoutMax;
+  if (s.avoidsLeading) return s.electionAt + electionTimeoutMax;
   const isBehind = s.isReplaying && s.leaderContact !== undefined;
   return s.electionAt + (isBehind ? electionTimeoutMin : 0);
 }

@@ -28,9 +28,9 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
     if (target === s.identity.node) throw new InvalidArgumentError(`${target} leads already`);
     if (!s.configuration.voters.some((m) => m.id === target))
       throw new InvalidArgumentError(`${target} is not a voter, and cannot lead`);
-    if (input.target !== undefined && l.peers.get(target)?.hasState === false && !s.lacksState)
+    if (input.target !== undefined && l.peers.get(target)?.hasState === false && !s.avoidsLeading)
       throw new TransferFailedError(
-        `${target} is loading its state, and could not serve requests: retry when it is done, or name another voter`,
+        `${target} is loading its state, is stopping or has a wrong clock: retry later, or name another voter`,
       );
     if (input.target !== undefined && l.peers.get(target)?.lacksSpace === true && !s.lacksSpace)
       throw new TransferFailedError(`the disk of ${target} is full: free some space, or name another voter`);
@@ -167,13 +167,13 @@ export function transferByPriority(s: ConsensusState, l: Leadership): void {
   if (s.now < l.priorityAt || l.transfer !== undefined || l.change !== undefined) return;
   const best = preferred(s, l);
   if (best === undefined) return;
-  l.priorityAt = s.now + (s.needsSnapshot ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
+  l.priorityAt = s.now + (s.needsSnapshot || s.appAvoidsLeading ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
   begin(s, l, best.id, undefined);
 }
 
 /** The best eligible voter, if its effective priority exceeds this node's. */
 function preferred(s: ConsensusState, l: Leadership): { readonly id: NodeId } | undefined {
-  const own = effectivePriority(!s.lacksState, findMember(s.configuration, s.identity.node));
+  const own = effectivePriority(!s.avoidsLeading, findMember(s.configuration, s.identity.node));
   const best = bestVoter(s, l);
   return best === undefined || best.rank[0] <= own ? undefined : best;
 }

@@ -42,7 +42,7 @@ function isReachable(s: ConsensusState, id: NodeId, p: Progress): boolean {
 
 /** Whether nothing in progress needs regular heartbeats, so that followers may rest. */
 export function mayRest(s: ConsensusState, l: Leadership): boolean {
-  if (!s.options.rest || s.diskFull || s.lacksState || isJoint(s.configuration)) return false;
+  if (!s.options.rest || s.diskFull || s.avoidsLeading || isJoint(s.configuration)) return false;
   if (l.change !== undefined || l.transfer !== undefined || l.retiredAt !== Infinity) return false;
   // Stay awake to renew a lease that is in use, or to transfer leadership to a preferred voter.
   return s.now >= l.leaseUsedAt + 2 * s.options.electionTimeoutMax && !prefersAnother(s, l);
@@ -117,7 +117,7 @@ export function heartbeatStride(s: ConsensusState, l: Leadership): number {
  */
 export function tryRest(s: ConsensusState, leader: NodeId, m: Heartbeat): boolean {
   const mayRest = m.rest !== undefined && s.options.rest && s.commitIndex >= m.commit;
-  if (!mayRest || s.lacksState || s.lacksSpace || s.askedReads.size > 0) return false;
+  if (!mayRest || s.avoidsLeading || s.lacksSpace || s.askedReads.size > 0) return false;
   s.atRest = true;
   s.electionAt = Infinity;
   s.phi.pause();

@@ -95,5 +95,9 @@ export function onHeartbeat(s: ConsensusState, from: NodeId, m: Heartbeat): void
   const rests = tryRest(s, from, m) ? { rests: 0 } : undefined;
   if (rests === undefined && s.atRest) armElection(s);
   const response = { type: 'heartbeatReply', term: s.term, round: m.round, electionTimeoutMin, ...rests } as const;
-  s.send(from, { ...response, ...(s.lacksState && { lacksState: true }), ...(s.lacksSpace && { lacksSpace: true }) });
+  s.send(from, {
+    ...response,
+    ...(s.avoidsLeading && { lacksState: true }),
+    ...(s.lacksSpace && { lacksSpace: true }),
+  });
 }

@@ -1,11 +1,14 @@
 import type { Consensus } from '../../consensus/consensus.js';
+import { isVoter } from '../../consensus/quorum.js';
+import { onAbort } from '../../internal/abort.js';
 import { membersOf } from '../../model/configuration.js';
 import { AppFailedError, NotLeaderError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
-import type { AppHost } from '../../ports/app-host.js';
-import type { ReadOptions } from '../calls/call-options.js';
+import type { AppHost, DescribedMember } from '../../ports/app-host.js';
+import type { CallerOptions, ReadOptions } from '../calls/call-options.js';
+import { waitFor } from '../wait-for.js';
 import type { Administration } from '../group/administration.js';
 import type { Applier } from '../group/applier.js';
 import type { GroupReads } from '../group/group-reads.js';
@@ -27,9 +30,12 @@ export interface AttachmentDeps {
   describe(): Uint8Array | undefined;
   failCalls(message: string): void;
   stop(error: RaftError): void;
+  wake(): void;
 }
 
 type LeaderWork = Parameters<AppHost['onLeadership']>[0];
+
+type Drain = (resumed: AbortSignal) => Promise<void>;
 
 const NO_PAYLOAD = new Uint8Array(0);
 
@@ -38,6 +44,10 @@ export class Attachment {
   readonly #deps: AttachmentDeps;
   readonly #stop = new AbortController();
   readonly #work: LeaderWork[] = [];
+  readonly #drains: Drain[] = [];
+  /** Set once the node has begun to stop. */
+  #finalDrain: Promise<unknown> | undefined;
+  readonly #reasonsNotToLead = new Set<'app' | 'stop'>();
   /** The last start of the leader's work. */
   #leadership: { readonly term: number; readonly end: AbortController } | undefined;
 
@@ -59,6 +69,9 @@ export class Attachment {
       read: (payload, options) => this.#read(payload, options),
       readState: (level, timeout, read) => this.#readState({ level, timeout }, read),
       describeMembers: () => this.#describeMembers(),
+      members: () => this.#members(),
+      onHandover: (drain) => void this.#drains.push(drain),
+      avoidLeading: (avoids) => this.avoidLeading('app', avoids),
       logStatus: () => {
         const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
         const replaysAfter = log.baseIndex === 0 ? 0 : Math.min(snapshot.index, exported?.index ?? Infinity);
@@ -93,6 +106,44 @@ export class Attachment {
   stop(error: RaftError): void {
     this.#leadership?.end.abort(error);
     this.#stop.abort(error);
+  }
+
+  /** Whether the app has work that a handover must wait for. */
+  get hasDrains(): boolean {
+    return this.#drains.length > 0;
+  }
+
+  /** Pauses the app's work for good, and resolves when that has ended. */
+  drainToStop(): Promise<unknown> {
+    return (this.#finalDrain ??= this.#drain(this.#stop.signal));
+  }
+
+  /** Pauses the app's work during `handOver`, which gets at least half of the caller's timeout. */
+  async whileDrained<T>(options: CallerOptions, handOver: (options: CallerOptions) => Promise<T>): Promise<T> {
+    const { clock } = this.#deps.host;
+    const { signal, timeout } = options;
+    const startedAt = clock.now();
+    const end = new AbortController();
+    const stopListening = onAbort(signal, () => end.abort());
+    try {
+      const limits = Number.isFinite(timeout) ? [waitFor(clock, Number(timeout) / 2, end.signal)] : [];
+      await Promise.race([this.#drain(end.signal), ...limits]);
+      return await handOver({ signal, timeout: timeout && Math.max(timeout / 2, timeout + startedAt - clock.now()) });
+    } finally {
+      stopListening();
+      end.abort();
+    }
+  }
+
+  avoidLeading(reason: 'app' | 'stop', avoids: boolean): void {
+    if (avoids) this.#reasonsNotToLead.add(reason);
+    else this.#reasonsNotToLead.delete(reason);
+    this.#deps.consensus.setAppAvoidsLeading(this.#reasonsNotToLead.size > 0);
+    this.#deps.wake();
+  }
+
+  #drain(resumed: AbortSignal): Promise<unknown> {
+    return Promise.all(this.#drains.map((drain) => drain(resumed)));
   }
 
   #onLeadership(work: LeaderWork): void {
@@ -135,16 +186,21 @@ export class Attachment {
   }
 
   async #describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>> {
+    return new Map(await Promise.all(this.#members().map(async (each) => [each.id, await each.describe()] as const)));
+  }
+
+  #members(): DescribedMember[] {
     const { group, host, consensus } = this.#deps;
     const { configuration, identity, options } = consensus.state;
     const request = { topic: PeerTopic.Description, payload: NO_PAYLOAD };
-    const describe = async (id: NodeId): Promise<Uint8Array | undefined> =>
-      id === identity.node
-        ? this.#deps.describe()
-        : host.requests.request(id, group, request, options.electionTimeoutMin);
-    return new Map(
-      await Promise.all(membersOf(configuration).map(async ({ id }) => [id, await describe(id)] as const)),
-    );
+    return membersOf(configuration).map(({ id }) => ({
+      id,
+      isVoter: isVoter(configuration, id),
+      describe: async () =>
+        id === identity.node
+          ? this.#deps.describe()
+          : host.requests.request(id, group, request, options.electionTimeoutMin),
+    }));
   }
 }
 

@@ -504,6 +504,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.#attachment?.update();
   }
 
+  /** Undefined if the app has no work that a handover must wait for. */
+  get appWork(): Attachment | undefined {
+    return this.#attachment?.hasDrains === true ? this.#attachment : undefined;
+  }
+
   get handover(): Handover {
     this.#handover ??= new Handover(this);
     return this.#handover;

@@ -217,11 +217,15 @@ export class RaftGroup {
     warnOfUnknownOptions('RaftGroup.transferLeadership', options, CALLER_OPTIONS);
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const request = { type: 'transferLeadership', group: this.id, target } as const;
-    const transfer = (): Promise<TransferredLeadership> =>
+    const { appWork } = this.#driver;
+    const transfer = (rest: CallerOptions): Promise<TransferredLeadership> =>
       this.#driver.failure === undefined
-        ? this.#driver.administration.transfer(target, options)
+        ? this.#driver.administration.transfer(target, rest)
         : Promise.reject(notApplied(this.#driver.failure));
-    return this.#orForward(this.#driver.prepareHandover()?.then(transfer) ?? transfer(), origin, (to) =>
+    const handOver = (rest: CallerOptions): Promise<TransferredLeadership> =>
+      this.#driver.prepareHandover()?.then(() => transfer(rest)) ?? transfer(rest);
+    const drains = appWork !== undefined && this.isLeader && target !== this.#driver.consensus.state.identity.node;
+    return this.#orForward(drains ? appWork.whileDrained(options, handOver) : handOver(options), origin, (to) =>
       to(request, options).then(({ leader, term }) => ({ leader, term })),
     );
   }

@@ -2,6 +2,7 @@ import { unstoredTime } from '../../consensus/log/log-time.js';
 import { isVoter } from '../../consensus/quorum.js';
 import { EntryKind } from '../../model/entry.js';
 import { RaftError } from '../../model/errors.js';
+import type { Attachment } from '../app/attachment.js';
 import type { Comparison } from '../comparison/comparison.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from '../comparison/deps.js';
 import type { Administration } from './administration.js';
@@ -14,6 +15,7 @@ interface HandoverDeps extends ComparisonDeps {
   readonly administration: Administration;
   /** Whether a majority of the voters is connected. */
   readonly hasProspect: boolean;
+  readonly appWork: Attachment | undefined;
   prepareHandover(): Promise<void> | undefined;
 }
 
@@ -29,10 +31,23 @@ export class Handover {
   }
 
   /**
+   * Lets the app's work end, and hands over.
+   * @param stop `soon` and `now` say that the node stops, so its app starts no work again.
+   */
+  async run(stop: 'no' | 'soon' | 'now'): Promise<void> {
+    const { appWork } = this.#deps;
+    if (appWork === undefined) return this.#handOver(stop === 'now');
+    if (stop === 'no') return appWork.whileDrained({}, () => this.#handOver(false));
+    await appWork.drainToStop();
+    await this.#handOver(stop === 'now');
+    appWork.avoidLeading('stop', true);
+  }
+
+  /**
    * Reports the last results, and transfers leadership. A sole voter stores its log time instead.
    * @param isFinal whether the group stops afterwards.
    */
-  async run(isFinal: boolean): Promise<void> {
+  async #handOver(isFinal: boolean): Promise<void> {
     const { comparison, consensus, snapshots } = this.#deps;
     const { state } = consensus;
     const prepared = this.#deps.prepareHandover();

@@ -695,7 +695,7 @@ export class RaftHost {
   /**
    * Transfers leadership, so that the other nodes need not wait for an election timeout, and closes. A leader first
    * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`. A replica
-   * that serves results which others lack also takes a snapshot.
+   * that serves results which others lack also takes a snapshot. Before that, a declared app's handlers may finish.
    */
   shutdown(): Promise<void> {
     // If the host is already closing, return that promise.
@@ -704,7 +704,7 @@ export class RaftHost {
   }
 
   async #handOverAndClose(): Promise<void> {
-    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(true)));
+    await this.#handOver('now');
     await this.close();
   }
 
@@ -712,8 +712,17 @@ export class RaftHost {
    * Transfers the leadership of all groups, as the first step of `shutdown`. The node keeps running as a follower, so
    * pending calls can complete. It remains the leader if no other node takes over in time.
    */
-  async handOver(): Promise<void> {
-    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(false)));
+  handOver(): Promise<void> {
+    return this.#handOver('no');
+  }
+
+  /** @internal `handOver` for a node that stops soon: its apps start no work again. */
+  handOverToStop(): Promise<void> {
+    return this.#handOver('soon');
+  }
+
+  async #handOver(stop: 'no' | 'soon' | 'now'): Promise<void> {
+    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(stop)));
   }
 
   /**

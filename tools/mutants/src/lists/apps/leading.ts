@@ -92,7 +92,7 @@ export const LEADING: readonly Mutant[] = [
     'loading-node-campaigns-first',
     'rule 12',
     'election/election-timer',
-    'if (s.lacksState) return s.electionAt + electionTimeoutMax;',
+    'if (s.avoidsLeading) return s.electionAt + electionTimeoutMax;',
     '',
   ),
   core(

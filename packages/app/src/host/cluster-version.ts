@@ -1,0 +1,40 @@
+import type { AppHost } from '@lolraft/raft-core';
+import { errorMessage } from '../errors.js';
+import { DERIVED_IDS_SINCE } from '../machine/messages.js';
+
+/** Raises the cluster version to `DERIVED_IDS_SINCE` when the app first needs it. */
+export class VersionRaise {
+  /** The attempt in progress. It never rejects. */
+  attempt: Promise<void> | undefined;
+  /** Why the last attempt has failed. */
+  error: string | undefined;
+  host: AppHost | undefined;
+  /** Called after each attempt. */
+  onEnd: (() => void) | undefined;
+
+  get isDone(): boolean {
+    return (this.host?.logStatus?.().clusterVersion ?? 0) >= DERIVED_IDS_SINCE;
+  }
+
+  /** Whether the entries of that version must wait for a raise. A test cluster has no other builds, and no raise. */
+  get isNeeded(): boolean {
+    return this.host?.raiseClusterVersion !== undefined && !this.isDone;
+  }
+
+  /** Joins the attempt in progress, if there is one. */
+  start(): Promise<void> {
+    return (this.attempt ??= this.#raise().then(() => {
+      this.attempt = undefined;
+      this.onEnd?.();
+    }));
+  }
+
+  async #raise(): Promise<void> {
+    try {
+      await this.host?.raiseClusterVersion?.(DERIVED_IDS_SINCE);
+      this.error = undefined;
+    } catch (error) {
+      this.error = errorMessage(error);
+    }
+  }
+}

@@ -1,0 +1,225 @@
+import { type AppHost, type Timer, UnavailableError } from '@lolraft/raft-core';
+import { backoff, hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
+import { MAX_CLOCK_SKEW } from '../machine/messages.js';
+import {
+  type ClockComparison,
+  clockProblem,
+  compareClocks,
+  type Offset,
+  OWN_CLOCK,
+  RIGHT_CLOCK,
+  UNKNOWN_CLOCK,
+} from './clocks.js';
+import { type Description, parseDescription } from './members.js';
+
+/** The clock of timers, retries and cron jobs. See `AppClock`. */
+interface Dates {
+  now(): number;
+  date(): number;
+}
+
+/** Milliseconds between two polls while all is well. */
+const POLL_INTERVAL = 5_000;
+/** The delays of the polls while this node's clock is not known to be right. */
+const BACKOFF = { min: 50, max: 1_000 };
+/** A date that has moved by this many milliseconds against the monotonic clock has jumped. */
+const JUMP = 1_000;
+/**
+ * Milliseconds after which a leader trusts a clock that it cannot compare. It still leads, so the others are reachable,
+ * and have no description: they may have diverged, or run a class app.
+ */
+const COMPARISON_TIMEOUT = 5_000;
+
+/** A member's response. The dates are this node's, and hold until its clock jumps. */
+export interface Sample {
+  readonly description: Description;
+  readonly offset: Offset;
+  readonly date: number;
+  /** The date minus the monotonic time. */
+  readonly epoch: number;
+}
+
+interface MemberWatchDeps {
+  readonly clock: Dates;
+  readonly log: (line: string) => void;
+  /** By host. The groups of a host share them, so that the polls do not grow with the number of shards. */
+  readonly samples?: Map<string, Sample> | undefined;
+  /** The date of the last applied entry. */
+  lastDate(): number;
+  /** Called when the comparison of the clocks has changed. */
+  changed(): void;
+}
+
+/**
+ * Polls the members for their code and their clocks.
+ *
+ * A comparison holds until this node's date jumps, which the monotonic clock shows at once. So a new leader need not
+ * wait for one, and a leader whose clock jumps dates no entry before the next.
+ */
+export class MemberWatch {
+  /** By member: the descriptions of the last poll. */
+  descriptions: ReadonlyMap<string, Description> = new Map();
+  /** Grows whenever this node's date jumps. */
+  jumps = 0;
+  readonly #deps: MemberWatchDeps;
+  #host: AppHost | undefined;
+  #comparison: ClockComparison | undefined = RIGHT_CLOCK;
+  #epoch: number;
+  /** Whether the last majority has found this node's clock wrong. */
+  #wasWrong = false;
+  #avoidsLeading = false;
+  /** While this node leads: the monotonic time of the start of its term, or of the last jump. */
+  #leadsSince: number | undefined;
+  #timer: Timer | undefined;
+  /** Identifies the poll in progress. */
+  #poll: object | undefined;
+  #failures = 0;
+  readonly #logged = new Map<string, string | undefined>();
+
+  constructor(deps: MemberWatchDeps) {
+    this.#deps = deps;
+    this.#epoch = this.#epochNow();
+  }
+
+  /** Polls until the group stops. */
+  attach(host: AppHost): void {
+    if (host.members === undefined) return;
+    this.#host = host;
+    this.#comparison = undefined;
+    onAbort(host.signal, () => this.#timer?.cancel());
+    this.#timer = host.clock.setTimer(0, () => void this.#pollMembers(host));
+  }
+
+  /** Call at the start of each term that this node leads. */
+  lead(signal: AbortSignal): void {
+    this.#leadsSince = this.#deps.clock.now();
+    onAbort(signal, () => (this.#leadsSince = undefined));
+    if (this.#host !== undefined && this.#comparison?.own !== 'right') void this.#pollMembers(this.#host);
+  }
+
+  /** The comparison that holds for the present date, and for one that the caller has just read. */
+  clocks(): ClockComparison | undefined {
+    const needsPoll = this.#noticeJump() || (this.#comparison === undefined && this.#poll === undefined);
+    if (needsPoll && this.#host !== undefined) void this.#pollMembers(this.#host);
+    return this.#comparison;
+  }
+
+  /** Why this node must not date an entry now. A client retries. */
+  refusal(): UnavailableError | undefined {
+    const clocks = this.clocks();
+    if (clocks !== undefined && clocks.own !== 'wrong') return undefined;
+    return new UnavailableError(this.problem ?? "the leader compares its clock with the members'", 'not_applied');
+  }
+
+  /** See `ClockComparison.wrong`. */
+  get wrongClocks(): ClockComparison['wrong'] {
+    return this.#comparison?.wrong ?? {};
+  }
+
+  get problem(): string | undefined {
+    return this.#host && this.#comparison && clockProblem(hostOfReplica(this.#host.node), this.#comparison);
+  }
+
+  #epochNow(): number {
+    return this.#deps.clock.date() - this.#deps.clock.now();
+  }
+
+  #noticeJump(): boolean {
+    const epoch = this.#epochNow();
+    if (Math.abs(epoch - this.#epoch) <= JUMP) return false;
+    this.#epoch = epoch;
+    this.jumps++;
+    this.#failures = 0;
+    this.#leadsSince &&= this.#deps.clock.now();
+    if (this.#host !== undefined) this.#comparison = undefined;
+    return true;
+  }
+
+  /** Replaces a poll in progress. Up to its first request it is synchronous, so a sole voter never waits. */
+  async #pollMembers(host: AppHost): Promise<void> {
+    const members = host.members?.() ?? [];
+    const poll = (this.#poll = {});
+    this.#timer?.cancel();
+    this.#noticeJump();
+    // A slow drift is no jump, and this poll measures it.
+    this.#epoch = this.#epochNow();
+    const self = hostOfReplica(host.node);
+    const voters = [...new Set(members.flatMap(({ id, isVoter }) => (isVoter ? hostOfReplica(id) : [])))];
+    const offsets = new Map<string, Offset>([[self, OWN_CLOCK]]);
+    const descriptions = new Map<string, Description>();
+    const add = (id: string, sample: Sample | undefined): void => {
+      if (sample !== undefined) descriptions.set(id, sample.description);
+      if (sample !== undefined && id !== self) offsets.set(id, sample.offset);
+      // Commands must not wait for the timeout of a member that hangs.
+      const early = this.#poll === poll && this.#comparison === undefined ? compareClocks(offsets, voters) : undefined;
+      if (early?.own === 'right') this.#accept(host, early);
+    };
+    add(self, undefined);
+    await Promise.all(
+      members.map(async (member) => {
+        const id = hostOfReplica(member.id);
+        add(id, this.#recentSample(id) ?? (await this.#sample(id, () => member.describe())));
+      }),
+    );
+    if (this.#poll !== poll || host.signal.aborted) return;
+    if (this.#noticeJump()) return this.#pollMembers(host);
+    this.#poll = undefined;
+    this.descriptions = descriptions;
+    this.#warnOfBuilds();
+    const hasTimedOut = this.#deps.clock.now() - (this.#leadsSince ?? Infinity) >= COMPARISON_TIMEOUT;
+    const comparison = compareClocks(offsets, voters) ?? (hasTimedOut ? RIGHT_CLOCK : undefined);
+    if (comparison !== undefined) this.#accept(host, comparison);
+    this.#failures = this.#comparison?.own === 'right' ? 0 : this.#failures + 1;
+    const delay = this.#failures === 0 ? POLL_INTERVAL : backoff(BACKOFF, this.#failures);
+    this.#timer = host.clock.setTimer(delay, () => void this.#pollMembers(host));
+  }
+
+  #recentSample(id: string): Sample | undefined {
+    const sample = this.#deps.samples?.get(id);
+    if (sample === undefined || Math.abs(sample.epoch - this.#epoch) > JUMP) return undefined;
+    const maxAge = this.#failures === 0 ? POLL_INTERVAL : BACKOFF.max;
+    return this.#deps.clock.date() - sample.date < maxAge ? sample : undefined;
+  }
+
+  async #sample(id: string, describe: () => Promise<Uint8Array | undefined>): Promise<Sample | undefined> {
+    const { clock, samples } = this.#deps;
+    const [epoch, sentAt] = [this.#epoch, clock.now()];
+    const bytes = await describe();
+    const description = bytes && parseDescription(bytes);
+    if (description === undefined) return undefined;
+    const { date } = description;
+    const offset =
+      typeof date === 'number' ? { min: date - epoch - clock.now(), max: date - epoch - sentAt } : UNKNOWN_CLOCK;
+    const sample = { description, offset, date: epoch + sentAt, epoch };
+    samples?.set(id, sample);
+    return sample;
+  }
+
+  #accept(host: AppHost, comparison: ClockComparison): void {
+    const { own } = comparison;
+    this.#comparison = comparison;
+    if (own !== 'undecided') this.#wasWrong = own === 'wrong';
+    // Without a majority, the log is the only other evidence. Timers from a clock that is behind would fire early.
+    const isBehindLog = own === 'undecided' && this.#deps.lastDate() - this.#deps.clock.date() > MAX_CLOCK_SKEW;
+    if (this.#avoidsLeading !== (this.#wasWrong || isBehindLog))
+      host.avoidLeading?.((this.#avoidsLeading = !this.#avoidsLeading));
+    if (own !== (this.#logged.get('clock') ?? 'right'))
+      this.#deps.log(this.problem ?? "the clock of this node agrees with the majority's again");
+    this.#logged.set('clock', own);
+    this.#deps.changed();
+  }
+
+  /** By member: see `Engine.build`. */
+  get builds(): Record<string, string> {
+    const builds = [...this.descriptions].flatMap(([id, { sqlite }]) => (sqlite === undefined ? [] : [[id, sqlite]]));
+    return Object.fromEntries(builds.sort()) as Record<string, string>;
+  }
+
+  #warnOfBuilds(): void {
+    const builds = Object.entries(this.builds);
+    const mix = builds.map(([id, build]) => `${id} has ${build}`).join('; ');
+    if (new Set(builds.map(([, build]) => build)).size <= 1 || mix === this.#logged.get('builds')) return;
+    this.#logged.set('builds', mix);
+    this.#deps.log(`the members run different builds of SQLite, which may compute different rows: ${mix}`);
+  }
+}
