@@ -67,7 +67,9 @@ describe('the store, against a model of it', function () {
     const untried = () => wanted.filter((what) => (seen.get(what) ?? 0) <= 5);
     // Some outcomes are rare, so the test continues until each has occurred.
     fc.assert(histories, runs(200));
-    for (let more = 0; more < 50 && untried().length > 0; more++) fc.assert(histories, { numRuns: 100 });
+    const { seed = 0 } = fc.readConfigureGlobal();
+    for (let more = 1; more <= 50 && untried().length > 0; more++)
+      fc.assert(histories, { numRuns: 100, seed: seed + more });
     expect(untried()).to.deep.equal([]);
   });
 });

@@ -76,6 +76,7 @@ export class TaskCalls<O> {
 
   /** Lists all before it changes any, because a task that fails again would come up again. */
   async #select(call: string, filter: TaskFilter, options: O | undefined): Promise<EncodedTask[]> {
+    if (Object(filter) !== filter) throw new InvalidArgumentError(`${call} needs the key of a task, or a filter`);
     checkOptionNames(call, filter, FILTER, { only: true });
     const selected = new Map<string, EncodedTask>();
     let after: string | undefined;

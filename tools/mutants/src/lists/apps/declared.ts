@@ -5,6 +5,9 @@ const ATOMIC = 'a command is atomic';
 const EXACT = 'a value comes back as it was';
 const VERSIONS = 'an entry is applied by the version in force';
 const TASKS = 'a timer fires once, and an effect runs at least once';
+const CLOCKS = 'one wrong clock dates nothing, fires nothing early, and parks nothing';
+const DRAIN = 'an orderly stop repeats no effect';
+const ORDER = 'effects with one ordering key start in order';
 const DIGEST = 'a response has the digest of the state';
 const MOVES = 'a move keeps the data of its keys, and no other';
 const KEYS = 'a shard key stays apart, and small enough to move';
@@ -111,6 +114,33 @@ export const DECLARED: readonly Mutant[] = [
     'host/upgrade',
     'if (code.version !== target.version) return',
     'if (code.version !== target.version) return [];\n    if (code.version === 0) return',
+  ),
+  app(
+    'wrong-clock-dates-commands',
+    CLOCKS,
+    'host/requests',
+    'if (refusal !== undefined) throw refusal;',
+    'void refusal;',
+  ),
+  app(
+    'jump-keeps-the-comparison',
+    CLOCKS,
+    'host/member-watch',
+    'if (this.#host !== undefined) this.#comparison = undefined;',
+    '',
+  ),
+  app('timers-follow-the-leader-alone', CLOCKS, 'host/scheduler', 'date - clocks.ahead', 'date'),
+  app('parked-timer-fires-at-once', CLOCKS, 'host/parked-tasks', 'now + task.due - delayStart(task)', 'now'),
+  app('cron-job-stays-parked', CLOCKS, 'host/cron-jobs', 'now + MAX_CLOCK_SKEW', 'now + 1e6 * MAX_CLOCK_SKEW'),
+  app('stop-waits-for-no-handler', DRAIN, 'host/replica', 'await this.scheduler?.drain(resumed);', ''),
+  app('stopping-node-starts-handlers', DRAIN, 'host/replica', 'this.#handovers > 0', 'this.#handovers > 9'),
+  app('ordering-key-blocks-nothing', ORDER, 'machine/tasks', 'each !== first &&', 'first === undefined &&'),
+  app(
+    'restore-repeats-sequence-numbers',
+    ORDER,
+    'machine/machine',
+    'MAX_SEQUENCE_DATE) * 1_000',
+    'MAX_SEQUENCE_DATE) * 0',
   ),
   app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, task.id);', ''),
   app(

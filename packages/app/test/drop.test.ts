@@ -1,0 +1,59 @@
+import { expect } from 'chai';
+import { defineApp, effect } from '../src/index.js';
+import { mergePages } from '../src/task-list.js';
+import { AppCluster } from './support/cluster.js';
+import { rejection } from './support/log.js';
+
+const app = defineApp({
+  name: 'work',
+  state: () => ({}),
+  effects: { sync: effect() },
+  commands: { sync: (_state, orderingKey: string | undefined, { emit }) => emit('sync', undefined, { orderingKey }) },
+});
+
+/** As if an older build had bootstrapped it. */
+async function oldCluster(): Promise<AppCluster<typeof app>> {
+  const cluster = await new AppCluster(app, 3).start();
+  await cluster.until(() => cluster.running.every(({ replica }) => replica.machine.rules), 'the first entry');
+  for (const { replica } of cluster.running) replica.machine.meta = { ...replica.machine.meta, mayRaise: undefined };
+  return cluster;
+}
+
+const versionOf = async (cluster: AppCluster<typeof app>) => (await cluster.leader()).group.status().clusterVersion;
+
+describe('the cluster version', () => {
+  it('is raised before a pending task is dropped, which waits for all members', async () => {
+    await using cluster = await oldCluster();
+    const { client } = cluster;
+    const key = await client.commands.sync();
+    expect((await rejection(client.drop('other'))).appCode).to.equal('UNKNOWN_TASK');
+    expect(await versionOf(cluster)).to.equal(1);
+    const [follower] = cluster.others(await cluster.leader());
+    await cluster.stop(follower!.id);
+    await cluster.pass(100);
+    const refused = await rejection(client.drop(key, { timeout: 900 }));
+    expect(refused.message).to.include('needs version 7').and.include(follower!.id);
+    await cluster.start([follower!.id]);
+    await client.drop(key);
+    expect(await versionOf(cluster)).to.equal(7);
+  });
+
+  it('is raised by the first ordering key', async () => {
+    await using cluster = await oldCluster();
+    await cluster.client.commands.sync('a');
+    await cluster.until(async () => (await versionOf(cluster)) === 7, 'the raise');
+  });
+});
+
+describe('the pages of several shards', () => {
+  const page = (dues: number[], hasMore: boolean) => ({
+    tasks: dues.map((due) => ({ due, sequence: 0, id: '', key: '' }) as never),
+    hasMore,
+  });
+
+  it('merge up to the end of the first that has more, so that no task is skipped', () => {
+    expect(mergePages([page([1, 3], true), page([2, 9], false)], 10)).to.deep.equal(page([1, 2, 3], true));
+    expect(mergePages([page([1, 3], false), page([2, 9], false)], 3)).to.deep.equal(page([1, 2, 3], true));
+    expect(mergePages([page([], false), page([2], false)], 1)).to.deep.equal(page([2], false));
+  });
+});

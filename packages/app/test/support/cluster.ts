@@ -1,0 +1,78 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { DEFAULT_GROUP, nodeId, type RaftGroup, RaftHost, waitFor } from '@lolraft/raft-core';
+import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
+import { Replica } from '../../src/host/replica.js';
+import { Workers } from '../../src/host/workers.js';
+import { type Background, type DeclaredApp, DeclaredClient } from '../../src/index.js';
+import { START } from './log.js';
+
+export const MINUTE = 60_000;
+export const HOUR = 60 * MINUTE;
+
+interface Node {
+  readonly id: string;
+  readonly host: RaftHost;
+  readonly group: RaftGroup;
+  readonly replica: Replica;
+}
+
+type Register<A extends DeclaredApp> = (node: Background<A>, cluster: AppCluster<A>, id: string) => void;
+
+/** Hosts of a declared app on a virtual clock. Each has a date of its own. */
+export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
+  /** By node: the milliseconds by which its date is ahead. */
+  readonly skews = new Map<string, number>();
+  readonly lines: string[] = [];
+  readonly client: DeclaredClient<A>;
+  readonly #app: A;
+  readonly #register: Register<A> | undefined;
+
+  constructor(app: A, count: number, register?: Register<A>) {
+    super({ name: app.name, ids: nodeIds(count) });
+    this.#app = app;
+    this.#register = register;
+    this.client = this.use(new DeclaredClient(app, new RaftClient(this.connection())));
+  }
+
+  /** The true date. */
+  get date(): number {
+    return START + Math.floor(this.clock.now());
+  }
+
+  pass(milliseconds: number): Promise<void> {
+    return waitFor(this.clock, milliseconds);
+  }
+
+  async makeLeader(id: string): Promise<void> {
+    await this.until(async () => {
+      const leader = await this.leader();
+      if (leader.id !== id) await Promise.allSettled([leader.group.transferLeadership(nodeId(id))]);
+      return this.findLeader()?.id === id;
+    }, `${id} leads`);
+  }
+
+  /** An orderly stop. */
+  async shutDown(id: string): Promise<void> {
+    await this.node(id).host.shutdown();
+    await this.stop(id);
+  }
+
+  protected override async createNode(defaults: NodeDefaults): Promise<Node> {
+    const { id, clock } = { ...defaults, clock: this.clock };
+    const workers = new Workers(this.#app);
+    this.#register?.(workers, this, id);
+    const replica = new Replica(this.#app, {
+      workers,
+      log: (line) => this.lines.push(`${id}: ${line}`),
+      clock: {
+        now: () => clock.now(),
+        random: () => clock.random(),
+        setTimer: (delay, callback) => clock.setTimer(delay, callback),
+        defer: (callback) => clock.defer(callback),
+        date: () => this.date + (this.skews.get(id) ?? 0),
+      },
+    });
+    const host = await RaftHost.start({ ...defaults, groups: { [DEFAULT_GROUP]: { app: replica.app } } });
+    return { id, host, group: host.group(DEFAULT_GROUP), replica };
+  }
+}
