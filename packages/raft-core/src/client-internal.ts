@@ -87,3 +87,4 @@ export { waitFor } from './node/wait-for.js';
 export { settleEnd } from './ports/call-handler.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { eraOf } from './model/era.js';
+export { printable, printableLog } from './internal/printable.js';

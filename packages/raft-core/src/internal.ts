@@ -54,6 +54,7 @@ export { withDefaults } from './internal/with-defaults.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
 export { errorMessage } from './internal/error-message.js';
+export { printable, printableLog } from './internal/printable.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';

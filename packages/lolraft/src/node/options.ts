@@ -13,6 +13,7 @@ import {
   type SnapshotStore,
   type Transport,
 } from '@lolraft/raft-core';
+import { printableLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
 
@@ -146,7 +147,10 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * the node handles no signal, not even SIGHUP for new certificates. Default: true.
    */
   readonly endOnSignals?: boolean;
-  /** Called with each warning and error of the node, as one line of text. Default: prints to standard error. */
+  /**
+   * Called with each warning and error of the node, as one line of text, which the indented frames of a stack may
+   * follow. Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
+   */
   readonly log?: (line: string) => void;
 }
 
@@ -253,5 +257,5 @@ function isAddressMap(members: unknown): boolean {
 
 /** The logger of a node: that of the options, or standard error. */
 export function logOf({ id, log }: NodeOptions): (line: string) => void {
-  return log ?? ((line) => console.error(`${id}: ${line}`));
+  return printableLog(log ?? ((line) => console.error(`${id}: ${line}`)));
 }

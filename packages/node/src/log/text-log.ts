@@ -1,5 +1,5 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, printable } from '@lolraft/raft-core/internal';
 import type { Log, WriteLine } from './log.js';
 import { withoutCredentials } from './secrets.js';
 
@@ -15,7 +15,7 @@ export function textLog(print: (line: string) => void, soleGroup?: string): Log 
     const cause = err ?? why ?? reason;
     const line = message + (fields && ` (${fields})`) + (cause === undefined ? '' : `: ${errorMessage(cause)}`);
     // A peer chooses part of this text, and must not forge a line.
-    print(withoutCredentials(withAdvice(line)).replaceAll(/\p{Cc}/gu, ' '));
+    print(printable(withoutCredentials(withAdvice(line))));
   };
   const omit: WriteLine = () => undefined;
   return {

@@ -51,7 +51,7 @@ describe('the text log of a node', () => {
       events.emit('connectionRefused', { remote: `ws://me:secret@a:${i}`, reason: 'one\ntwo' });
     expect(lines).to.have.length(1);
     expect(lines[0])
-      .to.match(/^connection refused .*: one two$/)
+      .to.match(/^connection refused .*: one\\u\{a\}two$/)
       .and.not.include('secret');
   });
 });

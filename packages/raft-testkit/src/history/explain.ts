@@ -1,3 +1,4 @@
+import { printable as escaped } from '@lolraft/raft-core/internal';
 import type { ViolationWindow, WindowOperation, WindowStart } from './window.js';
 
 const MAX_LABEL = 60;
@@ -10,10 +11,7 @@ export function widthOf(text: string): number {
 
 /** Escapes control characters and truncates, so that client data cannot break a drawing. */
 export function printable(text: string, limit = MAX_LABEL): string {
-  const safe = text.replace(
-    /[\p{C}\p{Zl}\p{Zp}]/gu,
-    (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
-  );
+  const safe = escaped(text);
   const characters = Array.from(safe);
   return characters.length <= limit ? safe : `${characters.slice(0, limit - 1).join('')}…`;
 }

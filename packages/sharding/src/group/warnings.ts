@@ -1,3 +1,5 @@
+import { printableLog } from '@lolraft/raft-core/internal';
+
 /** Options of `partedApp` and `keyedApp`. */
 export interface AppLogOptions {
   /** Gets warnings about bugs of the app. Default: `console.warn`. */
@@ -9,10 +11,11 @@ export type Warn = (kind: string, message: string) => void;
 
 /** Logs the 1st, 10th, 100th... warning of each kind, so that a frequent command cannot flood the log. */
 export function warnings({ log = (line) => console.warn(line) }: AppLogOptions = {}): Warn {
+  const print = printableLog(log);
   const counts = new Map<string, number>();
   return (kind, message) => {
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);
-    if (/^10*$/.test(String(count))) log(`lol sharding: ${count === 1 ? '' : `(${count} times so far) `}${message}`);
+    if (/^10*$/.test(String(count))) print(`lol sharding: ${count === 1 ? '' : `(${count} times so far) `}${message}`);
   };
 }

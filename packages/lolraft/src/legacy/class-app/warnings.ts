@@ -1,3 +1,5 @@
+import { printableLog } from '@lolraft/raft-core/client/internal';
+
 /** Milliseconds between two warnings of one kind. */
 const INTERVAL = 60_000;
 
@@ -6,6 +8,7 @@ export type Warn = (kind: string, text: () => string) => void;
 
 /** Logs each kind of warning at once, and then at most once a minute, with the number that were left out. */
 export function rateLimited(log: (line: string) => void): Warn {
+  const print = printableLog(log);
   const kinds = new Map<string, { at: number; skipped: number }>();
   return (kind, text) => {
     const now = performance.now();
@@ -15,6 +18,8 @@ export function rateLimited(log: (line: string) => void): Warn {
       return;
     }
     kinds.set(kind, { at: now, skipped: 0 });
-    log(last === undefined || last.skipped === 0 ? text() : `${text()} (${last.skipped} more since the last warning)`);
+    print(
+      last === undefined || last.skipped === 0 ? text() : `${text()} (${last.skipped} more since the last warning)`,
+    );
   };
 }

@@ -1,3 +1,5 @@
+import { printable } from '@lolraft/raft-core/internal';
+
 /** Markup that is safe to send. Construct it directly only from text that no user can influence. */
 export class Html {
   readonly markup: string;
@@ -26,9 +28,7 @@ function markupOf(content: Content): string {
   return typeof content === 'object' ? content.map(markupOf).join('') : escapeText(String(content));
 }
 
-/** Control and format characters are spelled out: they are invisible, or reorder the text around them. */
 function escapeText(text: string): string {
-  return (text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text)
-    .replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`)
-    .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+  const shown = printable(text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text);
+  return shown.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
