@@ -1,5 +1,5 @@
 import type { AppErrorOptions } from '@lolraft/raft-core';
-import { AppError } from '@lolraft/raft-core/client/internal';
+import { AppError, errorData } from '@lolraft/raft-core/client/internal';
 
 /** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
@@ -40,7 +40,9 @@ export function errorStack(error: unknown): string {
  * thrown error says, because the state has not changed.
  */
 export function callerError(error: unknown, code: 'COMMAND_FAILED' | 'QUERY_FAILED'): AppError {
-  return new AppError(error instanceof AppError ? error.appCode : code, errorMessage(error));
+  if (!(error instanceof AppError)) return new AppError(code, errorMessage(error));
+  // Not `error.data`: a subclass may keep a private value there.
+  return new AppError(error.appCode, errorMessage(error), errorData(error.details));
 }
 
 /** Whether the engine raised the error, which means a bug in the app and not a refusal. */

@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core/client/internal';
+import { AppError, MAX_APP_DETAILS, printable } from '@lolraft/raft-core/client/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
 import { handlePromises } from './dropped-promises.js';
@@ -6,6 +6,8 @@ import { errorMessage } from './errors.js';
 
 /** The maximum number of issues in an error message. */
 const MAX_ISSUES = 5;
+/** @limit Characters of the message of one issue in the data of `INVALID_INPUT`. */
+const MAX_ISSUE_MESSAGE = 500;
 
 /** Declares an effect whose input has the type `T`, without a check at run time. */
 export function effect<T = undefined>(): StandardSchemaV1<T> {
@@ -23,7 +25,7 @@ export function own<T>(record: Readonly<Record<string, T>>, name: string): T | u
 
 /**
  * Returns the output of the schema of that name, or the input if there is no such schema.
- * @throws {AppError} `INVALID_INPUT`
+ * @throws {AppError} `INVALID_INPUT`, with the data `{ issues: [{ path, message }] }`.
  */
 export function checkInput(schemas: Schemas, name: string, input: unknown): unknown {
   const schema = own(schemas, name);
@@ -33,19 +35,47 @@ export function checkInput(schemas: Schemas, name: string, input: unknown): unkn
   const result = handlePromises(
     () => schema['~standard'].validate(input),
     (error) => {
-      if (!isAsync) process.emitWarning(`a promise of the schema of ${name} has failed: ${errorMessage(error)}`);
+      if (!isAsync)
+        process.emitWarning(`a promise of the schema of ${name} has failed: ${printable(errorMessage(error))}`);
     },
   );
   if (result instanceof Promise) {
     isAsync = true;
     // Zod also returns a promise if a transform throws. Without a handler, its rejection would end the process.
     result.catch(() => undefined);
-    throw new AppError('INVALID_INPUT', `the schema of ${name} has thrown for this input, or is asynchronous`);
+    const why =
+      schema['~standard'].vendor === 'yup'
+        ? 'is from Yup, which validates asynchronously: use a synchronous library, such as Zod or Valibot'
+        : 'has thrown for this input, or is asynchronous';
+    throw new AppError('INVALID_INPUT', `the schema of ${name} ${why}`);
   }
-  if (result.issues === undefined) return result.value;
-  const issues = result.issues.slice(0, MAX_ISSUES).map(({ path = [], message }) => {
-    const steps = path.map((step) => String(typeof step === 'object' ? step.key : step));
-    return steps.length === 0 ? message : `${steps.join('.')}: ${message}`;
+  // Standard Schema counts any falsy value as success.
+  if (!result.issues) return result.value;
+  const texts = result.issues.slice(0, MAX_ISSUES).map((issue) => {
+    const path = pathOf(issue);
+    return path.length === 0 ? issue.message : `${path.join('.')}: ${issue.message}`;
   });
-  throw new AppError('INVALID_INPUT', errorMessage(`the input of ${name} is not valid: ${issues.join('; ')}`));
+  const message = errorMessage(`the input of ${name} is not valid: ${texts.join('; ')}`);
+  throw new AppError('INVALID_INPUT', message, { data: { issues: firstIssues(result.issues) } });
+}
+
+function pathOf({ path }: StandardSchemaV1.Issue): (string | number)[] {
+  // Not `map`: the path of ArkType is a subclass of Array.
+  return Array.from(path ?? [], (step) => {
+    const key = typeof step === 'object' ? step.key : step;
+    return typeof key === 'number' ? key : String(key);
+  });
+}
+
+/** As many issues as fit in the data of an error. Other fields of an issue may hold the input, and are left out. */
+function firstIssues(all: readonly StandardSchemaV1.Issue[]): object[] {
+  const issues: object[] = [];
+  let bytes = '{"issues":[]}'.length;
+  for (const each of all) {
+    const issue = { path: pathOf(each), message: errorMessage(each).slice(0, MAX_ISSUE_MESSAGE) };
+    bytes += new TextEncoder().encode(JSON.stringify(issue)).length + 1;
+    if (bytes > MAX_APP_DETAILS) break;
+    issues.push(issue);
+  }
+  return issues;
 }

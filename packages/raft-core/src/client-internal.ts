@@ -30,6 +30,7 @@ export {
   DataLossError,
   DeadlineExceededError,
   EntryTooLargeError,
+  errorData,
   GroupExistsError,
   GroupNotFoundError,
   GroupRemovedError,

@@ -55,6 +55,7 @@ export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
 export { errorMessage } from './internal/error-message.js';
 export { printable, printableLog } from './internal/printable.js';
+export { encodeErrorWithData } from './node/app/app-responses.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';

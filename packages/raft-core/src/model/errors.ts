@@ -1,4 +1,5 @@
 import { errorMessage } from '../internal/error-message.js';
+import { warnOnce } from '../internal/warn-once.js';
 import { copyBytes } from './copy-bytes.js';
 import { withReason } from './reason.js';
 import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
@@ -117,7 +118,7 @@ export interface RaftErrorOptions {
 }
 
 const RAFT_ERROR_OPTIONS = { outcome: true, retryable: true, cause: true };
-const APP_ERROR_OPTIONS = { ...RAFT_ERROR_OPTIONS, details: true };
+const APP_ERROR_OPTIONS = { ...RAFT_ERROR_OPTIONS, details: true, data: true };
 
 /** The base of every error that lol raises on purpose. */
 export class RaftError extends Error {
@@ -498,9 +499,15 @@ export class AppFailedError extends RaftError {
 export interface AppErrorOptions extends RaftErrorOptions {
   /** Machine-readable details in the app's own format, at most `MAX_APP_DETAILS` bytes. */
   readonly details?: Uint8Array;
+  /**
+   * A value for the caller, such as `{ seat: 4 }`. It becomes the `details`, as `JSON.stringify` writes it. If that
+   * throws, or exceeds 4,096 bytes, the error has no data, and a warning is printed. Of the errors of commands, only
+   * those of declared apps reach the caller with their data.
+   */
+  readonly data?: unknown;
 }
 
-/** @limit Bytes of the `details` of an `AppError`. */
+/** @limit Bytes of the `details` of an `AppError`, or of its `data` as JSON. */
 export const MAX_APP_DETAILS = 4096;
 const APP_CODE = /^[A-Z0-9_]{1,64}$/;
 
@@ -518,16 +525,41 @@ export class AppError extends RaftError {
   /** The app's code, such as `SESSION_GONE`: 1 to 64 upper-case letters, digits and `_`. May equal an `ErrorCode`. */
   readonly appCode: string;
   readonly details: Uint8Array;
+  /** The value of `details`, if they are JSON. See `AppErrorOptions.data`. */
+  declare readonly data?: unknown;
 
   /** @throws {InternalError} on an invalid code or oversized details, which is a bug in the app. */
   constructor(appCode: string, message: string, options: AppErrorOptions = {}) {
     warnOfUnknownOptions('AppError', options, APP_ERROR_OPTIONS);
     super('APP_ERROR', message, forwarded(options));
-    const { details = new Uint8Array() } = options;
+    const details = encodeData(appCode, options.data) ?? options.details ?? new Uint8Array();
     invariant(APP_CODE.test(appCode), () => `${JSON.stringify(appCode)} is no code: 1 to 64 of A-Z, 0-9, _`);
     invariant(details.length <= MAX_APP_DETAILS, () => `the details of an error have ${details.length} bytes`);
     this.appCode = appCode;
     this.details = copyBytes(details);
+    Object.assign(this, errorData(details));
+  }
+}
+
+/** Never throws, because another error would hide the code of this one. */
+function encodeData(appCode: string, data: unknown): Uint8Array | undefined {
+  if (data === undefined) return undefined;
+  try {
+    const bytes = new TextEncoder().encode(JSON.stringify(data));
+    if (bytes.length > 0 && bytes.length <= MAX_APP_DETAILS) return bytes;
+  } catch {
+    // Such as a bigint or a cycle.
+  }
+  warnOnce(`AppError ${appCode}`, `its data is dropped: pass JSON of at most ${MAX_APP_DETAILS} bytes`);
+  return undefined;
+}
+
+/** The field `data` of an error with these details. Undefined unless they are JSON. */
+export function errorData(details: Uint8Array): { readonly data: unknown } | undefined {
+  try {
+    return details.length === 0 ? undefined : { data: JSON.parse(new TextDecoder().decode(details)) };
+  } catch {
+    return undefined;
   }
 }
 

@@ -3,6 +3,7 @@ import {
   AppError,
   AppFailedError,
   AppliedResponseEvictedError,
+  errorData,
   InvalidArgumentError,
   NotLeaderError,
   RaftError,
@@ -63,7 +64,7 @@ export function fromWireError(wire: WireError): RaftError {
   if (error instanceof NotLeaderError) Object.assign(error, { leader: wire.leader });
   if (error instanceof AppError) {
     const { code: appCode, details } = wire.app ?? { code: 'UNSPECIFIED', details: new Uint8Array() };
-    Object.assign(error, { appCode, details });
+    Object.assign(error, { appCode, details }, errorData(details));
   }
   if (hasIndex(error)) Object.assign(error, { index: wire.index ?? 0 });
   if (error instanceof InvalidArgumentError && wire.sessionWindow !== undefined)

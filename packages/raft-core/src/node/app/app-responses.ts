@@ -15,7 +15,10 @@ const ERROR_PREFIX = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app erro
  */
 const UNKNOWN_OUTCOME = '\uFEFF';
 
-/** Encodes an app error as a command's response. The bytes are the same on every replica. */
+/** Stands between the message and the data. UTF-8 never has this byte. */
+const DATA_MARK = 0xff;
+
+/** Encodes an app error as a command's response, without details or data. The bytes are the same on every replica. */
 export function encodeError({ appCode, message, outcome }: AppError): Uint8Array {
   const text = encoder.encode(`${outcome === 'unknown' ? UNKNOWN_OUTCOME : ''}${appCode}\n${message}`);
   const bytes = new Uint8Array(ERROR_PREFIX.length + text.length);
@@ -24,8 +27,15 @@ export function encodeError({ appCode, message, outcome }: AppError): Uint8Array
   return bytes;
 }
 
+/** Only for a client that has asked for the data: older ones would take it for a part of the message. */
+export function encodeErrorWithData(error: AppError): Uint8Array {
+  const plain = encodeError(error);
+  return error.data === undefined ? plain : Uint8Array.from([...plain, DATA_MARK, ...error.details]);
+}
+
 /**
- * The number of response bytes that replicas compare. Excludes an error's message, which may depend on the JS engine.
+ * The number of response bytes that replicas compare. Excludes an error's message and data, which may depend on the JS
+ * engine and on the build.
  */
 export function comparedLength(response: Uint8Array): number {
   if (!isError(response)) return response.length;
@@ -40,7 +50,12 @@ export function isError(bytes: Uint8Array): boolean {
 /** Returns a command's response unchanged. @throws {AppError} if the response encodes an error. */
 export function unwrapResponse(bytes: Uint8Array): Uint8Array {
   if (!isError(bytes)) return bytes;
-  const [code = '', ...message] = decoder.decode(bytes.subarray(ERROR_PREFIX.length)).split('\n');
+  const mark = bytes.indexOf(DATA_MARK, ERROR_PREFIX.length);
+  const end = mark < 0 ? bytes.length : mark;
+  const [code = '', ...message] = decoder.decode(bytes.subarray(ERROR_PREFIX.length, end)).split('\n');
   const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
-  throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), { outcome });
+  throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), {
+    outcome,
+    details: bytes.subarray(end + 1),
+  });
 }

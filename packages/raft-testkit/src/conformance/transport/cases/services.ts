@@ -32,6 +32,7 @@ class SessionGone extends AppError {
 }
 
 const ERRORS: readonly AppError[] = [
+  new AppError('SOLD_OUT', 'the seat is taken', { data: { seat: 4 } }),
   new SessionGone(),
   new AppError('NOT_LEADER', 'a code that is one of ours too', { outcome: 'unknown' }),
   new AppError('BUSY', '', { retryable: true, details: new Uint8Array() }),
@@ -44,6 +45,7 @@ async function appError(what: string, promise: Promise<unknown>, expected: AppEr
   const { code, appCode, message, outcome, retryable, details } = expected;
   equal([error.code, error.appCode, error.message], [code, appCode, message], what);
   equal([error.outcome, error.retryable, error.details], [outcome, retryable, details], what);
+  equal(error.data, expected.data, what);
 }
 
 async function read(connection: ClientConnection, request = WATCH): Promise<Uint8Array[]> {
