@@ -100,8 +100,9 @@ for (const [kind, [script, ...own]] of Object.entries(SERVERS))
     it('exits with 0 at SIGTERM as process 1', async function () {
       // Not every system has these programs, or allows user namespaces.
       if (spawnSync('unshare', [...AS_PROCESS_1, 'pgrep', '--version']).status !== 0) this.skip();
-      // An open handle, such as a program's own server, must not keep the process alive.
-      const handle = script === APP ? ['--require', cluster.file('handle.cjs', 'setInterval(() => {}, 1000)')] : [];
+      // A program's own server must not keep the process alive.
+      const server = "require('node:http').createServer().listen(0, '127.0.0.1')";
+      const handle = script === APP ? ['--require', cluster.file('handle.cjs', server)] : [];
       const [node, ...args] = command('n3');
       await cluster.restart('n3', ['unshare', ...AS_PROCESS_1, node, ...handle, ...args]);
       const { pid, exited } = cluster.node('n3').process!;
