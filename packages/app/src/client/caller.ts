@@ -68,7 +68,7 @@ export class Caller<K extends string | undefined> {
   request(type: Request['type'], name: string, input: unknown, key?: string): Uint8Array {
     const { app, cluster, version } = this.#names;
     return encodeMessage(
-      { type, app, cluster, version, name, key },
+      { type, app, cluster, version, name, key, data: type === 'call' || undefined },
       encode(input, () => `the input of ${name}`),
     );
   }

@@ -90,7 +90,8 @@ export class Requests {
       // command.
       return this.#stamp({ type: 'command', name: name.slice(0, MAX_NAME + 1), version: UNCHECKED, key });
     }
-    return this.#stamp({ type: 'command', name, version: app.version, key }, checkedInput(app, name, input));
+    const data = request.data === true || undefined;
+    return this.#stamp({ type: 'command', name, version: app.version, key, data }, checkedInput(app, name, input));
   }
 
   /** It refuses no key, because a repeated request must reach the state machine to get its first result. */

@@ -103,10 +103,12 @@ class WatchStream {
     if (this.#watches.size >= MAX_WATCHES_PER_STREAM)
       throw new InvalidArgumentError(`a stream may have ${MAX_WATCHES_PER_STREAM} watches`);
     const result = (value: Uint8Array, index: number): void => this.#send(id, () => encodeFrame(id, value, index));
-    // After an end without an error, the client reads the query, and gets any lasting error from that.
+    // After an end without an error, the client reads the query, and gets any lasting error from that. Only
+    // this way carries the data of an error.
     const failed = (error: unknown, isNodeError: boolean): void => {
+      const isPlain = error instanceof AppError && error.data === undefined;
       if (isNodeError) this.#end({ error });
-      else this.#send(id, () => encodeFrame(id, error instanceof AppError ? encodeError(error) : undefined));
+      else this.#send(id, () => encodeFrame(id, isPlain ? encodeError(error) : undefined));
     };
     try {
       this.#watches.set(id, queries.watch(body, { result, failed }));

@@ -11,7 +11,7 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import { complete, type Stepwise } from '@lolraft/raft-core/internal';
+import { complete, encodeErrorWithData, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
@@ -225,7 +225,8 @@ export class Machine implements Contents, EngineMachine {
     const response = this.#perform(entry, input, { index, now: this.meta.now, seed: entry.seed, key: entry.key });
     // The snapshot format of a class app cannot store this metadata.
     if (this.#class !== undefined && this.meta.pausedFor === undefined) this.meta = NO_META;
-    return response instanceof AppError ? encodeError(response) : (response ?? NO_RESPONSE);
+    if (!(response instanceof AppError)) return response ?? NO_RESPONSE;
+    return entry.type === 'command' && entry.data === true ? encodeErrorWithData(response) : encodeError(response);
   }
 
   #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {

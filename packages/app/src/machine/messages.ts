@@ -41,6 +41,8 @@ export interface Request {
   readonly name: string;
   /** On shards: the key of the call. */
   readonly key?: string | undefined;
+  /** Whether the client can read the data of an error in the response to a command. Older builds cannot. */
+  readonly data?: true | undefined;
 }
 
 /** The fields that the leader adds to each entry. */
@@ -88,6 +90,8 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly type: 'command';
       readonly name: string /** The version whose schemas validated the input. */;
       readonly version: number;
+      /** See `Request.data`. */
+      readonly data?: true | undefined;
     }
   | { readonly type: 'init' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
