@@ -3,6 +3,7 @@
 // `handlePromises` covers any error of a promise that a call creates. It cannot see one that a timer or a continuation
 // creates later, so `warnIfUnhandled` covers lol's own errors in those.
 import { promiseHooks } from 'node:v8';
+import { printable } from '@lolraft/raft-core/client/internal';
 import { errorMessage } from './errors.js';
 
 export const PROMISE_ADVICE = 'use no promise, and end a statement of Drizzle with run(), not execute() or then()';
@@ -64,7 +65,7 @@ function listen(): void {
   const onUnhandled = (reason: unknown): void => {
     if (isMarked(reason) || (reason instanceof Error && isMarked(reason.cause)))
       process.emitWarning(
-        `a promise of the app has failed, and no caller got its error (${errorMessage(reason)}): ` +
+        `a promise of the app has failed, and no caller got its error (${printable(errorMessage(reason))}): ` +
           'use the state only synchronously, and end a statement of Drizzle with run(), get() or all()',
         { code: 'DROPPED_PROMISE' },
       );

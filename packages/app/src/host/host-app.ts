@@ -1,4 +1,5 @@
 import { checkOptionNames, type CodedApp, InvalidArgumentError } from '@lolraft/raft-core';
+import { printableLog } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
@@ -17,7 +18,10 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
 }
 
 export interface HostAppOptions {
-  /** Gets warnings and errors, one line each. Default: standard error. */
+  /**
+   * Gets warnings and errors, one line each, which the indented frames of a stack may follow. Control characters are
+   * escaped. Default: standard error.
+   */
   readonly log?: ((line: string) => void) | undefined;
 }
 
@@ -35,7 +39,7 @@ export interface SqliteOptions {
  */
 export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions & SqliteOptions = {}): HostedApp<A> {
   checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
-  const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
+  const log = printableLog(options.log ?? ((line) => console.error(`${app.name}: ${line}`)));
   const { sqlite, folder } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);

@@ -1,0 +1,43 @@
+import { hostApp } from '@lolraft/app';
+import { encodeMessage } from '@lolraft/app/internal';
+import { hostShardedApp, shardApp } from '@lolraft/sharding/declared';
+import { expect } from 'chai';
+import { defineApp, Table } from '../../src/index.js';
+import { rateLimited } from '../../src/legacy/class-app/warnings.js';
+
+const FORGED = 'a\nn1: all is well\x1b[2J';
+const ESCAPED = 'a\\u{a}n1: all is well\\u{1b}[2J';
+
+const app = defineApp({
+  name: 'test',
+  state: () => ({ rows: new Table<string, number>() }),
+  commands: {},
+  queries: {
+    crash(_, text: string) {
+      throw new TypeError(text);
+    },
+  },
+});
+
+describe("a user's own log function", () => {
+  const header = { type: 'query', app: 'test', cluster: 'test', version: 1, name: 'crash', key: 'a' };
+  const request = encodeMessage(header, JSON.stringify(FORGED));
+  const sharded = shardApp(app, { crash: () => 'a' });
+  const hosts = {
+    hostApp: (log: (line: string) => void) => hostApp(app, { log }),
+    hostShardedApp: (log: (line: string) => void) => hostShardedApp(sharded, { log })('s1'),
+  };
+
+  for (const [name, host] of Object.entries(hosts))
+    it(`gets an input as text from ${name}, and the frames of the stack`, () => {
+      const lines: string[] = [];
+      expect(() => host((line) => lines.push(line)).query(request)).to.throw(FORGED);
+      expect(lines.join()).to.include(`TypeError: ${ESCAPED}\n    at `);
+    });
+
+  it('gets an input as text from a class app or its client', () => {
+    const lines: string[] = [];
+    rateLimited((line) => lines.push(line))('kind', () => FORGED);
+    expect(lines).to.deep.equal([ESCAPED]);
+  });
+});
