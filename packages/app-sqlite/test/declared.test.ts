@@ -1,9 +1,10 @@
+import { rejects } from 'node:assert/strict';
 import { checkShardable } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { eq } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { integer, sqliteTable, text } from 'drizzle-orm/sqlite-core';
-import { defineApp } from 'lolraft';
+import { AppError, defineApp } from 'lolraft';
 import { testCluster } from 'lolraft/testing';
 import { type RunResult, sqlite } from '../src/index.js';
 import { ROWS, type SqlApp, sqlApp } from './support/app.js';
@@ -13,6 +14,20 @@ import { failure } from './support/cluster.js';
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 
 describe('a declared app in SQLite', () => {
+  it('has errors with data', async () => {
+    const refuse = (): never => {
+      throw new AppError('SOLD_OUT', 'taken', { data: { seat: 4 } });
+    };
+    const app = defineApp({
+      name: 'seats',
+      state: sqlite(ROWS),
+      commands: { book: refuse },
+      queries: { look: refuse },
+    });
+    await using cluster = await testCluster(app, OPTIONS);
+    for (const call of [cluster.commands.book, cluster.queries.look]) await rejects(call(), { data: { seat: 4 } });
+  });
+
   it('has timers, effects, watches and full-text search', async () => {
     await using cluster = await testCluster(sqlApp('CREATE VIRTUAL TABLE f USING fts5(a)'), OPTIONS);
     const mails: string[] = [];

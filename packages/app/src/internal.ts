@@ -1,6 +1,7 @@
 // For other lol packages only. This API is not stable.
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
+export type { CallCount } from './host/call-counts.js';
 export { Workers } from './host/workers.js';
 export { warnIfUnhandled } from './dropped-promises.js';
 // For lolraft/testing.

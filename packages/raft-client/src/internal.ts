@@ -8,7 +8,16 @@ export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
 export { formatQuotaNote } from './diagnosis/quota-note.js';
-export type { ClusterReport, MemberRow, MoveRow, ShardRow, StatusSource } from './diagnosis/report.js';
+export type {
+  AppOverview,
+  CallRow,
+  ClusterReport,
+  MemberRow,
+  MoveRow,
+  ShardRow,
+  StatusSource,
+  TaskRow,
+} from './diagnosis/report.js';
 export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
 export { type NodeResponse, type StatusClient, statusesOf, survey, type Survey } from './diagnosis/survey.js';
 export { checkedOptions, GROUP_CLIENT_OPTIONS } from './options.js';

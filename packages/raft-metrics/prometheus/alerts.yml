@@ -191,3 +191,20 @@ groups:
         annotations:
           summary: The migration to a new version of the app has failed
           description: The old version stays in force. The log of the leader has the error. See docs/deploying.md.
+      - alert: LolRaftAppTasksLate
+        # A node measures the lag by its own clock.
+        expr: max by (job, kind, name) (lol_app_task_lag_seconds unless on (job, instance) lol_app_clock_wrong > 0) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.kind }} {{ $labels.name }} has been due for more than 5 minutes
+          description: Its handler is missing or too slow, or a cron job catches up on missed runs. See docs/background.md.
+      - alert: LolRaftAppClockWrong
+        expr: lol_app_clock_wrong > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The clock of {{ $labels.instance }} agrees with no majority of the members
+          description: The node does not lead, or timers are late. `raftctl status` names the wrong clock. Synchronize the clocks, such as by NTP.

@@ -83,6 +83,8 @@ export class HandlerRuns {
     const failure = crashesLeaders
       ? { error: new PermanentError('leader after leader has stopped while it ran: its handler may end the process') }
       : await this.#attempt(task, handler);
+    // A handler that a change of leader has aborted has not failed.
+    leader.workers.calls.add(task.kind, task.name, failure !== undefined && !leader.signal.aborted);
     // Otherwise the next leader runs the task again.
     if (!(await untilDatable(leader))) return;
     const result = failure && this.#failed(task, handler, failure.error);

@@ -4,6 +4,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
 import type { AppReport, AppStatus } from '../status.js';
+import type { CallCount } from './call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
 
@@ -13,6 +14,8 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   localStatus(): AppStatus;
   /** @internal */
   localReport(): AppReport;
+  /** @internal */
+  localCalls(): CallCount[];
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
   close(): Promise<void>;
 }
@@ -49,6 +52,7 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions &
     ...replica.app,
     localStatus: () => replica.requests.status(),
     localReport: () => replica.report(),
+    localCalls: () => workers.calls.list(),
     close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

@@ -14,6 +14,7 @@ import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
 import { type AppReport, sumTaskCounts } from '../status.js';
+import { CommandCounter } from './call-counts.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { MemberWatch, type Sample } from './member-watch.js';
@@ -56,6 +57,7 @@ export class Replica {
   scheduler: Scheduler | undefined;
   readonly #options: ReplicaOptions;
   readonly #clock: AppClock;
+  readonly #commands: CommandCounter;
   /** Milliseconds since 1970. */
   readonly #startedAt: number;
   #hasCheckedSource = false;
@@ -78,7 +80,10 @@ export class Replica {
       lastDate: () => this.machine.meta.now,
       changed: () => this.scheduler?.wake(),
     });
-    this.requests = new Requests(this.machine, runner, members, () => this.#clock.date(), options.seed);
+    const { calls } = options.workers;
+    this.requests = new Requests(this.machine, runner, members, calls, () => this.#clock.date(), options.seed);
+    this.#commands = new CommandCounter(calls, this.requests.seed);
+    this.machine.onCommand = this.#commands.ran;
     this.requests.raise.onEnd = () => this.scheduler?.wake();
     this.requests.classError = () => this.#upgrader.classError;
     const { engine } = this.machine;
@@ -183,6 +188,7 @@ export class Replica {
       if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || machine.wantsSplit)
         this.scheduler?.wake();
       if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
+      this.#commands.endBatch();
       this.watches.changed();
       this.#warnOfOtherSource();
       return responses;

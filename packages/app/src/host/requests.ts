@@ -25,6 +25,7 @@ import type { AppStatus } from '../status.js';
 import type { TaskQuery } from '../task-list.js';
 import { VersionRaise } from './cluster-version.js';
 import type { MemberWatch } from './member-watch.js';
+import type { CallCounts } from './call-counts.js';
 import { oldestVersionNeeded } from './needed-versions.js';
 import { countTasks, listFailures, listTasks } from './task-reports.js';
 
@@ -35,11 +36,13 @@ export class Requests {
   /** Why this node could not migrate its class app. The log of a class app cannot record that. */
   classError: () => string | undefined = () => undefined;
   readonly members: MemberWatch;
+  /** In each entry that this node writes. */
+  readonly seed: string;
   readonly raise = new VersionRaise();
   readonly #machine: Machine;
   readonly #runner: Runner;
+  readonly #calls: CallCounts;
   readonly #date: () => number;
-  readonly #seed: string;
   /** Entries that this node has made itself. No client can write one. */
   readonly #ownEntries = new WeakSet<Uint8Array>();
   #initialState: InitialState | null | undefined;
@@ -49,11 +52,13 @@ export class Requests {
     machine: Machine,
     runner: Runner,
     members: MemberWatch,
+    calls: CallCounts,
     date: () => number,
     seed = randomBytes(16).toString('base64url'),
   ) {
     this.members = members;
-    this.#seed = seed;
+    this.seed = seed;
+    this.#calls = calls;
     this.#machine = machine;
     this.#runner = runner;
     this.#date = date;
@@ -91,7 +96,23 @@ export class Requests {
       return this.#stamp({ type: 'command', name: name.slice(0, MAX_NAME + 1), version: UNCHECKED, key });
     }
     const data = request.data === true || undefined;
-    return this.#stamp({ type: 'command', name, version: app.version, key, data }, checkedInput(app, name, input));
+    return this.#stamp(
+      { type: 'command', name, version: app.version, key, data },
+      this.#checkedInput(app, name, input),
+    );
+  }
+
+  /** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
+  #checkedInput(app: DeclaredApp, name: string, text: string): string {
+    try {
+      const input = decode(text);
+      return Object.hasOwn(app.input, name)
+        ? encode(checkInput(app.input, name, input), () => `the input of ${name}`)
+        : text;
+    } catch (error) {
+      this.#calls.add('command', name, true);
+      throw callerError(error, 'COMMAND_FAILED');
+    }
   }
 
   /** It refuses no key, because a repeated request must reach the state machine to get its first result. */
@@ -131,7 +152,10 @@ export class Requests {
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
     const now = Math.max(this.#date(), meta.now);
     if (reads !== undefined && rules?.timedQueries.includes(name) === true) reads.now();
-    const result = this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
+    const run = (): MaybePromise<string> =>
+      this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
+    // The runs of a watch are no calls.
+    const result = reads === undefined ? this.#calls.query(name, run) : run();
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }
 
@@ -168,7 +192,7 @@ export class Requests {
     if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     const state = init && this.#initialState;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
-    return encodeMessage(Object.assign({}, operation, { now, seed: this.#seed, init, state }), input);
+    return encodeMessage(Object.assign({}, operation, { now, seed: this.seed, init, state }), input);
   }
 
   #classApp(): RaftApp {
@@ -218,16 +242,4 @@ function unknownFunction(kind: 'command' | 'query', { name, version }: Request, 
   return version < app.version
     ? new AppError(`UNKNOWN_${kind.toUpperCase()}`, `${lacks}: update the client`)
     : versionPending(`${lacks}: deploy the client's version to all members`);
-}
-
-/** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
-function checkedInput(app: DeclaredApp, name: string, text: string): string {
-  try {
-    const input = decode(text);
-    return Object.hasOwn(app.input, name)
-      ? encode(checkInput(app.input, name, input), () => `the input of ${name}`)
-      : text;
-  } catch (error) {
-    throw callerError(error, 'COMMAND_FAILED');
-  }
 }

@@ -1,3 +1,4 @@
+import { CallCounts } from './call-counts.js';
 import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { Cron } from 'croner';
@@ -134,10 +135,12 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   readonly leads: ((lead: Lead) => unknown)[] = [];
   /** Called after each registration. */
   readonly listeners = new Set<() => void>();
+  readonly calls: CallCounts;
   readonly #app: A;
 
   constructor(app: A) {
     this.#app = app;
+    this.calls = new CallCounts(app);
   }
 
   readonly handles = (task: Task): boolean => this.handlers.has(queueOf(task));

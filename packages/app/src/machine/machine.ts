@@ -52,6 +52,9 @@ const SPLIT_LENGTH = 200;
 /** The entries that change no task during a pause. */
 const KEEP_TASKS: readonly Entry['type'][] = ['command', 'fire', 'pause', 'trial', 'upgrade'];
 
+/** Gets each command of the app that has run, or whose timer had an invalid input. */
+export type CommandListener = (kind: 'command' | 'timer', name: string, info: CommandInfo, hasFailed: boolean) => void;
+
 /** A migration of the state `from`. */
 interface Migration {
   readonly from: StoredState;
@@ -84,6 +87,7 @@ export class Machine implements Contents, EngineMachine {
   firstVersion: number | undefined;
   /** The index of the last pause whose migration has succeeded at a leader, if this run knows of it. */
   passedPause: number | undefined;
+  onCommand: CommandListener | undefined;
   readonly #runner: Runner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
   /** `#classHost` while the class app is in force; otherwise undefined. */
@@ -234,7 +238,7 @@ export class Machine implements Contents, EngineMachine {
     if (this.migratesTasks && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
     switch (entry.type) {
       case 'command':
-        return this.#pendingError(entry.name, entry.version) ?? this.#run(entry.name, input, info);
+        return this.#pendingError(entry.name, entry.version) ?? this.#call(entry.name, input, info);
       case 'fire':
         return this.#fire(entry, input, info);
       case 'begin':
@@ -292,6 +296,12 @@ export class Machine implements Contents, EngineMachine {
     return undefined;
   }
 
+  #call(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
+    const result = this.#run(name, input, info);
+    this.onCommand?.('command', name, info, result instanceof AppError);
+    return result;
+  }
+
   #run(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
     const { app } = this.rules as Version;
     const { commands } = this.meta.manifest as Manifest;
@@ -331,6 +341,7 @@ export class Machine implements Contents, EngineMachine {
             timer: entry.derivesIds && task.id,
           })
         : new AppError('INVALID_INPUT', entry.error);
+    this.onCommand?.('timer', task.name, info, result instanceof AppError);
     if (!(result instanceof AppError)) return result;
     // Store only the code of a command's error, because the message may differ between Node versions.
     this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: entry.error ?? result.appCode });

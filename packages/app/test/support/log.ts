@@ -17,6 +17,7 @@ export const START = Date.UTC(2030, 0, 1);
 /** One replica and its log, without Raft: each write is prepared and applied at once. */
 export class TestLog {
   readonly replica: Replica;
+  readonly workers: Workers;
   readonly lines: string[] = [];
   readonly entries: AppliedCommand[] = [];
   readonly responses: Uint8Array[] = [];
@@ -24,7 +25,8 @@ export class TestLog {
 
   constructor(app: DeclaredApp, seed?: string) {
     const clock = Object.assign(Object.create(systemClock()), { date: () => this.date });
-    this.replica = new Replica(app, { log: (line) => this.lines.push(line), workers: new Workers(app), clock, seed });
+    this.workers = new Workers(app);
+    this.replica = new Replica(app, { log: (line) => this.lines.push(line), workers: this.workers, clock, seed });
   }
 
   get machine() {

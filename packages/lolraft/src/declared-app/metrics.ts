@@ -1,33 +1,101 @@
-import type { AppStatus } from '@lolraft/app';
-import type { MetricSource, ValueDescription } from '@lolraft/raft-metrics';
+import type { DeclaredApp } from '@lolraft/app';
+import type { MetricSource, ValueDescription, ValueSeries } from '@lolraft/raft-metrics';
+import type { LocalApp } from './local-app.js';
 
-const GAUGES: readonly [name: string, help: string, read: (status: AppStatus) => number][] = [
-  ['lol_app_version', 'The version of the app that is in force.', ({ version }) => version],
-  [
-    'lol_app_upgrade_failed',
-    '1 if the last migration has failed.',
-    (status) => Number(status.upgradeError !== undefined),
-  ],
-  ['lol_app_timers', 'Timers that have not fired.', ({ timers }) => timers],
-  ['lol_app_effects', 'Effects that are not done.', ({ effects }) => effects],
-  ['lol_app_failures', 'Timers, effects and cron runs that have failed for good.', ({ failures }) => failures],
+interface Values {
+  readonly app: DeclaredApp;
+  readonly report: ReturnType<LocalApp['localReport']>;
+  readonly calls: ReturnType<LocalApp['localCalls']>;
+}
+
+interface AppMetric
+  extends Pick<ValueDescription, 'name' | 'help'>,
+    Partial<Pick<ValueDescription, 'type' | 'labels'>> {
+  readonly unit?: string;
+  readonly read: (values: Values) => number | ValueSeries[];
+}
+
+function byName<Row extends { readonly kind: string; readonly name: string }>(
+  rows: readonly Row[],
+  valueOf: (row: Row) => number,
+): ValueSeries[] {
+  return rows.map((row) => ({ labels: { kind: row.kind, name: row.name }, value: valueOf(row) }));
+}
+
+const METRICS: readonly AppMetric[] = [
+  {
+    name: 'lol_app_info',
+    help: "Always 1. The labels have the name of the app, and the version of this node's code.",
+    labels: ['name', 'version'],
+    read: ({ app }) => [{ labels: { name: app.name, version: String(app.version) }, value: 1 }],
+  },
+  { name: 'lol_app_version', help: 'The version of the app that is in force.', read: ({ report }) => report.version },
+  {
+    name: 'lol_app_upgrade_failed',
+    help: '1 if the last migration has failed.',
+    read: ({ report }) => Number(report.upgradeError !== undefined),
+  },
+  { name: 'lol_app_timers', help: 'Timers that have not fired.', read: ({ report }) => report.timers },
+  { name: 'lol_app_effects', help: 'Effects that are not done.', read: ({ report }) => report.effects },
+  {
+    name: 'lol_app_failures',
+    help: 'Timers, effects and cron runs that have failed for good.',
+    read: ({ report }) => report.failures,
+  },
+  {
+    name: 'lol_app_calls_total',
+    help: 'Calls of the kind command, query or timer, and attempts of an effect or cron job. One node counts each.',
+    type: 'counter',
+    labels: ['kind', 'name'],
+    read: ({ calls }) => byName(calls, (row) => row.calls),
+  },
+  {
+    name: 'lol_app_call_failures_total',
+    help: 'Those calls and attempts that have failed, including refusals by an AppError or a schema.',
+    type: 'counter',
+    labels: ['kind', 'name'],
+    read: ({ calls }) => byName(calls, (row) => row.failures),
+  },
+  {
+    name: 'lol_app_tasks_pending',
+    help: 'Tasks of the kind timer, effect or cron that wait or run.',
+    labels: ['kind', 'name'],
+    read: ({ report }) => byName(report.tasks, (row) => row.pending),
+  },
+  {
+    name: 'lol_app_tasks_failed',
+    help: 'Tasks that have failed for good.',
+    labels: ['kind', 'name'],
+    read: ({ report }) => byName(report.tasks, (row) => row.failed),
+  },
+  {
+    name: 'lol_app_task_lag_seconds',
+    help: 'For how long the oldest due task has been due; 0 if none is.',
+    unit: 'seconds',
+    labels: ['kind', 'name'],
+    read: ({ report }) => byName(report.tasks, (row) => row.lag / 1_000),
+  },
+  {
+    name: 'lol_app_clock_wrong',
+    help: '1 if the clock of this node disagrees with the majority, or if no majority of the clocks agrees.',
+    read: ({ report }) => Number(report.clockProblem !== undefined),
+  },
 ];
 
-/** The status of a declared app as gauges, as far as this node has applied its log. */
-export function appMetrics(statusOf: () => AppStatus): MetricSource {
-  const gauges = GAUGES.map(([name, help, read]) => {
-    const metric: ValueDescription = { type: 'gauge', name, help, unit: undefined, labels: [] };
+/** The metrics of a declared app, as far as this node has applied its log. */
+export function appMetrics(app: DeclaredApp, local: LocalApp): MetricSource {
+  const described = METRICS.map(({ name, help, type = 'gauge', unit, labels = [], read }) => {
+    const metric: ValueDescription = { type, name, help, unit, labels };
     return { metric, read };
   });
   return {
-    metrics: gauges.map(({ metric }) => metric),
+    metrics: described.map(({ metric }) => metric),
     read: () => {
-      const status = statusOf();
-      return gauges.map(({ metric, read }) => ({
-        type: 'gauge',
-        metric,
-        series: [{ labels: {}, value: read(status) }],
-      }));
+      const values = { app, report: local.localReport(), calls: local.localCalls() };
+      return described.map(({ metric, read }) => {
+        const value = read(values);
+        return { type: metric.type, metric, series: typeof value === 'number' ? [{ labels: {}, value }] : value };
+      });
     },
   };
 }

@@ -11,6 +11,7 @@ import { idOf } from '../node/network.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 import { dataDirectoryOf } from '../node/stores.js';
+import { appOverview } from './local-app.js';
 import { appMetrics } from './metrics.js';
 import { appNotes } from './notes.js';
 
@@ -98,8 +99,9 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       if (isTemporary) await rm(folder, { recursive: true, force: true });
     },
     wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0,
-    metrics: appMetrics(() => app.localStatus()),
-    notes: appNotes(() => app.localStatus()),
+    metrics: appMetrics(options.app, app),
+    overview: () => appOverview(app),
+    notes: appNotes(app),
   });
   try {
     const group = node.host.group(DEFAULT_GROUP);

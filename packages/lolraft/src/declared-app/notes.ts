@@ -1,8 +1,10 @@
 import type { AppStatus } from '@lolraft/app';
 import type { Check } from '@lolraft/node';
+import type { LocalApp } from './local-app.js';
 
 /** The problems of a declared app. They omit the app's error messages, which may contain data. */
-export function appNotes(statusOf: () => AppStatus, inGroups = (): string => ''): Check[] {
+export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] {
+  const statusOf = (): AppStatus => local.localStatus();
   const migration = (): string =>
     `the last migration has failed${inGroups()}, so the old version stays in force: read the log of the leader`;
   const tasks = 'timers, effects or cron runs have failed permanently: retry or dismiss them (docs/background.md)';
@@ -11,5 +13,6 @@ export function appNotes(statusOf: () => AppStatus, inGroups = (): string => '')
     { name: 'migration', problem: () => (statusOf().upgradeError === undefined ? undefined : migration()) },
     { name: 'tasks', problem: () => (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },
+    { name: 'clock', problem: () => local.localReport().clockProblem },
   ];
 }

@@ -1,5 +1,5 @@
 import type { Barrier, Check } from '@lolraft/node';
-import { openBackup } from '@lolraft/node/internal';
+import { type AppParts, openBackup } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   type CodedApp,
@@ -35,6 +35,8 @@ export interface AppLifecycle {
   readonly metrics?: MetricSource;
   /** Problems of the app, for the status page and `raftctl status`. */
   readonly notes?: readonly Check[];
+  /** What the status page shows of the app. */
+  readonly overview?: AppParts['overview'];
 }
 
 /** Errors that come from the app, so the read has reached it. */
@@ -63,6 +65,7 @@ export async function startNode<C, R, Q, A>(
       group: () => ({ app }),
       barrier,
       notes: lifecycle.notes ?? [],
+      overview: lifecycle.overview,
       metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
       services: (host) => [
         ...(typeof services === 'function' ? services(RaftNode.of(host, app.codec)) : services),

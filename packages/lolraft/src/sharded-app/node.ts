@@ -1,4 +1,4 @@
-import type { AppStatus, Background } from '@lolraft/app';
+import type { Background, DeclaredApp } from '@lolraft/app';
 import { refuseLead } from '@lolraft/app/internal';
 import { type Membership, NodeSecurity, openBackup } from '@lolraft/node/internal';
 import {
@@ -8,6 +8,7 @@ import {
   type RaftHost,
   type RestoreSource,
 } from '@lolraft/raft-core';
+import { appOverview, type LocalApp } from '../declared-app/local-app.js';
 import { appMetrics } from '../declared-app/metrics.js';
 import { type DeclaredNode, loaded } from '../declared-app/node.js';
 import { appNotes } from '../declared-app/notes.js';
@@ -20,10 +21,9 @@ import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
 
 /** See `NodeParts` of `@lolraft/sharding`. */
-interface NodeParts {
+interface NodeParts extends LocalApp {
   readonly handle: unknown;
   readonly cron: unknown;
-  readonly localStatus: () => AppStatus;
   readonly failedMigrations: () => string;
   readonly convertBackup: (backup: RestoreSource) => RestoreSource;
   readonly compose: (
@@ -77,7 +77,7 @@ export async function startShardedApp({
   const parts = app.createNodeParts(shards, logOf(options));
   // Shards can be numerous and mostly idle, so they may become quiescent.
   const consensus = { ...options.consensus, rest: options.consensus?.rest ?? true };
-  const started = await startHost(kindOf(parts, services, options), { ...options, consensus });
+  const started = await startHost(kindOf(app.app, parts, services, options), { ...options, consensus });
   const { host, network, httpUrl, health, metrics, close } = started;
   try {
     for (const group of [...host.groups.values()]) {
@@ -127,7 +127,7 @@ function checkForShards(options: NodeOptions): void {
     );
 }
 
-function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
+function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
   const { credential } = options;
   /** As it was saved: the runtime converts it itself. */
   let saved: RestoreSource | undefined;
@@ -151,8 +151,9 @@ function kindOf(parts: NodeParts, services: Mounting<RaftHost>, options: NodeOpt
       const common = parts.compose({ ...membership, restore, clients, credential, usesTls: tls !== undefined });
       return {
         ...common,
-        notes: [...(common.notes ?? []), ...appNotes(parts.localStatus, () => ` in ${parts.failedMigrations()}`)],
-        metrics: () => [...(common.metrics?.() ?? []), appMetrics(parts.localStatus)],
+        notes: [...(common.notes ?? []), ...appNotes(parts, () => ` in ${parts.failedMigrations()}`)],
+        metrics: () => [...(common.metrics?.() ?? []), appMetrics(app, parts)],
+        overview: () => appOverview(parts),
         services: (host) => [
           ...(common.services?.(host) ?? []),
           ...(typeof services === 'function' ? services(host) : services),

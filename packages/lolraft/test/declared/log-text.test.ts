@@ -11,7 +11,7 @@ const ESCAPED = 'a\\u{a}n1: all is well\\u{1b}[2J';
 const app = defineApp({
   name: 'test',
   state: () => ({ rows: new Table<string, number>() }),
-  commands: {},
+  commands: { touch: () => 1 },
   queries: {
     crash(_, text: string) {
       throw new TypeError(text);
@@ -22,7 +22,7 @@ const app = defineApp({
 describe("a user's own log function", () => {
   const header = { type: 'query', app: 'test', cluster: 'test', version: 1, name: 'crash', key: 'a' };
   const request = encodeMessage(header, JSON.stringify(FORGED));
-  const sharded = shardApp(app, { crash: () => 'a' });
+  const sharded = shardApp(app, { touch: () => 'a', crash: () => 'a' });
   const hosts = {
     hostApp: (log: (line: string) => void) => hostApp(app, { log }),
     hostShardedApp: (log: (line: string) => void) => hostShardedApp(sharded, { log })('s1'),

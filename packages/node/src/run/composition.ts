@@ -7,7 +7,7 @@ import type {
   RaftHost,
   StoredState,
 } from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-client/internal';
+import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';
@@ -38,6 +38,8 @@ export interface AppParts {
   metrics?(): readonly MetricSource[];
   /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
   readonly notes?: readonly Check[];
+  /** What the status page shows of a declared app. */
+  readonly overview?: (() => AppOverview) | undefined;
   /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
   placement?(): Placement;
   /**

@@ -69,7 +69,10 @@ export class Monitoring {
   /** Call it once the host and its app have started. */
   attach(host: RaftHost, app: AppParts, caller: StatusCaller): void {
     this.health.attach(host, app.barrier, app.placement?.());
-    this.#page?.attach(host, app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
+    if (this.#page !== undefined) {
+      const source = app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller);
+      this.#page.attach(host, async (signal) => ({ ...(await source(signal)), app: app.overview?.() }));
+    }
     this.#hasStarted = true;
   }
 

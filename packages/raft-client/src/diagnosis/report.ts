@@ -20,6 +20,35 @@ export interface MemberRow {
   readonly version?: string | undefined;
 }
 
+/** What one node knows of a declared app. */
+export interface AppOverview {
+  readonly name: string;
+  /** The version in force. */
+  readonly version: number;
+  /** The version of each member's code, by its id. */
+  readonly members: Readonly<Record<string, number>>;
+  readonly calls: readonly CallRow[];
+  readonly tasks: readonly TaskRow[];
+}
+
+/** The calls of one function that a node has run since its start, and how many of them have failed. */
+export interface CallRow {
+  readonly kind: string;
+  readonly name: string;
+  readonly calls: number;
+  readonly failures: number;
+}
+
+/** The timers, effects or cron runs of one name. */
+export interface TaskRow {
+  readonly kind: string;
+  readonly name: string;
+  readonly pending: number;
+  readonly failed: number;
+  /** Milliseconds since the oldest due one became due. */
+  readonly lag: number;
+}
+
 export interface ShardRow {
   readonly group: string;
   /** The first key. Undefined if keys are hidden. */
@@ -49,6 +78,7 @@ export interface ClusterReport extends Partial<Findings> {
   /** The least healthy ones come first. */
   readonly shards?: readonly ShardRow[];
   readonly moves?: readonly MoveRow[];
+  readonly app?: AppOverview | undefined;
 }
 
 /** Surveys a cluster. It settles within seconds, even if nodes hang. `signal` aborts when the page is disposed. */

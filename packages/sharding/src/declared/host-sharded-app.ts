@@ -1,6 +1,7 @@
 import type { AppStatus, Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import {
   type AppReport,
+  type CallCount,
   assignShardKeys,
   combineReports,
   combineStatus,
@@ -27,6 +28,8 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
     readonly localStatus: () => AppStatus;
     /** @internal */
     readonly localReport: () => AppReport;
+    /** @internal */
+    readonly localCalls: () => CallCount[];
     /** @internal The groups on this host whose last migration has failed. */
     readonly failedMigrations: () => string[];
   };
@@ -66,6 +69,7 @@ export function hostShardedApp<A extends DeclaredApp>(
         { ...empty, tasks: [], members: {} },
         ...[...running.values()].map(({ replica }) => replica.report()),
       ]),
+    localCalls: () => workers.calls.list(),
     failedMigrations: () =>
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,

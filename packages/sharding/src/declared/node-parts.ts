@@ -1,5 +1,5 @@
 import type { AppStatus, Background, DeclaredApp } from '@lolraft/app';
-import type { AppReport } from '@lolraft/app/internal';
+import type { AppReport, CallCount } from '@lolraft/app/internal';
 import type { ClientTransport, RaftHost, RestoreSource } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
 import { FailureReporter } from '../host/failure-reporter.js';
@@ -23,6 +23,7 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly localStatus: () => AppStatus;
   /** @internal */
   readonly localReport: () => AppReport;
+  readonly localCalls: () => CallCount[];
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   /** Turns a backup into the snapshot of the first group. */
@@ -53,6 +54,7 @@ export function nodeParts<A extends DeclaredApp>(
     cron: app.cron,
     localStatus: app.localStatus,
     localReport: app.localReport,
+    localCalls: app.localCalls,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup) => joinShards(backup, app),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,

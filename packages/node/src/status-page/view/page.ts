@@ -5,7 +5,7 @@ import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
 import { refresh } from './refresh.js';
 import { STYLE } from './style.js';
-import { memberTable, moveTable, shardTable } from './tables.js';
+import { callTable, memberTable, moveTable, shardTable, taskTable } from './tables.js';
 
 export interface PageContent {
   readonly node: string;
@@ -44,12 +44,21 @@ export function pageHeaders(): Record<string, string> {
 
 /** The page names no path, so it works under any prefix. `main` always has the same children, as `refresh` needs. */
 export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
-  const { summary, members, shards = [], moves = [], notes = [] } = report;
+  const { summary, members, shards = [], moves = [], notes = [], app } = report;
+  const { calls = [], tasks = [] } = app ?? {};
   const problems = WORST_FIRST.flatMap((level) => report.problems.filter(({ severity }) => severity === level));
   const headline = headlineOf(problems);
-  const pages = Math.max(...[members, shards, moves].map(pageCount));
+  const pages = Math.max(...[members, shards, moves, calls, tasks].map(pageCount));
   const page = Math.min(wanted, pages);
-  const facts = summary.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+  const counted = `at ${node} since its start; only a leader counts commands and tasks`;
+  const ofApp =
+    app === undefined
+      ? []
+      : [
+          ['App', app.name],
+          ['Version in force', app.version],
+        ];
+  const facts = [...ofApp, ...summary].map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
   const overview = [facts.length > 0 && html`<dl>${facts}</dl>`, notes.slice(0, MAX_PROBLEMS).map(noteOf)];
   return html`<!doctype html>
 <html lang="en">
@@ -76,7 +85,9 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1>${tolerance(report)}</div>
   <section id="problems">${problemList(problems)}</section>
   <section id="summary">${overview}</section>
-  <section id="members">${memberTable(rowsOf(members, page), node)}</section>
+  <section id="members">${memberTable(rowsOf(members, page), node, app)}</section>
+  <section id="tasks">${taskTable(rowsOf(tasks, page), report.shards && `of the shards on ${node}`)}</section>
+  <section id="calls">${callTable(rowsOf(calls, page), counted)}</section>
   <section id="charts">${chartList(charts, node)}</section>
   <section id="moves">${moveTable(rowsOf(moves, page))}</section>
   <section id="shards">${shardTable(rowsOf(shards, page))}</section>

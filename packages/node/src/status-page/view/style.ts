@@ -46,12 +46,14 @@ figure, dl > div, #problems li { padding: 12px 16px; }
 #problems li { display: grid; grid-template-columns: 92px 1fr; gap: 4px 8px; place-items: start; }
 #problems li + li, td { border-top: 1px solid var(--line); }
 dl, #charts > div { display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); gap: 12px; }
+dl:has(> :nth-child(6):last-child) { grid-template-columns: repeat(auto-fit, minmax(165px, 1fr)); }
 dd { font-size: 20px; font-weight: 600; }
 
 table { width: 100%; border-spacing: 0; font-variant-numeric: tabular-nums; }
 th, td { padding: 8px 16px; text-align: left; }
 th, .number { white-space: nowrap; }
 .number { text-align: right; }
+td .failed { color: var(--tone); }
 
 figcaption { font-size: 14px; font-weight: 600; }
 svg { display: block; width: 100%; height: 64px; margin-bottom: 8px; overflow: visible; }

@@ -1,4 +1,4 @@
-import type { MemberRow, MoveRow, ShardRow } from '@lolraft/raft-client/internal';
+import type { AppOverview, CallRow, MemberRow, MoveRow, ShardRow, TaskRow } from '@lolraft/raft-client/internal';
 import { type Content, type Html, html } from './html.js';
 
 type State = MemberRow['state'] | ShardRow['state'];
@@ -21,21 +21,24 @@ const TONES: Readonly<Record<State, string>> = {
 };
 
 const badge = ({ state }: { readonly state: State }): Html => html`<span class="badge ${TONES[state]}">${state}</span>`;
+const count = (value: number): string => value.toLocaleString('en-US');
+const failures = (value: number): Content => (value === 0 ? 0 : html`<b class="failed">${count(value)}</b>`);
 const code = (text: string | undefined): Content => text && html`<code>${text}</code>`;
 
 /** Omits the columns that are undefined in all rows. */
-function table<Row>(title: string, rows: readonly Row[], all: readonly Column<Row>[]): Content {
+function table<Row>(title: string, rows: readonly Row[], all: readonly Column<Row>[], remark?: string): Content {
   if (rows.length === 0) return undefined;
   const columns = all.filter(([, cell]) => rows.some((row) => cell(row) !== undefined));
   const cells = (row: Row): Html[] =>
     columns.map(([name, cell, style]) => html`<td data-label="${name}" class="${style}">${cell(row) ?? '–'}</td>`);
-  return html`<h2>${title}</h2><table aria-label="${title}">
+  return html`<h2>${title}${remark !== undefined && html` <small>${remark}</small>`}</h2><table aria-label="${title}">
     <thead><tr>${columns.map(([name, , style]) => html`<th scope="col" class="${style}">${name}</th>`)}</tr></thead>
     <tbody>${rows.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody>
   </table>`;
 }
 
-export function memberTable(rows: readonly MemberRow[], self: string): Content {
+export function memberTable(rows: readonly MemberRow[], self: string, app?: AppOverview): Content {
+  const appVersions = new Map(Object.entries(app?.members ?? {}));
   return table('Members', rows, [
     ['Node', ({ id }) => html`<b>${id}</b>${id === self && html` <small>this node</small>`}`],
     ['State', badge],
@@ -46,7 +49,8 @@ export function memberTable(rows: readonly MemberRow[], self: string): Content {
     ['Quota', ({ quota }) => quota],
     ['Zone', ({ zone }) => zone],
     ['Address', ({ address }) => code(address), 'wide'],
-    ['Version', ({ version }) => version],
+    ['App version', ({ id }) => appVersions.get(id), 'number'],
+    app === undefined ? ['Version', ({ version }) => version] : ['lol version', ({ version }) => version, 'wide'],
   ]);
 }
 
@@ -69,4 +73,33 @@ export function moveTable(rows: readonly MoveRow[]): Content {
     ['From', ({ source }) => source],
     ['To', ({ target }) => target],
   ]);
+}
+
+/** @param remark Which calls the rows cover. */
+export function callTable(rows: readonly CallRow[], remark: string): Content {
+  const columns: Column<CallRow>[] = [
+    ['Name', ({ name }) => html`<b>${name}</b>`],
+    ['Kind', ({ kind }) => kind],
+    ['Calls', ({ calls }) => count(calls), 'number'],
+    ['Failures', (row) => failures(row.failures), 'number'],
+  ];
+  return table('Calls', rows, columns, remark);
+}
+
+/** @param remark Which tasks the rows cover. */
+export function taskTable(rows: readonly TaskRow[], remark: string | undefined): Content {
+  const columns: Column<TaskRow>[] = [
+    ['Name', ({ name }) => html`<b>${name}</b>`],
+    ['Kind', ({ kind }) => kind],
+    ['Pending', ({ pending }) => count(pending), 'number'],
+    ['Failed', ({ failed }) => failures(failed), 'number'],
+    ['Oldest due for', ({ lag }) => (lag > 0 ? age(lag) : '–'), 'number'],
+  ];
+  return table('Tasks', rows, columns, remark);
+}
+
+function age(milliseconds: number): string {
+  const seconds = Math.ceil(milliseconds / 1_000);
+  if (seconds < 120) return `${seconds} s`;
+  return seconds < 7_200 ? `${Math.floor(seconds / 60)} min` : `${count(Math.floor(seconds / 3_600))} h`;
 }

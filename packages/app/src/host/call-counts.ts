@@ -1,0 +1,94 @@
+import type { DeclaredApp } from '../declaration.js';
+import type { CommandListener } from '../machine/machine.js';
+
+/** A `timer` is a command that a timer has run. For `effect` and `cron`, each attempt is a call. */
+export type CallKind = 'command' | 'query' | 'timer' | 'effect' | 'cron';
+
+export interface CallCount {
+  readonly kind: CallKind;
+  readonly name: string;
+  /** Includes the failures. */
+  calls: number;
+  failures: number;
+}
+
+/**
+ * The calls that one node has run since its start, in all its groups. A command counts only at the leader that has
+ * written its entry, so a replay counts nothing, and the counts of all nodes add up.
+ */
+export class CallCounts {
+  readonly #byKind: Readonly<Record<CallKind, Map<string, CallCount>>> = {
+    command: new Map(),
+    query: new Map(),
+    timer: new Map(),
+    effect: new Map(),
+    cron: new Map(),
+  };
+
+  /** `testCluster` also passes a class app. */
+  constructor({ commands = {}, queries = {}, effects = {} }: Partial<DeclaredApp>) {
+    // Prometheus misses the first increase of a series that does not begin at 0.
+    for (const name of Object.keys(commands)) this.#of('command', name);
+    for (const name of Object.keys(queries)) this.#of('query', name);
+    for (const name of Object.keys(effects)) this.#of('effect', name);
+  }
+
+  #of(kind: CallKind, name: string): CallCount {
+    let count = this.#byKind[kind].get(name);
+    if (count === undefined) this.#byKind[kind].set(name, (count = { kind, name, calls: 0, failures: 0 }));
+    return count;
+  }
+
+  /** @param name must come from the app's code and not from a client, because it becomes a label. */
+  add(kind: CallKind, name: string, hasFailed: boolean): void {
+    const count = this.#of(kind, name);
+    count.calls++;
+    if (hasFailed) count.failures++;
+  }
+
+  /** Runs and counts a query. */
+  query<T>(name: string, run: () => T): T {
+    const count = this.#of('query', name);
+    count.calls++;
+    try {
+      const result = run();
+      if (result instanceof Promise) result.catch(() => count.failures++);
+      return result;
+    } catch (error) {
+      count.failures++;
+      throw error;
+    }
+  }
+
+  list(): CallCount[] {
+    return Object.values(this.#byKind).flatMap((counts) => Array.from(counts.values(), (count) => ({ ...count })));
+  }
+}
+
+/** Counts the commands of one group at the end of each batch, because a database may apply an entry several times. */
+export class CommandCounter {
+  readonly #calls: CallCounts;
+  readonly #seed: string;
+  /** By index. */
+  readonly #batch = new Map<number, Parameters<CallCounts['add']>>();
+  /** A repair replays the log without a restart. */
+  #countedIndex = 0;
+
+  /** @param seed that of the entries which this node has written since its start. */
+  constructor(calls: CallCounts, seed: string) {
+    this.#calls = calls;
+    this.#seed = seed;
+  }
+
+  readonly ran: CommandListener = (kind, name, { index, seed }, hasFailed) => {
+    if (seed === this.#seed && index > this.#countedIndex) this.#batch.set(index, [kind, name, hasFailed]);
+  };
+
+  endBatch(): void {
+    for (const [index, call] of this.#batch) {
+      this.#calls.add(...call);
+      this.#countedIndex = index;
+    }
+    this.#batch.clear();
+  }
+}
