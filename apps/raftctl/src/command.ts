@@ -1,5 +1,13 @@
-import { type Connection, type ConnectionOptions, runToExit, withWaitReports, type Terminal } from '@lolraft/cli';
+import {
+  type Connection,
+  type ConnectionOptions,
+  printableJson,
+  runToExit,
+  withWaitReports,
+  type Terminal,
+} from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { printable } from '@lolraft/raft-core/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { withRelay } from '@lolraft/sharding';
 import type { Command } from 'commander';
@@ -99,7 +107,7 @@ export class Calls {
   }
 
   #call<Options>(command: Command): Call<Options> {
-    const { terminal } = this.#context;
+    const terminal = withoutControls(this.#context.terminal);
     const options = command.optsWithGlobals<GlobalOptions & Options>();
     const json = options.json === true;
     const isGroupNamed = command.getOptionValueSourceWithGlobals('group') !== 'default';
@@ -122,9 +130,31 @@ export class Calls {
   }
 }
 
-/** Like `JSON.stringify`, but writes non-finite numbers as strings. */
+/** Like `printableJson`, but writes non-finite numbers as strings. */
 function toJson(value: unknown): string {
-  return JSON.stringify(value, (_key, each: unknown) =>
+  return printableJson(value, 0, (_key, each) =>
     typeof each === 'number' && !Number.isFinite(each) ? String(each) : each,
   );
+}
+
+/** No command can send an escape code. Line feeds pass, so users' text within a line still needs `printable`. */
+function withoutControls(terminal: Terminal): Terminal {
+  const lines = (text: string): string => text.split('\n').map(printable).join('\n');
+  return {
+    print: (text) => terminal.print(lines(text)),
+    note: (text) => terminal.note(lines(text)),
+    progress: (line) => terminal.progress(line && printable(line)),
+    ask: (question) => terminal.ask(lines(question)),
+    drained: () => terminal.drained(),
+    // These stay lazy, because a look at standard input opens it.
+    get isWatched() {
+      return terminal.isWatched;
+    },
+    get canAsk() {
+      return terminal.canAsk;
+    },
+    get isAttended() {
+      return terminal.isAttended === true;
+    },
+  };
 }

@@ -33,6 +33,8 @@ export { describeFailure, isUserFacing, type UserFacingError } from './client/fa
 /** @internal */
 export { table } from './client/table.js';
 /** @internal */
+export { printableJson } from './client/printable-json.js';
+/** @internal */
 export { exitOnOutputError, print, processTerminal } from './client/terminal.js';
 /** @internal */
 export { isHealthy, responseToJson, statusTable } from './client/status/status-table.js';

@@ -1,5 +1,7 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
 import type { Outcome } from '@lolraft/raft-core';
+import { printable } from '@lolraft/raft-core/internal';
+import { printableJson } from './printable-json.js';
 
 /** An expected error, such as a `RaftError`. Its message is shown to the user without a stack trace. */
 export interface UserFacingError extends Error {
@@ -24,10 +26,17 @@ export function isUserFacing(error: unknown): error is UserFacingError {
 /** How OpenSSL says that it does not trust the issuer of a server's certificate. */
 const UNKNOWN_CA = /self.signed certificate|unable to (verify the first|get (local )?issuer) certificate/;
 
-/** Formats an error as one line of text or JSON. */
-export function describeFailure(program: string, error: UserFacingError, json: boolean): string {
+/** Formats an error as one line of text or JSON. @param app The fields of an `AppError` to show too. */
+export function describeFailure(
+  program: string,
+  error: UserFacingError,
+  json: boolean,
+  app?: { readonly appCode: string; readonly data: unknown },
+): string {
   const { code, outcome, retryable } = error;
   const message = withAdvice(error) + (UNKNOWN_CA.test(error.message) ? ". Pass the cluster's CA with --tls-ca" : '');
-  if (json) return JSON.stringify({ error: { code, message, outcome, retryable } });
-  return `${program}: ${message}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
+  if (json) return printableJson({ error: { code, message, outcome, retryable, ...app } });
+  const text = printable(app === undefined ? message : `${app.appCode}: ${message}`);
+  const data = app?.data === undefined ? '' : ` ${printableJson(app.data)}`;
+  return `${program}: ${text}${data}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
 }

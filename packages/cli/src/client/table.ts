@@ -1,5 +1,8 @@
-/** A table whose columns are as wide as they need; the last one is not padded. */
-export function table(rows: readonly (readonly string[])[]): string {
+import { printable } from '@lolraft/raft-core/internal';
+
+/** A table whose columns are as wide as they need; the last one is not padded. A cell may have users' text. */
+export function table(cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(printable));
   const widths: number[] = [];
   for (const row of rows) for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);
   return rows

@@ -7,6 +7,7 @@ import {
   problemLine,
   withoutNote,
 } from '@lolraft/raft-client/internal';
+import { printable } from '@lolraft/raft-core/internal';
 import type { ServiceStatus } from './service-status.js';
 
 /** @internal */
@@ -39,5 +40,5 @@ export function statusWarnings({ problems, shards }: ServiceStatus): string[] {
     .filter((problem) => shards?.findings?.problems.includes(problem) !== true)
     .filter(({ note, advice }) => note?.includes(advice) !== true)
     .map((problem) => (problem.note === undefined ? problem : { ...withoutNote(problem), detail: undefined }));
-  return mergeChecks(missing).map(problemLine);
+  return mergeChecks(missing).map(problemLine).map(printable);
 }

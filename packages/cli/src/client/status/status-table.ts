@@ -9,6 +9,7 @@ import {
   withAdvice,
 } from '@lolraft/raft-client/internal';
 import type { MembershipStatus } from '@lolraft/raft-core';
+import { printable } from '@lolraft/raft-core/internal';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
 import { table } from '../table.js';
@@ -27,7 +28,7 @@ export function statusTable({ answers, best }: Survey): string {
   const rows = answers.map((each) => [...row(each, membership), notesAt(each.endpoint, problems).join('; ')]);
   return [
     table([HEADER, ...rows]),
-    ...notesAt(undefined, problems),
+    ...notesAt(undefined, problems).map(printable),
     ...(membership === undefined ? [] : membershipLines(membership)),
     ...appVersionLines(answers),
     ...(best === undefined ? [] : peerLines(best)),
