@@ -50,3 +50,16 @@ export type { Positioned } from './client/own-writes.js';
 export { WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';
+export { inspectService } from './inspect/inspect-service.js';
+// For raftctl.
+export { commandOf, readEntry } from './inspect/logged-command.js';
+export {
+  type AppDescription,
+  type GroupReport,
+  INSPECT_SERVICE,
+  type InspectMethods,
+  type LogQuery,
+  type LogRecord,
+} from './inspect/protocol.js';
+export { MAX_PAGE } from './task-list.js';
+export { WATCH_METHOD, WATCH_SERVICE } from './watch-protocol.js';

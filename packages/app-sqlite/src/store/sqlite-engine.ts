@@ -7,6 +7,7 @@ import type {
   EngineOptions,
   Environment,
   MigrationStep,
+  RunningQuery,
   StateTransaction,
   Task,
 } from '@lolraft/app/internal';
@@ -27,6 +28,8 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection } from '../sql/binding.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
+import { tablesOf } from '../sql/schema.js';
+import { quoteName } from '../sql/tokens.js';
 import { SavepointNeeded, TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
@@ -381,6 +384,18 @@ export class SqliteEngine implements Engine {
     } finally {
       if (isTrial) writer.rollBack();
     }
+  }
+
+  async countRows(query: RunningQuery): Promise<[table: string, rows: number][]> {
+    const { file, writer } = this.#store;
+    const counts: [string, number][] = [];
+    for (const { name } of tablesOf(writer.connection)) {
+      const sql = `SELECT count(*) FROM ${quoteName(name)}`;
+      // A count reads the entire table. Other queries get the worker thread between two tables.
+      const rows = file === undefined ? writer.connection.all(sql) : await file.reads.add(sql, [], 0, query);
+      counts.push([name, Number(rows[0]?.[0])]);
+    }
+    return counts;
   }
 
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource {

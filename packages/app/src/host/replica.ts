@@ -4,6 +4,7 @@ import { onAbort, complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
+import { inspectService } from '../inspect/inspect-service.js';
 import { LiveQueries } from '../live/live-queries.js';
 import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
@@ -152,7 +153,10 @@ export class Replica {
         clusterVersion: DERIVED_IDS_SINCE,
       }),
       attachToHost: (host) => this.#attach(host),
-      servicesToMount: [watchService(() => watches)],
+      servicesToMount: [
+        watchService(() => watches),
+        inspectService({ app: machine.latest.app, replicas: () => [this] }),
+      ],
       comparison: {
         state: () => machine.comparableState(),
         comparedPart: digestIn,

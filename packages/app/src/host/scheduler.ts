@@ -242,6 +242,7 @@ export class Scheduler {
     const entry = {
       type: 'fire',
       id,
+      name,
       version,
       derivesIds: this.#leader.requests.raise.isDone || undefined,
       key: this.#serves && key,

@@ -89,6 +89,8 @@ export interface Engine {
    * @throws {StorageFailedError | CorruptionError} for a failure of this node, and whatever a step throws.
    */
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
+  /** The size of each table of the app. It does not block this thread if the database is in a file. */
+  countRows(query: RunningQuery): Promise<[table: string, rows: number][]>;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;
   load(snapshot: StoredSnapshot): Promise<DatabaseLoader>;

@@ -106,6 +106,8 @@ export type Operation = { readonly key?: string | undefined } & (
   | {
       readonly type: 'fire';
       readonly id: string;
+      /** The timer's command, only for readers of the log. Older builds leave it out. */
+      readonly name?: string | undefined;
       /** The version whose schemas validated the timer's input. */
       readonly version: number;
       /** Whether the entry has the output of a schema, which replaces the timer's input. */

@@ -25,8 +25,8 @@ export class PendingQuery implements RunningQuery {
   }
 
   /** Settles as `result` does, or with the error of an earlier abort. */
-  settleWith(result: Promise<string>): Promise<string> {
-    const settled = new Promise<string>((resolve, reject) => {
+  settleWith<T>(result: Promise<T>): Promise<T> {
+    const settled = new Promise<T>((resolve, reject) => {
       this.#reject = reject;
       if (this.#error !== undefined) reject(this.#error);
       result.then(resolve, reject);

@@ -1,3 +1,4 @@
+import type { EntryBatch } from '../model/entry-batch.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
 
@@ -67,6 +68,17 @@ export interface AppHost {
    * data to, may replay entries.
    */
   logStatus?(): { readonly commitIndex: number; readonly clusterVersion: number; readonly replaysAfter: number };
+
+  /**
+   * @internal Reads the last `count` applied entries below the index `before`, which end at `lastIndex`. The batch may
+   * end earlier: see `RaftStorage.read`. Undefined if the log has no such entry.
+   * @throws {RaftError} such as `NotLeaderError`.
+   */
+  readLog?(
+    before: number,
+    count: number,
+    maxBytes: number,
+  ): Promise<{ readonly batch: EntryBatch; readonly lastIndex: number } | undefined>;
 
   /** @internal See `RaftGroup.raiseClusterVersion`. */
   readonly raiseClusterVersion?: ((version: number) => Promise<unknown>) | undefined;

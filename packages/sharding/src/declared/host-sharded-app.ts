@@ -5,6 +5,7 @@ import {
   assignShardKeys,
   combineReports,
   combineStatus,
+  inspectService,
   type ReplicaOptions,
   ShardReplica,
   Workers,
@@ -74,7 +75,10 @@ export function hostShardedApp<A extends DeclaredApp>(
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,
       ),
-    services: [shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1])],
+    services: [
+      shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1]),
+      inspectService({ app, keys, replicas: () => [...running.values()].map(({ replica }) => replica) }),
+    ],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

@@ -2,6 +2,7 @@ import type { Consensus } from '../../consensus/consensus.js';
 import { isVoter } from '../../consensus/quorum.js';
 import { onAbort } from '../../internal/abort.js';
 import { membersOf } from '../../model/configuration.js';
+import type { EntryBatch } from '../../model/entry-batch.js';
 import { AppFailedError, NotLeaderError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
@@ -28,6 +29,7 @@ export interface AttachmentDeps {
   readonly failure: RaftError | undefined;
   /** The app's own description: see `describeApp`. */
   describe(): Uint8Array | undefined;
+  entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   failCalls(message: string): void;
   stop(error: RaftError): void;
   wake(): void;
@@ -81,6 +83,7 @@ export class Attachment {
           replaysAfter,
         };
       },
+      readLog: (before, count, maxBytes) => this.#readLog(before, count, maxBytes),
       raiseClusterVersion: (version) => this.#deps.administration.change([{ type: 'clusterVersion', version }], {}),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
       setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
@@ -176,6 +179,17 @@ export class Attachment {
     return new Promise((resolve, reject) =>
       reads.read(payload, { signal, timeout }, failure, { resolve: ({ value }) => resolve(value), reject }),
     );
+  }
+
+  async #readLog(before: number, count: number, maxBytes: number): ReturnType<NonNullable<AppHost['readLog']>> {
+    const { consensus, applier, failure } = this.#deps;
+    const { role, lacksState, leaderElsewhere, log } = consensus.state;
+    if (failure !== undefined) throw failure;
+    // Any other node may be about to replace its log by a snapshot, and then no read may start.
+    if (role !== 'leader' || lacksState) throw new NotLeaderError(leaderElsewhere);
+    const lastIndex = Math.min(before - 1, applier.applied);
+    const from = Math.max(lastIndex - count, log.baseIndex) + 1;
+    return from > lastIndex ? undefined : { batch: await this.#deps.entries(from, lastIndex, maxBytes), lastIndex };
   }
 
   #readState(options: ReadOptions, read: (index: number) => void): Promise<void> {
