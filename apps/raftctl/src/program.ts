@@ -9,6 +9,7 @@ const RARE = 'Rare commands:';
 const EVERYDAY = [
   'status',
   'can-stop',
+  'app',
   'members',
   'init',
   'add',
@@ -36,6 +37,7 @@ Exit codes: 0 done; 1 failed, the last line on standard error says why; 2 wrong 
 Examples:
   raftctl status
   raftctl can-stop n2 --wait
+  raftctl app status
   raftctl add n4 ws://10.0.0.4:7001
   raftctl plan cluster.json
   raftctl metrics --watch lol_raft_write

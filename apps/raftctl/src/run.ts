@@ -6,6 +6,7 @@ import { logCommand } from './offline/log-command.js';
 import { recoverCommand } from './offline/recovery/recover-command.js';
 import { trustCommand } from './offline/trust-command.js';
 import { tokenCommand } from './offline/token-command.js';
+import { appCommand } from './online/app/app-command.js';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 
@@ -16,6 +17,8 @@ export async function run(args: readonly string[], context: Context): Promise<nu
     context,
     (calls) => [
       ...onlineCommands(calls),
+      // Not among the online commands, whose bundle would grow by the code of a declared app.
+      appCommand(calls),
       logCommand(calls),
       recoverCommand(calls),
       convertCommand(calls),

@@ -22,7 +22,7 @@ export function logCommand(calls: Calls): Command {
         .argument('<dir>', 'data directory')
         .option('--from <index>', 'first index')
         .option('--to <index>', 'last index')
-        .option('--payload', 'show their contents too')
+        .option('--payload', 'show their contents too; of a declared app: the date, name and input of each command')
         .action(calls.offline(lazy(async () => (await import('./log-dump.js')).logDump))),
     )
     .addCommand(

@@ -1,4 +1,4 @@
-import { EXIT, wholeNumber } from '@lolraft/cli';
+import { bytesToJson, EXIT, printableJson, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   ENTRY_HEADER_BYTES,
@@ -7,6 +7,7 @@ import {
   type InspectedGroup,
   InvalidArgumentError,
 } from '@lolraft/raft-core';
+import { entryCells, type ShownEntry, shownEntry } from '../app-entries.js';
 import type { Call } from '../command.js';
 import { configurationText, kindName } from './kinds.js';
 import { groupText, shownGroup } from './replicas.js';
@@ -39,7 +40,7 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
       terminal.print([...COLUMNS.map(([name, width]) => name.padEnd(width)), 'STATE'].join('  '));
     }
     for await (const entry of inspector.entries(group.group, from, to)) {
-      terminal.print(json ? JSON.stringify({ ...shown, ...entryJson(entry, options) }) : row(entry, options));
+      terminal.print(json ? printableJson({ ...shown, ...entryJson(entry, options) }) : row(entry, options));
       await terminal.drained();
     }
   }
@@ -71,7 +72,13 @@ function row(entry: InspectedEntry, flags: DumpFlags): string {
 
 function payloadText(entry: InspectedEntry, { payload }: DumpFlags): string {
   if (entry.header?.kind === EntryKind.Configuration) return `  ${configurationText(payloadOf(entry))}`;
-  return payload === true ? `  ${JSON.stringify(readable(payloadOf(entry)))}` : '';
+  if (payload !== true) return '';
+  const app = appEntryOf(entry);
+  return `  ${app === undefined ? printableJson(bytesToJson(payloadOf(entry))) : entryCells(app).join('  ').trimEnd()}`;
+}
+
+function appEntryOf(entry: InspectedEntry): ShownEntry | undefined {
+  return entry.header?.kind === EntryKind.Command ? shownEntry(payloadOf(entry)) : undefined;
 }
 
 function entryJson(entry: InspectedEntry, flags: DumpFlags): object {
@@ -82,15 +89,7 @@ function entryJson(entry: InspectedEntry, flags: DumpFlags): object {
     bytes: bytes.length,
     ok: problem === undefined,
     problem,
-    payload: flags.payload === true ? readable(payloadOf(entry)) : undefined,
+    payload: flags.payload === true ? bytesToJson(payloadOf(entry)) : undefined,
+    app: flags.payload === true ? appEntryOf(entry) : undefined,
   };
-}
-
-/** The bytes as a string if they are UTF-8, else as base64. */
-function readable(bytes: Uint8Array): string | { readonly base64: string } {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return { base64: Buffer.from(bytes).toString('base64') };
-  }
 }

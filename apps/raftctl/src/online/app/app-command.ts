@@ -1,0 +1,122 @@
+import { Command, Option } from 'commander';
+import type { Calls, OnlineCall } from '../../command.js';
+import type { RemoteApp } from './remote-app.js';
+
+const HELP = `
+It needs no code of the app, and has the rights of your token or certificate.
+
+Inputs and results are JSON. Other values are objects with one key, in both directions:
+  {"$date": "2030-01-31T12:00:00.000Z"}   {"$bigint": "12"}   {"$number": "NaN"}   {"$bytes": "BASE64"}
+  {"$map": [["key", "value"]]}   {"$set": [1, 2]}   {"$object": {"$date": "a plain object with such a key"}}
+If the app refuses a call, the error has its code, message and data; with --json as "appCode", "message" and "data".
+
+Examples:
+  raftctl app status
+  raftctl app query order '{"id": 7}'
+  raftctl app command cancel - < input.json
+  raftctl app tasks --failed
+  raftctl app retry --failed --name sendMail
+  raftctl app log --name cancel --limit 5
+`;
+
+const STATUS_HELP = `
+LAG is the time for which the oldest pending task has been due. SQLite counts rows in its worker thread, so a large
+table may need a longer --timeout. On shards, rows and tasks that are moving may count twice.
+`;
+
+const TASKS_HELP = `
+Examples:
+  raftctl app tasks --pending --kind timer
+  raftctl app tasks --failed --name sendMail --limit 1000 --json
+`;
+
+const changeHelp = (verb: string): string => `
+Name the tasks by their keys, which "raftctl app tasks" shows, or by a filter.
+
+Examples:
+  raftctl app ${verb} KEY
+  raftctl app ${verb} --failed --name sendMail
+`;
+
+const LOG_HELP = `
+The newest command comes last. The log reaches back to its last compaction. It does not record results, so it also has
+commands that have failed. It has the input of a timer only if the command has a schema.
+On shards, the commands of all groups are merged by date, unless --group names one.
+
+Examples:
+  raftctl app log
+  raftctl app log --name cancel --limit 100 --json
+`;
+
+type Action<Options, Args extends readonly unknown[]> = (
+  app: RemoteApp,
+  call: OnlineCall<Options>,
+  ...args: Args
+) => Promise<number>;
+
+function withFilter(command: Command): Command {
+  return command
+    .addOption(new Option('--kind <kind>', 'only tasks of this kind').choices(['timer', 'effect', 'cron']))
+    .option('--name <name>', 'only those of this command, effect or cron job')
+    .addOption(new Option('--failed', 'only those that have failed permanently').conflicts('pending'))
+    .option('--pending', 'only those that wait or run');
+}
+
+/** `app`: looks into a declared app. */
+export function appCommand(calls: Calls): Command {
+  const action = <Options extends object, Args extends readonly unknown[]>(
+    load: () => Promise<Action<Options, Args>>,
+  ) =>
+    calls.online<Options, Args>(
+      async (call, ...args) => {
+        const [{ withApp }, run] = await Promise.all([import('./remote-app.js'), load()]);
+        return withApp(call, (app) => run(app, call, ...args));
+      },
+      { anyGroup: true },
+    );
+  const callCommand = (kind: 'query' | 'command', description: string): Command =>
+    new Command(kind)
+      .description(description)
+      .argument('<name>', `the ${kind}`)
+      .argument('[json]', 'its input, or - for standard input')
+      .addHelpText(
+        'after',
+        `\nExamples:\n  raftctl app ${kind} NAME '{"id": 7}'\n  raftctl app ${kind} NAME '"text"'\n`,
+      )
+      .action(action(async () => (await import('./calls.js'))[kind]));
+  const tasks = () => import('./tasks.js');
+  const commands = [
+    new Command('status')
+      .description('show its version, commands, queries, tables and tasks')
+      .addHelpText('after', STATUS_HELP)
+      .action(action(async () => (await import('./status.js')).status)),
+    callCommand('query', 'run a query, and print its result'),
+    callCommand('command', 'run a command, and print its result; needs the role write'),
+    withFilter(new Command('tasks'))
+      .description('list pending and failed timers, effects and cron runs')
+      .option('--limit <count>', 'tasks of one page', '100')
+      .option('--after <cursor>', 'continue after the page that has printed this cursor')
+      .addHelpText('after', TASKS_HELP)
+      .action(action(async () => (await tasks()).list)),
+    withFilter(new Command('retry'))
+      .description('run tasks now that have failed or wait for a retry; needs the role write')
+      .argument('[keys...]')
+      .addHelpText('after', changeHelp('retry'))
+      .action(action(async () => (await tasks()).retry)),
+    withFilter(new Command('drop'))
+      .description('delete pending or failed tasks; needs the role write')
+      .argument('[keys...]')
+      .option('--yes', 'do not ask for confirmation, which a filter or several keys need')
+      .addHelpText('after', changeHelp('drop'))
+      .action(action(async () => (await tasks()).drop)),
+    new Command('log')
+      .description('show the recent commands with their inputs; needs the role admin')
+      .option('--limit <count>', 'how many', '20')
+      .option('--name <name>', 'only calls of this command')
+      .addHelpText('after', LOG_HELP)
+      .action(action(async () => (await import('./log.js')).log)),
+  ];
+  const app = new Command('app').description('look into a declared app, and call it').addHelpText('after', HELP);
+  for (const command of commands) app.addCommand(command);
+  return app;
+}

@@ -1,0 +1,54 @@
+import type { LogQuery, LogRecord } from '@lolraft/app/internal';
+import { EXIT, table } from '@lolraft/cli';
+import { entryCells, shownCommand } from '../../app-entries.js';
+import type { Call } from '../../command.js';
+import { parseLimit } from './limit.js';
+import type { RemoteApp } from './remote-app.js';
+
+type Found = LogRecord & { readonly group: string };
+
+export async function log(
+  app: RemoteApp,
+  call: Call<{ readonly limit: string; readonly name?: string }>,
+): Promise<number> {
+  const query = { limit: parseLimit(call.options.limit), name: call.options.name };
+  let newest: Found[] = [];
+  for (const group of call.namedGroup === undefined ? await app.groups() : [call.namedGroup])
+    newest = mergeByDate(newest, await newestOf(app, group, query), query.limit);
+  const commands = newest.reverse().map((each) => ({ group: each.group, index: each.index, ...shownCommand(each) }));
+  const rows = [
+    ['GROUP', 'INDEX', 'DATE', 'NAME', 'INPUT'],
+    ...commands.map((each) => [each.group, String(each.index), ...entryCells(each)]),
+  ];
+  call.show(
+    () =>
+      commands.length === 0
+        ? 'no commands since the last compaction of the log'
+        : table(rows.map((row) => (app.description.isSharded ? row : row.slice(1)))),
+    () => ({ commands }),
+  );
+  return EXIT.ok;
+}
+
+/** The newest first. Of the entries of one call, it keeps the earliest, which is the one that has run. */
+async function newestOf(app: RemoteApp, group: string, { limit, name }: LogQuery): Promise<Found[]> {
+  const found = new Map<string | number, Found>();
+  let before: number | undefined;
+  do {
+    const page = await app.inGroup('Log', { group, name, before, limit: limit - found.size });
+    for (const record of page.records) found.set(record.call ?? record.index, { ...record, group });
+    before = page.next;
+  } while (before !== undefined && found.size < limit);
+  return [...found.values()].sort((a, b) => b.index - a.index);
+}
+
+/** Both lists have the newest first. Unlike a sort, this keeps the order of a group whose clock was set back. */
+function mergeByDate(a: readonly Found[], b: readonly Found[], limit: number): Found[] {
+  const merged: Found[] = [];
+  for (let [i, j] = [0, 0]; merged.length < limit; ) {
+    const next = (a[i]?.date ?? -Infinity) >= (b[j]?.date ?? -Infinity) ? a[i++] : b[j++];
+    if (next === undefined) break;
+    merged.push(next);
+  }
+  return merged;
+}

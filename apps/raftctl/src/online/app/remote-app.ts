@@ -1,0 +1,143 @@
+import { type DeclaredApp, DeclaredClient, defineApp } from '@lolraft/app';
+import {
+  type AppDescription,
+  encode,
+  encodeMessage,
+  INSPECT_SERVICE,
+  type InspectMethods,
+  textOf,
+  WATCH_METHOD,
+  WATCH_SERVICE,
+} from '@lolraft/app/internal';
+import { describeFailure, EXIT } from '@lolraft/cli';
+import type { RaftClient } from '@lolraft/raft-client';
+import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { ShardClient } from '@lolraft/sharding/client';
+import { shardApp, ShardedAppClient } from '@lolraft/sharding/declared';
+import type { OnlineCall } from '../../command.js';
+
+/** Milliseconds. A node without the method refuses it at once. */
+const PROBE_TIMEOUT = 1_000;
+
+type StandIn = DeclaredApp<object, Functions, Functions>;
+type Functions = Record<string, (state: object, input: unknown) => unknown>;
+
+/** A declared app whose code only its nodes have. */
+export class RemoteApp implements AsyncDisposable {
+  readonly description: AppDescription;
+  /** The ordinary client, of an app that has the same names. Its functions never run. */
+  readonly client: DeclaredClient<StandIn> | ShardedAppClient<StandIn>;
+  readonly #call: OnlineCall;
+  /** That of the call that is being made. */
+  #shardKey = '';
+
+  constructor(call: OnlineCall, description: AppDescription) {
+    const { name, version, cluster, commands, queries, isSharded } = description;
+    const { transport, endpoints, timeout, credential } = call.connection;
+    const app = defineApp({
+      name,
+      version,
+      state: () => ({}),
+      commands: byName(commands, () => undefined),
+      queries: byName(queries, () => undefined),
+    }) as StandIn;
+    const keys = byName([...commands, ...queries], () => this.#shardKey);
+    this.#call = call;
+    this.description = description;
+    this.client = isSharded
+      ? new ShardedAppClient(shardApp(app, keys), { transport, endpoints, timeout, credential, cluster })
+      : new DeclaredClient(app, call.client, { cluster, timeout });
+  }
+
+  /** Runs a command or a query. @throws {RaftError} */
+  async run(kind: 'command' | 'query', name: string, input: unknown): Promise<unknown> {
+    const { description } = this;
+    const [plural, other] = kind === 'command' ? (['commands', 'query'] as const) : (['queries', 'command'] as const);
+    if (!description[plural].includes(name)) {
+      const isOther = [...description.commands, ...description.queries].includes(name);
+      throw new InvalidArgumentError(
+        `version ${description.version} of ${description.name} has no ${kind} ${name}: ` +
+          (isOther ? `use "raftctl app ${other}"` : `its ${plural} are ${description[plural].join(', ') || 'none'}`),
+      );
+    }
+    if (description.isSharded) {
+      const request = { name, input: encode(input, () => `the input of ${name}`) };
+      this.#shardKey = await inspect(this.#call.client, 'ShardKey', request, false);
+    }
+    return this.client[plural][name]?.(input);
+  }
+
+  /** The groups that serve the app. */
+  async groups(): Promise<string[]> {
+    if (!(this.client instanceof ShardedAppClient)) return [this.#call.connection.group];
+    const { shards } = await this.client.shards.recentMap();
+    return [...new Set(shards.map(({ group }) => group))];
+  }
+
+  /** Calls the leader of a group. */
+  inGroup<M extends 'Report' | 'Log'>(method: M, request: RequestOf<M>): Promise<ReturnType<InspectMethods[M]>> {
+    const send = (client: RaftClient) => inspect(client, method, request, true);
+    return this.client instanceof ShardedAppClient
+      ? this.client.shards.inGroup(request.group, send)
+      : send(this.#call.client);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    // A `DeclaredClient` only borrows the client of the call.
+    if (this.client instanceof ShardedAppClient) await this.client.close();
+  }
+}
+
+/** Runs an action of `raftctl app`, and reports an error of the app with its code and data. */
+export async function withApp(call: OnlineCall, run: (app: RemoteApp) => Promise<number>): Promise<number> {
+  try {
+    await using app = new RemoteApp(call, await describe(call));
+    return await run(app);
+  } catch (error) {
+    if (isMissingMethod(error)) throw new RaftError(error.code, await whyNoService(call.client), { cause: error });
+    if (!(error instanceof AppError)) throw error;
+    const data = 'data' in error ? error.data : undefined;
+    call.terminal.note(describeFailure('raftctl', error, call.json, { appCode: error.appCode, data }));
+    return EXIT.failed;
+  }
+}
+
+async function describe({ client, connection }: OnlineCall): Promise<AppDescription> {
+  const description = await inspect(client, 'Describe', {}, false);
+  if (description.cluster !== undefined) return description;
+  const { transport, endpoints, timeout, credential } = connection;
+  await using shards = new ShardClient({ transport, endpoints, timeout, credential });
+  return await shards.callAt('', (group) => inspect(group, 'Describe', {}, true));
+}
+
+type RequestOf<M extends keyof InspectMethods> = Parameters<InspectMethods[M]>[0];
+
+async function inspect<M extends keyof InspectMethods>(
+  client: RaftClient,
+  method: M,
+  request: RequestOf<M>,
+  leader: boolean,
+): Promise<ReturnType<InspectMethods[M]>> {
+  const payload = Buffer.from(JSON.stringify(request));
+  const response = await client.call(INSPECT_SERVICE, method, payload, { leader, idempotent: true });
+  return JSON.parse(textOf(response)) as ReturnType<InspectMethods[M]>;
+}
+
+function byName<F>(names: readonly string[], each: F): Record<string, F> {
+  return Object.fromEntries(names.map((name) => [name, each]));
+}
+
+function isMissingMethod(error: unknown): error is RaftError {
+  return error instanceof RaftError && error.code === 'METHOD_NOT_FOUND';
+}
+
+/** Older builds serve the watches of a declared app too. They refuse this request with another error. */
+async function whyNoService(client: RaftClient): Promise<string> {
+  const options = { leader: false, timeout: PROBE_TIMEOUT };
+  const [probe] = await Promise.allSettled([
+    client.stream(WATCH_SERVICE, WATCH_METHOD, encodeMessage({}), options).next(),
+  ]);
+  return probe.status === 'rejected' && isMissingMethod(probe.reason)
+    ? 'this cluster runs no declared app: "raftctl app" is for an app of defineApp. Check --endpoints'
+    : 'a node runs an older build of lol, which cannot serve "raftctl app": upgrade all nodes';
+}
