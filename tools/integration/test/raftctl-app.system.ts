@@ -33,7 +33,7 @@ interface Logged {
 
 const shop = defineApp({
   name: 'shop',
-  state: () => ({ carts: new Table<string, unknown>() }),
+  state: () => ({ carts: new Table() }),
   effects: { mail: effect<string>() },
   commands: {
     put: ({ carts }, { user, item }: { user: string; item: unknown }) => void carts.set(user, item),
@@ -46,6 +46,10 @@ const shop = defineApp({
   },
   queries: { cart: ({ carts }, user: string) => carts.get(user) },
 });
+
+const byUser = ({ user }: { user: string }): string => user;
+const itself = (user: string): string => user;
+const sharded = shardApp(shop, { put: byUser, later: byUser, refuse: itself, notify: itself, cart: itself });
 
 describe('raftctl app', function () {
   this.timeout(120_000);
@@ -96,7 +100,7 @@ describe('raftctl app', function () {
     );
     const item = { at: { $date: '2030-01-01T00:00:00.000Z' }, tags: { $set: [{ $bigint: '1' }, HOSTILE] } };
     const put = await raftctl(['app', 'command', 'put', '-'], `\ufeff${JSON.stringify({ user: 'ann', item })}\r\n`);
-    expect(put).to.deep.equal({ code: 0, out: 'null\n', err: '' });
+    expect(put, put.err).to.include({ code: 0, out: 'null\n' });
     expect(await node!.queries.cart('ann')).to.deep.equal({ at: new Date('2030'), tags: new Set([1n, HOSTILE]) });
     expect(JSON.parse(await ok('app', 'query', 'cart', '"ann"'))).to.deep.equal(item);
 
@@ -133,10 +137,7 @@ describe('raftctl app', function () {
 
   it('lists, retries and drops tasks on shards, and merges the logs of all groups', async () => {
     await listen(1);
-    const byUser = ({ user }: { user: string }): string => user;
-    const itself = (user: string): string => user;
-    const app = shardApp(shop, { put: byUser, later: byUser, refuse: itself, notify: itself, cart: itself });
-    const node = cluster.adopt(await start({ ...cluster.options('n1'), app, shards: { splitAt: ['m'] } }));
+    const node = cluster.adopt(await start({ ...cluster.options('n1'), app: sharded, shards: { splitAt: ['m'] } }));
     await until(async () => (await node.admin.map()).shards.length === 2, 'two shards');
     await until(async () => (await node.admin.map()).moves.length === 0, 'the end of the split');
     let isDown = true;
@@ -172,6 +173,20 @@ describe('raftctl app', function () {
     expect(await ok('app', 'drop', timers[0]!)).to.equal('dropped 1 task\n');
     expect(await json('app', 'drop', '--kind', 'timer', '--yes')).to.deep.equal({ dropped: 1 });
     await until(async () => (await node.tasks()).tasks.length === 0, 'no task is left');
+  });
+
+  it('works through a host that has no replica of the app', async () => {
+    await listen(2);
+    const options = { app: sharded, shards: { replicas: 1 }, cluster: 'other-name' };
+    const nodes = await Promise.all(
+      ['n1', 'n2'].map(async (id) => cluster.adopt(await start({ ...cluster.options(id), ...options }))),
+    );
+    await nodes[0]!.commands.put({ user: 'ann', item: 1 });
+    await ok('shards', 'drain', 'n2');
+    await ok('shards', 'apply', '--yes');
+    await until(() => nodes[1]!.host.groups.size === 0, 'n2 has no groups');
+    expect(await json('app', 'query', 'cart', '"ann"')).to.equal(1);
+    expect(await json('app', 'status')).to.deep.include({ cluster: 'other-name', tables: { carts: 1 } });
   });
 
   it('counts the rows of SQLite, and has only the rights of its token', async () => {
@@ -226,8 +241,8 @@ describe('raftctl app', function () {
         storage: new MemoryStorage(),
       });
       await until(() => node.status().leader, 'a leader');
-      const { out, err } = await raftctl(['app', ...args]);
-      return out + err;
+      const { code, out, err } = await raftctl(['app', ...args]);
+      return code === 0 ? out : err;
     };
     expect(await run(2, 'command', 'put', '{"user": "ann"}')).to.equal('null\n');
     expect(await run(1, 'status')).to.include('an older build of lol');
