@@ -1,19 +1,33 @@
 // What operators and machines do to a cluster. A new feature of apps adds its action here.
-import type { AppStatus } from '@lolraft/app';
+import { type AppStatus, PermanentError, RetryAfterError } from '@lolraft/app';
 import { decodeResult, Transaction } from '@lolraft/app/internal';
 import { changeSnapshot, nodeId, waitFor } from '@lolraft/raft-core';
 import { nodeIds } from '@lolraft/tool-cluster-kit';
-import type { Build } from './app.js';
+import { type Build, ORDERED } from './app.js';
+import { POLL_INTERVAL } from './clocks.js';
 import { Cluster, ELECTION_TIMEOUT, hasStopped, type Node, request } from './cluster.js';
 import { Violation } from './ledger.js';
 import { attempt, CALL, type Run } from './run.js';
 
 const MAX_NODES = 5;
+/** Milliseconds. The smallest still count as right. */
+const SKEWS = [-7_200_000, -10_000, -500, 500, 5_000, 7_200_000];
 
 /** The release, or a build of it with changed code. */
 function someBuild({ release, fault, random }: Run): Build {
   const isChanged = (fault === 'price' || fault === 'fails') && random.below(3) > 0;
   return { ...release, isExtended: random.below(2) === 0, ...(isChanged && { mistake: fault }) };
+}
+
+/** Runs a stop or a transfer, which resolves with whether it has succeeded. In a healthy cluster no effect repeats. */
+async function handOver(run: Run, node: Node, call: () => Promise<boolean>): Promise<boolean> {
+  const { term } = node.group.consensusState;
+  // A leader that doubts its clock stores no result.
+  const isHealthy = (): boolean => run.isHealthy && run.clocks.areRightFor(POLL_INTERVAL);
+  const mustDrain = isHealthy() && run.cluster.findLeader() === node;
+  const hasSucceeded = await call();
+  if (hasSucceeded && mustDrain && isHealthy()) run.handlers.handedOver(node, term);
+  return hasSucceeded;
 }
 
 /** A graceful restart. A node that serves with an alarm must keep its state. */
@@ -24,7 +38,8 @@ export async function restart(run: Run, node: Node, build: Build): Promise<void>
   const isDisputed = appliedIndex >= (cluster.ledger.disputedAt ?? Infinity) && !run.hasKept;
   const rows = isDisputed && group.status().divergence !== undefined ? await run.read(node) : undefined;
   run.log(`${id} restarts with ${JSON.stringify(build)}`);
-  await host.shutdown();
+  run.handlers.stopping.add(node);
+  await handOver(run, node, () => host.shutdown().then(() => true));
   await cluster.restart(id, build);
   if (rows === undefined) return;
   await waitFor(run.clock, 10);
@@ -39,8 +54,31 @@ export async function restart(run: Run, node: Node, build: Build): Promise<void>
 export async function heal(run: Run): Promise<void> {
   const { cluster } = run;
   cluster.network.heal();
-  run.isCut = false;
+  run.cutOff.clear();
   for (const id of cluster.builds.keys()) if (!cluster.nodes.has(id)) await cluster.startNode(id);
+}
+
+function cut(run: Run, node: Node): void {
+  const { network, world, builds } = run.cluster;
+  run.cutOff.add(node.id);
+  run.clocks.observe();
+  network.cut(
+    [world.address(node.id)],
+    [...builds.keys()].filter((id) => id !== node.id).map((id) => world.address(id)),
+  );
+}
+
+/** Usually corrects the other clocks, because most promises hold only while a minority is wrong. */
+function setClock({ clocks, random }: Run, { id }: Node): void {
+  if (random.below(4) > 0) clocks.correct();
+  clocks.set(id, random.pick(SKEWS));
+}
+
+/** Retries the ordered effects whose handler has given up. */
+export async function retryRejected(run: Run): Promise<void> {
+  await using client = run.client();
+  const page = await attempt(client.tasks({ state: 'failed' }, CALL));
+  for (const { key, error } of page?.tasks ?? []) if (error === 'rejected') await attempt(client.retry(key, CALL));
 }
 
 async function saveBackup({ group }: Node): Promise<Uint8Array[]> {
@@ -58,12 +96,70 @@ function briefly<T>({ clock }: Run, call: Promise<T>): Promise<T | undefined> {
 /** Each action gets a node that runs. */
 export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>> = {
   heal,
+  cut,
   deploy: (run, node) => restart(run, node, someBuild(run)),
   rollback: (run, node) => restart(run, node, { ...run.release, ...(!run.release.dropsPrevious && { version: 1 }) }),
   crash: (run, { id }) => run.cluster.restart(id, someBuild(run)),
   stop: (run, { id }) => run.cluster.stop(id),
   snapshot: (run, { group }) => briefly(run, group.takeSnapshot()),
-  clock: ({ skews, random }, { id }) => skews.set(id, random.pick([-7_200_000, -500, 500, 7_200_000])),
+  clock: setClock,
+  correct: ({ clocks }) => clocks.correct(),
+  reject: ({ handlers }) => (handlers.nextError = new PermanentError('rejected')),
+  postpone: ({ handlers }) => (handlers.nextError = new RetryAfterError('busy', 3_000)),
+
+  /** A clock jumps while its node leads, is cut off or starts, or while a peer is down. It then must not lead. */
+  async jump(run, node) {
+    const { cluster, clocks, random } = run;
+    const target = cluster.findLeader() ?? node;
+    const when = random.pick(['leading', 'leading', 'cut off', 'starting', 'a peer is down']);
+    run.log(`${target.id}: ${when}`);
+    if (when === 'cut off') cut(run, target);
+    if (when === 'a peer is down')
+      await cluster.stop(
+        ...cluster
+          .others(target)
+          .slice(0, 1)
+          .map(({ id }) => id),
+      );
+    setClock(run, target);
+    if (when === 'starting') await cluster.restart(target.id);
+    // In an idle log, no recent date hides a clock that is behind.
+    if (when === 'a peer is down') await waitFor(run.clock, random.pick([0, 3_000]));
+    run.book(4_000);
+    if (when === 'a peer is down') await waitFor(run.clock, ELECTION_TIMEOUT).then(() => heal(run));
+    const isOver = (): boolean => !clocks.isWrong(cluster.findLeader()?.id ?? '') || !clocks.hasRightMajority;
+    await run.until('a leader with a wrong clock hands over', isOver, (2 * POLL_INTERVAL) / ELECTION_TIMEOUT);
+  },
+
+  /** No two clocks agree, and commands continue. */
+  async disagree(run) {
+    const { cluster, clocks, random } = run;
+    const skews = random.shuffled([0, ...SKEWS.filter((skew) => Math.abs(skew) > 500)]);
+    for (const id of cluster.builds.keys()) clocks.set(id, skews.pop() ?? 0);
+    const books = async (): Promise<boolean> => {
+      run.book();
+      await run.endCalls();
+      return cluster.ledger.results.some(({ id }) => id === run.bookings);
+    };
+    await run.until('commands continue without agreeing clocks', () => !run.isHealthy || books(), 100);
+  },
+
+  async retry(run) {
+    await using client = run.client();
+    run.handlers.hasRetried = true;
+    await attempt(client.retry({ name: run.random.pick(ORDERED) }, CALL));
+  },
+
+  /** Drops an ordered effect, which may have failed, be blocked, or run. */
+  async drop(run) {
+    const { handlers, random } = run;
+    await using client = run.client();
+    const { tasks = [] } = (await attempt(client.tasks({ name: random.pick(ORDERED) }, CALL))) ?? {};
+    if (tasks.length === 0) return;
+    const { key, name, input } = tasks.find(({ attempts }) => attempts > 0) ?? random.pick(tasks);
+    handlers.mayDrop(name, input);
+    if (await attempt(client.drop(key, CALL).then(() => true))) handlers.history.ended.set(key, 'its drop');
+  },
 
   /** Restarts the nodes one by one under load, without waiting for readiness. */
   async rollout(run) {
@@ -90,15 +186,6 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     await restart(run, node, run.release);
   },
 
-  cut(run, node) {
-    const { network, world, builds } = run.cluster;
-    run.isCut = true;
-    network.cut(
-      [world.address(node.id)],
-      [...builds.keys()].filter((id) => id !== node.id).map((id) => world.address(id)),
-    );
-  },
-
   async transfer(run, { id }) {
     const { ledger } = run.cluster;
     const leader = run.cluster.findLeader();
@@ -106,7 +193,9 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     const { term, leadership } = leader.group.consensusState;
     const isHealthy =
       run.isHealthy && [...(leadership?.peers.values() ?? [])].every(({ state }) => state === 'replicate');
-    if ((await attempt(leader.group.transferLeadership(nodeId(id), CALL))) === undefined || !isHealthy) return;
+    const transfer = async (): Promise<boolean> =>
+      (await attempt(leader.group.transferLeadership(nodeId(id), CALL))) !== undefined;
+    if (!(await (id === leader.id ? transfer() : handOver(run, leader, transfer))) || !isHealthy) return;
     const open = ledger.results.find(
       (each) => each.term === term && each.index > ledger.keptAt && !ledger.reportOf(each),
     );
@@ -132,12 +221,15 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     run.backup = backup === undefined ? await briefly(run, saveBackup(node)) : undefined;
     if (backup === undefined) return;
     await run.cluster.close();
+    run.handlers.restored(run.bookings);
+    // A restore takes longer than two right clocks differ.
+    await waitFor(run.clock, 1_000);
     const pieces = async function* (): AsyncGenerator<Uint8Array> {
       yield* backup;
     };
     run.cluster = new Cluster(run, nodeIds(3), () => changeSnapshot(pieces(), { index: (taken) => taken + 10_000 }));
     run.release = { ...run.release, dropsPrevious: false };
-    run.isCut = false;
+    run.cutOff.clear();
     await run.cluster.start(undefined, run.release);
     await run.cluster.leader();
   },

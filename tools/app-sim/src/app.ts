@@ -1,4 +1,5 @@
-// The simulated app. A booking may set a timer, whose command emits an effect. Version 2 renames their inputs.
+// The simulated app. A booking emits two ordered effects, and may set a timer whose command emits a mail.
+// Version 2 renames their inputs.
 import { type Context, type DeclaredApp, defineApp, type MigrationContext, Table } from '@lolraft/app';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 
@@ -21,6 +22,22 @@ interface Memory {
   seen: Set<number>;
 }
 type Input = Partial<Record<string, number>>;
+/** The input of an ordered effect, besides its booking: the bookings that were applied before. */
+export interface Change {
+  readonly earlier: readonly number[];
+}
+
+/** What the app reports to the simulator, and gets from it. */
+export interface Probes {
+  /** Gives the prices of the mistake `random`. */
+  noise(): number;
+  fired(booking: number): void;
+}
+
+/** The effects that share an ordering key, in the order of their emit. */
+export const ORDERED: readonly string[] = ['index', 'audit'];
+
+export const bookingOf = (input: unknown): number => (input as Input)['id'] ?? (input as Input)['booking'] ?? 0;
 
 const SCHEMA = 'CREATE TABLE rows (id INTEGER PRIMARY KEY, price INTEGER, booked INTEGER, fired INTEGER)';
 const UPSERT =
@@ -37,8 +54,8 @@ function add(state: Memory | Database, row: Row, fails = false): void {
   state.rows.set(id, [id, price, booked + row[2], fired + row[3]]);
 }
 
-function rowsOf(state: Memory | Database): unknown {
-  return 'prepare' in state ? state.prepare('SELECT * FROM rows').raw().all() : [...state.rows.values()];
+function rowsOf(state: Memory | Database): Row[] {
+  return 'prepare' in state ? (state.prepare('SELECT * FROM rows').raw().all() as Row[]) : [...state.rows.values()];
 }
 
 /** A query with a small read set. SQLite has no read sets. */
@@ -53,13 +70,14 @@ function schemaWith(field: string): DeclaredApp['input'][string] {
 }
 
 function migrate(old: unknown, ...rest: unknown[]): unknown {
-  for (const task of (rest.at(-1) as MigrationContext).tasks)
-    task.rewrite({ input: { booking: (task.input as Input)['id'] } });
+  for (const task of (rest.at(-1) as MigrationContext).tasks) {
+    const { id, ...others } = task.input as Input;
+    task.rewrite({ input: { booking: id, ...others } });
+  }
   return rest.length === 1 ? old : undefined;
 }
 
-/** @param noise gives the prices of the mistake `random`. */
-export function appOf(build: Build, inSqlite: boolean, noise: () => number): DeclaredApp {
+export function appOf(build: Build, inSqlite: boolean, probes: Probes): DeclaredApp {
   const { version, dropsPrevious = false, isExtended = false, mistake } = build;
   const field = version === 1 ? 'id' : 'booking';
   return defineApp({
@@ -67,7 +85,7 @@ export function appOf(build: Build, inSqlite: boolean, noise: () => number): Dec
     version,
     ...(version > 1 &&
       !dropsPrevious && {
-        previous: appOf({ ...build, version: 1 }, inSqlite, noise),
+        previous: appOf({ ...build, version: 1 }, inSqlite, probes),
         migrate,
         migrateRows: inSqlite ? {} : { rows: (row: Row): Row => row },
       }),
@@ -75,15 +93,22 @@ export function appOf(build: Build, inSqlite: boolean, noise: () => number): Dec
       ? sqlite(SCHEMA)
       : (): Memory => ({ rows: new Table(), spare: Number(isExtended), seen: new Set() }),
     input: { expire: schemaWith(field) },
-    effects: { mail: schemaWith(field) },
+    effects: Object.fromEntries(['mail', ...ORDERED].map((name) => [name, schemaWith(field)])),
     commands: {
       // It returns nothing, so only the digest of the state or of the rows shows another price.
-      book(state: Memory | Database, { id = 0, delay }: Input, { after }: Context): void {
-        add(state, [id, mistake === 'random' ? noise() : version + (mistake ? 10 : 0), 1, 0], mistake === 'fails');
+      book(state: Memory | Database, { id = 0, delay }: Input, { after, emit }: Context): void {
+        const earlier = rowsOf(state).map(([each]) => each);
+        add(
+          state,
+          [id, mistake === 'random' ? probes.noise() : version + (mistake ? 10 : 0), 1, 0],
+          mistake === 'fails',
+        );
         if (delay !== undefined) after(delay, 'expire', { [field]: id });
+        for (const name of ORDERED) emit(name, { [field]: id, earlier }, { orderingKey: 'changes' });
       },
       expire(state: Memory | Database, input: Input, { emit }: Context): void {
         add(state, [input[field] ?? 0, 0, 0, 1]);
+        probes.fired(bookingOf(input));
         emit('mail', input);
       },
       ...(isExtended && version === 1 && { unused: (): void => undefined }),

@@ -3,7 +3,7 @@ import { type Clock, DEFAULT_GROUP, type RaftGroup, RaftHost, type RestoreSource
 import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryCluster, type NodeDefaults } from '@lolraft/tool-cluster-kit';
 import { type Random, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { appOf, type Build, type Row } from './app.js';
+import { appOf, type Build, type Probes, type Row } from './app.js';
 import { Ledger } from './ledger.js';
 
 export const ELECTION_TIMEOUT = 400;
@@ -17,15 +17,17 @@ export interface Node {
 }
 
 /** What outlasts a restore. */
-export interface Surroundings {
+export interface Surroundings extends Probes {
   readonly clock: Clock;
   readonly random: Random;
   readonly inSqlite: boolean;
-  /** By node: the milliseconds by which its date is wrong. */
-  readonly skews: Map<string, number>;
-  noise(): number;
+  readonly clocks: {
+    dateOf(id: string): number;
+    dated(id: string, entry: Uint8Array): void;
+    observe(): void;
+  };
+  readonly handlers: { register(workers: Workers, node: () => Node): void };
   started(node: Node): void;
-  mailed(booking: number, key: string): void;
   alarmed(message: string, hasStopped: boolean, index: number): void;
   log(line: string): void;
 }
@@ -66,7 +68,12 @@ export class Cluster extends MemoryCluster<Node, Build> {
     const { id, storage, initial } = defaults;
     const around = this.#around;
     const { random } = around;
-    const replica = this.#replica(id, build);
+    const replica = this.#replica(id, build, (): Node => node);
+    const prepareEntry = (payload: Uint8Array): Uint8Array => {
+      const entry = replica.requests.prepare(payload);
+      around.clocks.dated(id, entry);
+      return entry;
+    };
     const place = this.#buckets.get(id) ?? new MemorySnapshotBucket();
     this.#buckets.set(id, place);
     this.builds.set(id, build);
@@ -93,7 +100,7 @@ export class Cluster extends MemoryCluster<Node, Build> {
         retryMin: 50,
         retryMax: 400,
       },
-      groups: { [DEFAULT_GROUP]: { app: replica.app, ...(restore && { restore }) } },
+      groups: { [DEFAULT_GROUP]: { app: { ...replica.app, prepareEntry }, ...(restore && { restore }) } },
     });
     this.#clusterId = host.clusterId;
     const node = { id, host, group: host.group(DEFAULT_GROUP), replica, build };
@@ -113,16 +120,12 @@ export class Cluster extends MemoryCluster<Node, Build> {
     this.ledger.committed(log.baseIndex, commitIndex, (index) => log.termAt(index));
   }
 
-  #replica(id: string, build: Build): Replica {
+  #replica(id: string, build: Build, node: () => Node): Replica {
     const around = this.#around;
-    const { clock, random, skews, inSqlite } = around;
-    const app = appOf(build, inSqlite, () => around.noise());
+    const { clock, random, clocks, inSqlite } = around;
+    const app = appOf(build, inSqlite, around);
     const workers = new Workers(app);
-    const mail = (input: unknown, { key }: { key: string }): void => {
-      around.mailed(Object.values(input as object)[0] as number, key);
-      if (random.below(8) === 0) throw new Error('the response of the mail server is lost');
-    };
-    workers.handle('mail', mail, { attempts: Infinity });
+    around.handlers.register(workers, node);
     return new Replica(app, {
       workers,
       sqlite: SQLITE_BINDING,
@@ -133,13 +136,14 @@ export class Cluster extends MemoryCluster<Node, Build> {
         random: () => clock.random(),
         setTimer: (delay, callback) => clock.setTimer(delay, callback),
         defer: (callback) => clock.defer(callback),
-        date: () => Date.UTC(2030, 0) + Math.floor(clock.now()) + (skews.get(id) ?? 0),
+        date: () => clocks.dateOf(id),
         maxSleep: ELECTION_TIMEOUT,
       },
     });
   }
 
   protected override async closeNode({ host, replica }: Node): Promise<void> {
+    this.#around.clocks.observe();
     await host.close();
     await replica.machine.engine?.close();
   }

@@ -1,9 +1,11 @@
+import { type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { decodeResult } from '@lolraft/app/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { type Clock, nodeId, RaftError, waitFor } from '@lolraft/raft-core';
 import { nodeIds, SkippingClock } from '@lolraft/tool-cluster-kit';
 import { Random } from '@lolraft/tool-process-kit';
-import type { Build, Row } from './app.js';
+import { appOf, type Build, type Row } from './app.js';
+import { Clocks } from './clocks.js';
 import {
   Cluster,
   ELECTION_TIMEOUT,
@@ -14,6 +16,7 @@ import {
   rowsOf,
   type Surroundings,
 } from './cluster.js';
+import { Handlers } from './handlers.js';
 import { Violation } from './ledger.js';
 import { Watches } from './watches.js';
 
@@ -44,31 +47,31 @@ export class Run implements Surroundings {
   readonly random: Random;
   readonly inSqlite: boolean;
   readonly fault: (typeof FAULTS)[number];
-  readonly skews = new Map<string, number>();
+  /** Only odd seeds have watches and a cron job, because these keep a group from becoming quiescent. */
+  readonly isBusy: boolean;
+  readonly clocks: Clocks = new Clocks(this);
+  readonly handlers: Handlers = new Handlers(this);
   readonly trace: string[] = [];
   /** The bookings that set a timer. */
   readonly timed = new Set<number>();
-  /** By booking: the key of its effect. */
-  readonly keys = new Map<number, string>();
+  /** The nodes that are cut off from the others. */
+  readonly cutOff = new Set<string>();
   cluster: Cluster;
   /** The code that the operator means to run. */
   release: Build;
   backup: Uint8Array[] | undefined;
-  isCut = false;
+  bookings = 0;
   /** Whether an operator has run `keep`, which stops even correct replicas. */
   hasKept = false;
   readonly #watches = new WeakMap<Node, Watches>();
-  /** Only odd seeds open watches, because their reads keep a group from becoming quiescent. */
-  readonly #opensWatches: boolean;
   #failure: Error | undefined;
-  #bookings = 0;
   #calls: Promise<unknown>[] = [];
 
   constructor({ seed, inSqlite, fault }: RunOptions) {
     this.clock = new SkippingClock(seed);
     this.random = new Random(Math.floor(this.clock.random() * 2 ** 31));
     this.inSqlite = inSqlite;
-    this.#opensWatches = seed % 2 === 1;
+    this.isBusy = seed % 2 === 1;
     this.fault = fault ?? this.random.pick(inSqlite ? FAULTS.slice(0, -1) : FAULTS);
     this.release = { version: 1, mistake: this.fault === 'random' ? 'random' : undefined };
     this.cluster = new Cluster(this, nodeIds(this.random.pick([1, 2, 3, 3, 3, 3, 3, 5])));
@@ -89,26 +92,33 @@ export class Run implements Surroundings {
   }
 
   get areWatchesCurrent(): boolean {
-    return !this.#opensWatches || this.members.every((node) => this.#watches.get(node)?.areCurrent === true);
+    return !this.isBusy || this.members.every((node) => this.#watches.get(node)?.areCurrent === true);
   }
 
-  mailed(booking: number, key: string): void {
-    if ((this.keys.get(booking) ?? key) !== key) this.#failure ??= new Violation(`two keys: booking ${booking}`);
-    this.keys.set(booking, key);
+  fired(booking: number): void {
+    this.clocks.fired(booking);
+  }
+
+  /** For callbacks, in which the product would catch an error. The next `check` throws it. */
+  fail(message: string): void {
+    if (this.#failure === undefined) this.log(message);
+    this.#failure ??= new Violation(message);
   }
 
   alarmed(message: string, hasStopped: boolean, index: number): void {
     this.log(`${hasStopped ? 'stops' : 'warns'} at ${index}: ${message}`);
-    if (this.fault === 'none') this.#failure ??= new Violation(`false alarm: ${message}`);
+    this.clocks.observe();
+    if (this.fault === 'none') this.fail(`false alarm: ${message}`);
     const { disputedAt = Infinity } = this.cluster.ledger;
     if (hasStopped && index > disputedAt && this.release.version === 1 && !this.hasKept)
-      this.#failure ??= new Violation(`stopped in a dispute: ${message}`);
+      this.fail(`stopped in a dispute: ${message}`);
   }
 
   /** Starts a client that books once, and retries in its session. */
-  book(delay = [50, 1500][this.random.below(4)]): void {
-    const id = ++this.#bookings;
+  book(delay = [50, 1500, 4000][this.random.below(5)]): void {
+    const id = ++this.bookings;
     if (delay !== undefined) this.timed.add(id);
+    if (delay !== undefined) this.clocks.timed(id, delay);
     const booking = this.#book(this.cluster, id, request('call', 'book', { id, delay }));
     this.#calls.push(booking.catch((error: unknown) => (this.#failure ??= error as Error)));
   }
@@ -152,8 +162,9 @@ export class Run implements Surroundings {
       if (build.version >= this.release.version) throw new Violation(`failed node: ${id}: ${group.failure.message}`);
       await this.cluster.restart(id, this.release);
     }
+    this.clocks.observe();
     await Promise.all(this.cluster.running.map((node) => this.read(node)));
-    if (this.#opensWatches) for (const node of this.cluster.running) this.#watches.get(node)?.open();
+    if (this.isBusy) for (const node of this.cluster.running) this.#watches.get(node)?.open();
     if (this.cluster.ledger.disputedAt !== undefined && (this.fault === 'price' || this.fault === 'fails'))
       throw new Violation('false dispute: two builds count as an app that is not deterministic');
     if (this.#failure !== undefined) throw this.#failure;
@@ -181,7 +192,11 @@ export class Run implements Surroundings {
 
   get isHealthy(): boolean {
     const { running, builds } = this.cluster;
-    return !this.isCut && running.length === builds.size && !running.some(hasStopped);
+    return this.cutOff.size === 0 && running.length === builds.size && !running.some(hasStopped);
+  }
+
+  client(): DeclaredClient<DeclaredApp> {
+    return new DeclaredClient(appOf(this.release, this.inSqlite, this), new RaftClient(this.cluster.connection()));
   }
 
   async keep({ id }: Node): Promise<void> {

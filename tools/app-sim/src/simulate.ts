@@ -1,12 +1,10 @@
 import { waitFor } from '@lolraft/raft-core';
-import { ACTIONS, flipBit, heal, restart } from './actions.js';
+import { ACTIONS, flipBit, heal, restart, retryRejected } from './actions.js';
 import { ELECTION_TIMEOUT, hasStopped, type Node, rowsOf } from './cluster.js';
 import { Violation } from './ledger.js';
 import { Run, type RunOptions } from './run.js';
 
 const STEPS = 10;
-/** Beyond each due date that a wrong clock has set, in milliseconds. */
-const DAY = 86_400_000;
 
 /** Runs one seed. The trace says what has happened. */
 export async function simulate(options: RunOptions): Promise<{ trace: readonly string[]; failure?: Error }> {
@@ -64,20 +62,27 @@ async function recover(run: Run): Promise<void> {
     if (mistake !== undefined || version < run.release.version) await restart(run, node, run.release);
   }
   await run.endCalls();
-  for (const id of cluster.builds.keys()) run.skews.set(id, DAY);
+  run.clocks.correct();
+  run.handlers.nextError = undefined;
+  const correctedAt = run.clocks.trueDate;
   await settle(run);
   if (run.members.some(({ group }) => group.status().divergence !== undefined)) await keepOne(run);
-  await run.until('the upgrade, the timers and the effects end', () => {
+  await run.until('the upgrade, the timers and the effects end', async () => {
     const { version, timers, effects, failures } = cluster.findLeader()?.replica.requests.status() ?? {};
+    if ((failures ?? 0) > 0) await retryRejected(run);
     return version === run.release.version && timers === 0 && effects === 0 && failures === 0 && isCaughtUp(run);
   });
+  const isCronOnTime = ({ handlers, clocks } = run): boolean =>
+    handlers.cronDate >= correctedAt && handlers.cronDate <= clocks.trueDate;
+  if (run.isBusy) await run.until('the cron job runs on time', () => isCronOnTime() && isCaughtUp(run), 100);
   await run.check();
   for (const node of run.members) {
     const rows = rowsOf(node);
     if (node.group.status().divergence !== undefined || rows.join() !== rowsOf(run.members[0] as Node).join())
       throw new Violation(`not repaired: ${node.id}`);
     for (const [id, , , fired] of rows)
-      if (run.timed.has(id) && (fired !== 1 || !run.keys.has(id))) throw new Violation(`lost task: booking ${id}`);
+      if ((run.timed.has(id) && (fired !== 1 || !run.handlers.keys.has(id))) || !run.handlers.hasDelivered(id))
+        throw new Violation(`lost task: booking ${id}`);
   }
   // The limit is shorter than the interval of audits, which would hide a missed change.
   await run.until('each watch has the latest result', () => run.areWatchesCurrent, 20);

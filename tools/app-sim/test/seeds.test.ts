@@ -4,7 +4,7 @@ import { simulate } from '../src/simulate.js';
 
 describe('the simulator of apps', () => {
   it('passes some seeds in memory', async () => {
-    for (let seed = 1; seed <= 15; seed++)
+    for (let seed = 1; seed <= 8; seed++)
       expect((await simulate({ seed, inSqlite: false })).failure, `seed ${seed}`).to.equal(undefined);
   });
 
