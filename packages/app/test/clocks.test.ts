@@ -82,22 +82,37 @@ describe('one wrong clock in three', () => {
     await cluster.makeLeader('n1');
     await client.commands.set(20_000);
     const due = cluster.date + 20_000;
-    await cluster.stop('n3');
+    await cluster.stopAll();
     cluster.skews.set('n1', 2 * HOUR);
+    await cluster.start(['n1', 'n2']);
     await client.commands.mail();
+    expect(cluster.findLeader()?.id).to.equal('n1');
     await cluster.until(() => mails === 1, 'the effect');
     expect(cluster.node('n1').replica.report().clockProblem).to.include('no majority of the clocks agrees');
     await cluster.until(async () => (await client.queries.fired()) === 1, 'the timer');
     expect(cluster.date).to.be.closeTo(due, 1_000);
   });
 
-  it('that is behind the log hands over while another node is down', async () => {
-    await using cluster = await new AppCluster(app, 3).start();
-    await cluster.makeLeader('n1');
-    await cluster.client.commands.date();
-    await cluster.stop('n3');
-    cluster.skews.set('n1', -2 * HOUR);
-    await cluster.until(() => cluster.findLeader()?.id === 'n2', 'the handover');
+  for (const skew of [-10_000, 2 * HOUR])
+    it(`that jumps by ${skew} ms dates no command while another node is down`, async () => {
+      await using cluster = await new AppCluster(app, 3).start();
+      await cluster.makeLeader('n1');
+      await cluster.stop('n3');
+      cluster.skews.set('n1', skew);
+      expect(await cluster.client.commands.date()).to.be.closeTo(cluster.date, 1_000);
+      expect(cluster.findLeader()?.id).to.equal('n2');
+    });
+
+  it('that is behind from the start does not lead while another node is down', async () => {
+    for (const id of ['n1', 'n2']) {
+      await using cluster = new AppCluster(app, 3);
+      await cluster.start();
+      await cluster.leader();
+      await cluster.stopAll();
+      cluster.skews.set(id, -10_000);
+      await cluster.start(['n1', 'n2']);
+      expect(await cluster.client.commands.date()).to.be.closeTo(cluster.date, 1_000);
+    }
   });
 
   it('fires nothing at a leader that is cut off', async () => {

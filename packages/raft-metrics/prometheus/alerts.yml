@@ -183,7 +183,7 @@ groups:
           severity: warning
         annotations:
           summary: A timer, effect or cron run of the app has failed permanently
-          description: Fix the cause, and retry or dismiss it. See docs/background.md.
+          description: Fix the cause, and retry or drop it. See docs/background.md.
       - alert: LolRaftAppMigrationFailed
         expr: max by (job) (lol_app_upgrade_failed) > 0
         labels:

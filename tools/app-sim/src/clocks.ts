@@ -1,6 +1,5 @@
-import { decode, decodeMessage, type Entry } from '@lolraft/app/internal';
+import { decodeMessage, type Entry } from '@lolraft/app/internal';
 import type { Clock } from '@lolraft/raft-core';
-import { bookingOf } from './app.js';
 import { type Cluster, hasStopped } from './cluster.js';
 
 /** Milliseconds by which a clock may be off, and so a timer early. */
@@ -89,14 +88,12 @@ export class Clocks {
 
   /** A leader has put a date on an entry. */
   dated(id: string, entry: Uint8Array): void {
-    const { header, input } = decodeMessage<Entry>(entry);
+    const { header } = decodeMessage<Entry>(entry);
     const skew = header.now - this.trueDate;
     if (Math.abs(skew) <= TOLERANCE) return;
     this.hasMisdated = true;
     if (this.hasRightMajority && this.#deps.clock.now() >= this.#knownFrom)
       this.#deps.fail(`wrong date: ${id} dates an entry ${skew} ms off`);
-    // A known gap: without a right majority, a leader that is behind starts a delay in the past.
-    if (skew < 0 && header.type === 'command') this.#dues.delete(bookingOf(decode(input)));
   }
 
   /** A client is about to set a timer. */

@@ -5,6 +5,8 @@ const CLOCK_TOLERANCE = 2_000;
 export interface Offset {
   readonly min: number;
   readonly max: number;
+  /** Whether the last majority has agreed with that clock, which has not jumped since. */
+  readonly isConfirmed?: boolean | undefined;
 }
 
 export const OWN_CLOCK: Offset = { min: 0, max: 0 };
@@ -45,6 +47,16 @@ export function compareClocks(
       wrong[id] = Math.round(middleOf(offset) - middleOf(majority ?? OWN_CLOCK));
   if (hasMajority(OWN_CLOCK)) return { own: 'right', ahead: 0, wrong };
   return { own: majority === undefined ? 'undecided' : 'wrong', ahead: Math.max(0, -reached), wrong };
+}
+
+/**
+ * Without a majority: whether another voter should lead. A confirmed clock comes first, and then the later one, because
+ * a delay that begins at an earlier date would end too soon.
+ */
+export function hasBetterClock(others: readonly Offset[], isConfirmed: boolean): boolean {
+  return others.some(
+    (other) => !agree(other, OWN_CLOCK) && (Boolean(other.isConfirmed) === isConfirmed ? other.min > 0 : !isConfirmed),
+  );
 }
 
 /** What an operator must know of the comparison at `node`, if anything. Each node reports only its own clock. */

@@ -1,10 +1,10 @@
 import { type AppHost, type Timer, UnavailableError } from '@lolraft/raft-core';
 import { backoff, hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
-import { MAX_CLOCK_SKEW } from '../machine/messages.js';
 import {
   type ClockComparison,
   clockProblem,
   compareClocks,
+  hasBetterClock,
   type Offset,
   OWN_CLOCK,
   RIGHT_CLOCK,
@@ -25,8 +25,8 @@ const BACKOFF = { min: 50, max: 1_000 };
 /** A date that has moved by this many milliseconds against the monotonic clock has jumped. */
 const JUMP = 1_000;
 /**
- * Milliseconds after which a leader trusts a clock that it cannot compare. It still leads, so the others are reachable,
- * and have no description: they may have diverged, or run a class app.
+ * Milliseconds after which a leader uses a clock that no majority contradicts, so that commands continue. The others may
+ * have no description, as after they have diverged, or may fail to take over.
  */
 const COMPARISON_TIMEOUT = 5_000;
 
@@ -44,8 +44,6 @@ interface MemberWatchDeps {
   readonly log: (line: string) => void;
   /** By host. The groups of a host share them, so that the polls do not grow with the number of shards. */
   readonly samples?: Map<string, Sample> | undefined;
-  /** The date of the last applied entry. */
-  lastDate(): number;
   /** Called when the comparison of the clocks has changed. */
   changed(): void;
 }
@@ -65,11 +63,10 @@ export class MemberWatch {
   #host: AppHost | undefined;
   #comparison: ClockComparison | undefined = RIGHT_CLOCK;
   #epoch: number;
-  /** Whether the last majority has found this node's clock wrong. */
-  #wasWrong = false;
+  #isConfirmed = false;
   #avoidsLeading = false;
-  /** While this node leads: the monotonic time of the start of its term, or of the last jump. */
-  #leadsSince: number | undefined;
+  /** While this node leads: the monotonic time from which `COMPARISON_TIMEOUT` counts. */
+  #waitsSince: number | undefined;
   #timer: Timer | undefined;
   /** Identifies the poll in progress. */
   #poll: object | undefined;
@@ -92,8 +89,8 @@ export class MemberWatch {
 
   /** Call at the start of each term that this node leads. */
   lead(signal: AbortSignal): void {
-    this.#leadsSince = this.#deps.clock.now();
-    onAbort(signal, () => (this.#leadsSince = undefined));
+    this.#waitsSince = this.#deps.clock.now();
+    onAbort(signal, () => (this.#waitsSince = undefined));
     if (this.#host !== undefined && this.#comparison?.own !== 'right') void this.#pollMembers(this.#host);
   }
 
@@ -107,7 +104,7 @@ export class MemberWatch {
   /** Why this node must not date an entry now. A client retries. */
   refusal(): UnavailableError | undefined {
     const clocks = this.clocks();
-    if (clocks !== undefined && clocks.own !== 'wrong') return undefined;
+    if (clocks !== undefined && clocks.own !== 'wrong' && (!this.#avoidsLeading || this.#hasTimedOut)) return undefined;
     return new UnavailableError(this.problem ?? "the leader compares its clock with the members'", 'not_applied');
   }
 
@@ -120,17 +117,34 @@ export class MemberWatch {
     return this.#host && this.#comparison && clockProblem(hostOfReplica(this.#host.node), this.#comparison);
   }
 
+  /** See `Offset.isConfirmed`. */
+  get isConfirmed(): boolean {
+    return this.#isConfirmed && !this.#hasJumped;
+  }
+
+  get #hasJumped(): boolean {
+    return Math.abs(this.#epochNow() - this.#epoch) > JUMP;
+  }
+
+  get #hasTimedOut(): boolean {
+    return this.#deps.clock.now() - (this.#waitsSince ?? Infinity) >= COMPARISON_TIMEOUT;
+  }
+
+  #restartTimeout(): void {
+    if (this.#waitsSince !== undefined) this.#waitsSince = this.#deps.clock.now();
+  }
+
   #epochNow(): number {
     return this.#deps.clock.date() - this.#deps.clock.now();
   }
 
   #noticeJump(): boolean {
-    const epoch = this.#epochNow();
-    if (Math.abs(epoch - this.#epoch) <= JUMP) return false;
-    this.#epoch = epoch;
+    if (!this.#hasJumped) return false;
+    this.#epoch = this.#epochNow();
+    this.#isConfirmed = false;
     this.jumps++;
     this.#failures = 0;
-    this.#leadsSince &&= this.#deps.clock.now();
+    this.#restartTimeout();
     if (this.#host !== undefined) this.#comparison = undefined;
     return true;
   }
@@ -152,7 +166,7 @@ export class MemberWatch {
       if (sample !== undefined && id !== self) offsets.set(id, sample.offset);
       // Commands must not wait for the timeout of a member that hangs.
       const early = this.#poll === poll && this.#comparison === undefined ? compareClocks(offsets, voters) : undefined;
-      if (early?.own === 'right') this.#accept(host, early);
+      if (early?.own === 'right') this.#accept(host, early, []);
     };
     add(self, undefined);
     await Promise.all(
@@ -166,9 +180,13 @@ export class MemberWatch {
     this.#poll = undefined;
     this.descriptions = descriptions;
     this.#warnOfBuilds();
-    const hasTimedOut = this.#deps.clock.now() - (this.#leadsSince ?? Infinity) >= COMPARISON_TIMEOUT;
-    const comparison = compareClocks(offsets, voters) ?? (hasTimedOut ? RIGHT_CLOCK : undefined);
-    if (comparison !== undefined) this.#accept(host, comparison);
+    const comparison = compareClocks(offsets, voters) ?? (this.#hasTimedOut ? RIGHT_CLOCK : undefined);
+    if (comparison !== undefined)
+      this.#accept(
+        host,
+        comparison,
+        voters.flatMap((id) => offsets.get(id) ?? []),
+      );
     this.#failures = this.#comparison?.own === 'right' ? 0 : this.#failures + 1;
     const delay = this.#failures === 0 ? POLL_INTERVAL : backoff(BACKOFF, this.#failures);
     this.#timer = host.clock.setTimer(delay, () => void this.#pollMembers(host));
@@ -187,22 +205,26 @@ export class MemberWatch {
     const bytes = await describe();
     const description = bytes && parseDescription(bytes);
     if (description === undefined) return undefined;
-    const { date } = description;
+    const { date, isDateConfirmed: isConfirmed } = description;
     const offset =
-      typeof date === 'number' ? { min: date - epoch - clock.now(), max: date - epoch - sentAt } : UNKNOWN_CLOCK;
+      typeof date === 'number'
+        ? { min: date - epoch - clock.now(), max: date - epoch - sentAt, isConfirmed }
+        : UNKNOWN_CLOCK;
     const sample = { description, offset, date: epoch + sentAt, epoch };
     samples?.set(id, sample);
     return sample;
   }
 
-  #accept(host: AppHost, comparison: ClockComparison): void {
+  #accept(host: AppHost, comparison: ClockComparison, voters: readonly Offset[]): void {
     const { own } = comparison;
     this.#comparison = comparison;
-    if (own !== 'undecided') this.#wasWrong = own === 'wrong';
-    // Without a majority, the log is the only other evidence. Timers from a clock that is behind would fire early.
-    const isBehindLog = own === 'undecided' && this.#deps.lastDate() - this.#deps.clock.date() > MAX_CLOCK_SKEW;
-    if (this.#avoidsLeading !== (this.#wasWrong || isBehindLog))
-      host.avoidLeading?.((this.#avoidsLeading = !this.#avoidsLeading));
+    if (own !== 'undecided') this.#isConfirmed = own === 'right';
+    const avoids = own === 'undecided' ? hasBetterClock(voters, this.#isConfirmed) : own === 'wrong';
+    if (avoids !== this.#avoidsLeading) {
+      this.#avoidsLeading = avoids;
+      this.#restartTimeout();
+      host.avoidLeading?.(avoids);
+    }
     if (own !== (this.#logged.get('clock') ?? 'right'))
       this.#deps.log(this.problem ?? "the clock of this node agrees with the majority's again");
     this.#logged.set('clock', own);

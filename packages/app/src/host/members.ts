@@ -15,19 +15,19 @@ export interface Description extends Manifest {
   readonly migratedFor?: number | undefined;
   /** The member's clock, in milliseconds since 1970. Older builds do not report it. */
   readonly date?: number | undefined;
+  /** See `Offset.isConfirmed`. */
+  readonly isDateConfirmed?: boolean | undefined;
 }
+
+type CurrentFields = Omit<Description, keyof Manifest | 'start' | 'sqlite'>;
 
 /** The description is undefined if the member does not respond, or runs another kind of app. */
 export type Member = readonly [id: string, code: Description | undefined];
 
 /** See `RaftApp.describeCode`. Call it once for each start. */
-export function newDescription(
-  manifest: Manifest,
-  sqlite?: string,
-): (oldestNeeded: number, migratedFor?: number, date?: number) => Uint8Array {
+export function newDescription(manifest: Manifest, sqlite?: string): (current: CurrentFields) => Uint8Array {
   const start = randomUUID();
-  return (oldestNeeded, migratedFor, date) =>
-    Buffer.from(JSON.stringify({ ...manifest, start, sqlite, oldestNeeded, migratedFor, date } satisfies Description));
+  return (current) => Buffer.from(JSON.stringify({ ...manifest, start, sqlite, ...current } satisfies Description));
 }
 
 export async function describeMembers(host: AppHost): Promise<Member[]> {

@@ -78,7 +78,6 @@ export class Replica {
       clock: this.#clock,
       log: options.log,
       samples: options.samples,
-      lastDate: () => this.machine.meta.now,
       changed: () => this.scheduler?.wake(),
     });
     const { calls } = options.workers;
@@ -144,7 +143,12 @@ export class Replica {
       },
       prepareEntry: (payload) => requests.prepare(payload),
       describeCode: () =>
-        description(versionsInUse(machine, requests.host).oldestNeeded, this.#upgrader.migratedFor, this.#clock.date()),
+        description({
+          oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,
+          migratedFor: this.#upgrader.migratedFor,
+          date: this.#clock.date(),
+          isDateConfirmed: requests.members.isConfirmed,
+        }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had.
       commandAfterRestore: () => ({

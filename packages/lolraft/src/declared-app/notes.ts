@@ -7,7 +7,7 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
   const statusOf = (): AppStatus => local.localStatus();
   const migration = (): string =>
     `the last migration has failed${inGroups()}, so the old version stays in force: read the log of the leader`;
-  const tasks = 'timers, effects or cron runs have failed permanently: retry or dismiss them (docs/background.md)';
+  const tasks = 'timers, effects or cron runs have failed permanently: see "raftctl app tasks --failed"';
   const mix = 'the members run different builds of SQLite: give all the same binding and version (docs/sqlite.md)';
   return [
     { name: 'migration', problem: () => (statusOf().upgradeError === undefined ? undefined : migration()) },
