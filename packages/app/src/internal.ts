@@ -1,7 +1,7 @@
 // For other lol packages only. This API is not stable.
 export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
-export type { CallCount } from './host/call-counts.js';
+export type { LocalReport } from './host/call-counts.js';
 export { Workers } from './host/workers.js';
 export { warnIfUnhandled } from './dropped-promises.js';
 // For lolraft/testing.
@@ -61,5 +61,5 @@ export {
   type LogQuery,
   type LogRecord,
 } from './inspect/protocol.js';
+export { wrongClockText } from './host/clocks.js';
 export { MAX_PAGE } from './task-list.js';
-export { WATCH_METHOD, WATCH_SERVICE } from './watch-protocol.js';

@@ -64,7 +64,7 @@ describe('one wrong clock in three', () => {
       expect(Math.max(...early)).to.be.at.most(0);
       expect(await client.queries.fired()).to.equal(0);
       expect((await client.status()).wrongClocks?.[id]).to.be.closeTo(skew, 100);
-      expect(replica.report().clockProblem).to.include(`the clock of ${id} is 7200 s ${skew > 0 ? 'ahead' : 'behind'}`);
+      expect(replica.report().clockProblem).to.include(`the clock of ${id} is 2 h ${skew > 0 ? 'ahead' : 'behind'}`);
       const refused = await rejection((await cluster.leader()).group.transferLeadership(nodeId(id)));
       expect(refused.message).to.include('wrong clock');
 

@@ -17,7 +17,7 @@ const app = defineApp({
       if (name === 'bad') throw new Error('no');
       state.fired.push([name, now.getTime() - START]);
     },
-    mail: (_state, _input, { emit }) => emit('mail'),
+    mail: (_state, orderingKey: string | undefined, { emit }) => emit('mail', undefined, { orderingKey }),
   },
   queries: { fired: (state) => state.fired },
 });
@@ -62,6 +62,34 @@ describe('the entries of tasks', () => {
     expect(log.call('cancel', id)).to.equal(false);
     for (let i = 0; i < 2; i++) log.operate({ type: 'settle', id, due: START, error: 'down', retryAt: START + 5 });
     expect(log.machine.tasks.get('', id)).to.include({ attempts: 1, due: START + 5 });
+  });
+
+  it('queue only the first effect of an ordering key, also if it has failed, and in a snapshot', async () => {
+    const log = new TestLog(app);
+    const [first, second, , other] = ['a', 'a', 'a', 'b'].map((key) => log.call('mail', key) as string);
+    const queued = async () =>
+      [log, await log.restore(app)].map(({ machine }) => [...machine.tasks.inOrder('effect mail')].map(({ id }) => id));
+    expect(await queued()).to.deep.equal([
+      [first, other],
+      [first, other],
+    ]);
+    log.operate({ type: 'settle', id: first!, due: START, error: 'down' });
+    expect(await queued()).to.deep.equal([[other], [other]]);
+    log.operate({ type: 'dismiss', id: first! });
+    expect(await queued()).to.deep.equal([
+      [second, other],
+      [second, other],
+    ]);
+  });
+
+  it('repeat no sequence number of an ordered effect after a restore', async () => {
+    const log = new TestLog(app);
+    log.call('mail', 'a');
+    const restored = await log.restore(app);
+    const sequenceAt = (each: TestLog) => each.machine.tasks.get('', each.call('mail', 'a') as string)!.sequence;
+    const lost = [sequenceAt(log), sequenceAt(log)];
+    restored.date++;
+    expect(sequenceAt(restored)).to.be.above(Math.max(...lost));
   });
 
   it('keep a failed cron run under its key, and schedule the next run', () => {

@@ -1,5 +1,6 @@
 import type { DeclaredApp } from '../declaration.js';
 import type { CommandListener } from '../machine/machine.js';
+import type { AppReport } from '../status.js';
 
 /** A `timer` is a command that a timer has run. For `effect` and `cron`, each attempt is a call. */
 export type CallKind = 'command' | 'query' | 'timer' | 'effect' | 'cron';
@@ -10,6 +11,11 @@ export interface CallCount {
   /** Includes the failures. */
   calls: number;
   failures: number;
+}
+
+/** What one node knows of its app, with or without shards. */
+export interface LocalReport extends AppReport {
+  readonly calls: readonly CallCount[];
 }
 
 /**

@@ -1,3 +1,6 @@
+import { durationText } from '@lolraft/raft-core/internal';
+
+const ADVICE = 'synchronize the clocks, such as by NTP';
 /** @limit Milliseconds by which two members' clocks may differ, and still agree. */
 const CLOCK_TOLERANCE = 2_000;
 
@@ -61,14 +64,16 @@ export function hasBetterClock(others: readonly Offset[], isConfirmed: boolean):
 
 /** What an operator must know of the comparison at `node`, if anything. Each node reports only its own clock. */
 export function clockProblem(node: string, { own, wrong }: ClockComparison): string | undefined {
-  const advice = 'synchronize the clocks, such as by NTP';
   if (own === 'right') return undefined;
-  if (own === 'wrong')
-    return `the clock of ${node} is ${offsetText(wrong[node] ?? 0)} the majority's, so it does not lead: ${advice}`;
+  if (own === 'wrong') return wrongClockText(node, wrong[node] ?? 0);
   const others = Object.entries(wrong).map(([id, ahead]) => `${id} is ${offsetText(ahead)} ${node}`);
-  return `no majority of the clocks agrees (${others.join(', ')}), so timers and cron jobs may be late: ${advice}`;
+  return `no majority of the clocks agrees (${others.join(', ')}), so timers and cron jobs may be late: ${ADVICE}`;
+}
+
+export function wrongClockText(node: string, ahead: number): string {
+  return `the clock of ${node} is ${offsetText(ahead)} the majority's, so it does not lead: ${ADVICE}`;
 }
 
 function offsetText(ahead: number): string {
-  return `${Math.round(Math.abs(ahead) / 1_000)} s ${ahead > 0 ? 'ahead of' : 'behind'}`;
+  return `${durationText(Math.abs(ahead))} ${ahead > 0 ? 'ahead of' : 'behind'}`;
 }

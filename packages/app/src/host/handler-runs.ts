@@ -1,11 +1,11 @@
 import { waitFor } from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import { backoff, linkSignal, onAbort } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
 import { runKey } from '../machine/task-entries.js';
 import type { Task } from '../machine/tasks.js';
-import { type Leader, untilDatable, writeEntry } from './leader.js';
+import { type Leader, waitForTrustedClock, writeEntry } from './leader.js';
 import type { Handler } from './workers.js';
 
 /**
@@ -29,17 +29,12 @@ export class HandlerRuns {
   readonly #startedAt: number;
   /** The runs whose result is not stored yet. Their promises never reject. */
   readonly #open = new Map<Promise<unknown>, Handler>();
-  /** The attempts in progress. */
-  readonly #attempts = new Set<AbortController>();
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
   constructor(leader: Leader) {
     this.#leader = leader;
     this.#startedAt = leader.clock.date();
-    onAbort(leader.signal, () => {
-      for (const attempt of this.#attempts) attempt.abort(new Error('this node does not lead any more'));
-    });
   }
 
   /** @param key on shards: the key of the task. @throws {AppError} as `writeEntry`. */
@@ -56,7 +51,7 @@ export class HandlerRuns {
     await Promise.all(
       [...this.#open].map(async ([ended, { drainTimeout }]) => {
         const end = new AbortController();
-        const stopListening = onAbort(resumed, () => end.abort());
+        const stopListening = linkSignal(resumed, end);
         await Promise.race([ended, waitFor(host.clock, drainTimeout, end.signal)]);
         stopListening();
         end.abort();
@@ -86,7 +81,7 @@ export class HandlerRuns {
     // A handler that a change of leader has aborted has not failed.
     leader.workers.calls.add(task.kind, task.name, failure !== undefined && !leader.signal.aborted);
     // Otherwise the next leader runs the task again.
-    if (!(await untilDatable(leader))) return;
+    if (!(await waitForTrustedClock(leader))) return;
     const result = failure && this.#failed(task, handler, failure.error);
     let next: number | undefined;
     if (result?.retryAt === undefined && task.schedule !== undefined && handler.cron !== undefined) {
@@ -103,7 +98,7 @@ export class HandlerRuns {
     const attempt = task.attempts + 1;
     const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
     if (error instanceof PermanentError || attempt >= handler.attempts) {
-      log(`${what} has failed for good, and is listed by failures(): ${errorStack(error)}`);
+      log(`${what} has failed for good, and is listed by tasks(): ${errorStack(error)}`);
       return { error: errorMessage(error) };
     }
     if (attempt === 1) log(`${what} has failed, and is tried again: ${errorMessage(error)}`);
@@ -122,7 +117,9 @@ export class HandlerRuns {
     const timer = this.#leader.clock.setTimer(timeout, () =>
       attempt.abort(new Error(`the handler did not end within its timeout of ${timeout} ms`)),
     );
-    this.#attempts.add(attempt);
+    const stopListening = onAbort(this.#leader.signal, () =>
+      attempt.abort(new Error('this node does not lead any more')),
+    );
     try {
       await new Promise((resolve, reject) => {
         onAbort(signal, () => reject(signal.reason as Error));
@@ -135,7 +132,7 @@ export class HandlerRuns {
       return { error };
     } finally {
       timer.cancel();
-      this.#attempts.delete(attempt);
+      stopListening();
     }
   }
 }

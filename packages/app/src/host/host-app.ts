@@ -3,8 +3,8 @@ import { printableLog } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
-import type { AppReport, AppStatus } from '../status.js';
-import type { CallCount } from './call-counts.js';
+import type { AppStatus } from '../status.js';
+import type { LocalReport } from './call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
 
@@ -13,9 +13,7 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   /** The status as far as this node has applied its log, for metrics. */
   localStatus(): AppStatus;
   /** @internal */
-  localReport(): AppReport;
-  /** @internal */
-  localCalls(): CallCount[];
+  localReport(): LocalReport;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
   close(): Promise<void>;
 }
@@ -51,8 +49,7 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions &
   return {
     ...replica.app,
     localStatus: () => replica.requests.status(),
-    localReport: () => replica.report(),
-    localCalls: () => workers.calls.list(),
+    localReport: () => ({ ...replica.report(), calls: workers.calls.list() }),
     close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

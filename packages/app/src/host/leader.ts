@@ -30,7 +30,7 @@ export interface Leader {
 const RETRY_DELAY_MS = 100;
 
 /** Waits until the leader's clock may date an entry. Resolves with false if the term has ended. */
-export async function untilDatable({ host, requests, signal }: Leader): Promise<boolean> {
+export async function waitForTrustedClock({ host, requests, signal }: Leader): Promise<boolean> {
   while (!signal.aborted && requests.members.refusal() !== undefined) await waitFor(host.clock, RETRY_DELAY_MS, signal);
   return !signal.aborted;
 }

@@ -228,7 +228,7 @@ export class Scheduler {
       .catch((error: unknown) => {
         // The task has moved to another shard, whose leader runs it.
         if (error instanceof AppError && error.appCode === 'SHARD_NOT_HERE') return;
-        this.#leader.log(`the ${queue} ${id} has failed, and is listed by failures(): ${errorMessage(error)}`);
+        this.#leader.log(`the ${queue} ${id} has failed, and is listed by tasks(): ${errorMessage(error)}`);
       })
       .finally(() => {
         running.delete(id);

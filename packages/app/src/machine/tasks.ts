@@ -215,6 +215,7 @@ export class Tasks {
 
   /** The tasks of a queue, the earliest first. The tasks must not change meanwhile. */
   inOrder(queue: string): Iterable<Task> {
-    return merged(this.lists(queue));
+    const lists = this.lists(queue);
+    return lists.length === 1 ? (lists[0] as TaskList).tasks.values() : merged(lists);
   }
 }

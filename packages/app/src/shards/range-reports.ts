@@ -33,12 +33,12 @@ export function report(
   requests.checkNames(request.header);
   const selects = ({ key }: Task): boolean => isInRange(range, key);
   if (type === 'status') {
-    const isWhole = held.every(({ from, to }) => from === range.from && to === range.to);
-    return requests.statusResponse(isWhole ? {} : countTasks(tasks, selects));
+    const coversAll = held.every(({ from, to }) => from === range.from && to === range.to);
+    return requests.statusResponse(coversAll ? {} : countTasks(tasks, selects));
   }
   let result: unknown;
   if (type === 'failures') result = listFailures(tasks, selects);
   else if (type === 'tasks') result = listTasks(tasks, decodeObject<TaskQuery>(request.input), selects);
-  else result = tasks.byId.valuesArray().find((task) => task.id === name && selects(task))?.key;
+  else for (const task of tasks.byId.values()) if (task.id === name && selects(task)) result = task.key;
   return Buffer.from(encode(result, () => `the ${type}`));
 }

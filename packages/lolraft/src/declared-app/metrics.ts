@@ -1,11 +1,11 @@
 import type { DeclaredApp } from '@lolraft/app';
+import type { LocalReport } from '@lolraft/app/internal';
 import type { MetricSource, ValueDescription, ValueSeries } from '@lolraft/raft-metrics';
 import type { LocalApp } from './local-app.js';
 
 interface Values {
   readonly app: DeclaredApp;
-  readonly report: ReturnType<LocalApp['localReport']>;
-  readonly calls: ReturnType<LocalApp['localCalls']>;
+  readonly report: LocalReport;
 }
 
 interface AppMetric
@@ -47,14 +47,14 @@ const METRICS: readonly AppMetric[] = [
     help: 'Calls of the kind command, query or timer, and attempts of an effect or cron job. One node counts each.',
     type: 'counter',
     labels: ['kind', 'name'],
-    read: ({ calls }) => byName(calls, (row) => row.calls),
+    read: ({ report }) => byName(report.calls, (row) => row.calls),
   },
   {
     name: 'lol_app_call_failures_total',
     help: 'Those calls and attempts that have failed, including refusals by an AppError or a schema.',
     type: 'counter',
     labels: ['kind', 'name'],
-    read: ({ calls }) => byName(calls, (row) => row.failures),
+    read: ({ report }) => byName(report.calls, (row) => row.failures),
   },
   {
     name: 'lol_app_tasks_pending',
@@ -91,7 +91,7 @@ export function appMetrics(app: DeclaredApp, local: LocalApp): MetricSource {
   return {
     metrics: described.map(({ metric }) => metric),
     read: () => {
-      const values = { app, report: local.localReport(), calls: local.localCalls() };
+      const values = { app, report: local.localReport() };
       return described.map(({ metric, read }) => {
         const value = read(values);
         return { type: metric.type, metric, series: typeof value === 'number' ? [{ labels: {}, value }] : value };

@@ -4,7 +4,7 @@ import type { LocalApp } from './local-app.js';
 
 /** The problems of a declared app. They omit the app's error messages, which may contain data. */
 export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] {
-  const statusOf = (): AppStatus => local.localStatus();
+  const statusOf = (): AppStatus => local.localReport();
   const migration = (): string =>
     `the last migration has failed${inGroups()}, so the old version stays in force: read the log of the leader`;
   const tasks = 'timers, effects or cron runs have failed permanently: see "raftctl app tasks --failed"';

@@ -1,7 +1,6 @@
 import type { AppStatus, Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import {
-  type AppReport,
-  type CallCount,
+  type LocalReport,
   assignShardKeys,
   combineReports,
   combineStatus,
@@ -28,9 +27,7 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
     /** The status of the shards on this host, as far as it has applied their logs. */
     readonly localStatus: () => AppStatus;
     /** @internal */
-    readonly localReport: () => AppReport;
-    /** @internal */
-    readonly localCalls: () => CallCount[];
+    readonly localReport: () => LocalReport;
     /** @internal The groups on this host whose last migration has failed. */
     readonly failedMigrations: () => string[];
   };
@@ -65,12 +62,13 @@ export function hostShardedApp<A extends DeclaredApp>(
   return Object.assign(appOf, {
     localStatus: () =>
       [...running.values()].map(({ replica }) => replica.requests.status()).reduce(combineStatus, empty),
-    localReport: () =>
-      combineReports([
+    localReport: () => ({
+      ...combineReports([
         { ...empty, tasks: [], members: {} },
         ...[...running.values()].map(({ replica }) => replica.report()),
       ]),
-    localCalls: () => workers.calls.list(),
+      calls: workers.calls.list(),
+    }),
     failedMigrations: () =>
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,

@@ -1,5 +1,5 @@
-import type { AppStatus, Background, DeclaredApp } from '@lolraft/app';
-import type { AppReport, CallCount } from '@lolraft/app/internal';
+import type { Background, DeclaredApp } from '@lolraft/app';
+import type { LocalReport } from '@lolraft/app/internal';
 import type { ClientTransport, RaftHost, RestoreSource } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
 import { FailureReporter } from '../host/failure-reporter.js';
@@ -20,10 +20,7 @@ interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members'
 
 /** What `start` of lolraft needs to run one node of a sharded app. */
 export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'handle' | 'cron'> {
-  readonly localStatus: () => AppStatus;
-  /** @internal */
-  readonly localReport: () => AppReport;
-  readonly localCalls: () => CallCount[];
+  readonly localReport: () => LocalReport;
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   /** Turns a backup into the snapshot of the first group. */
@@ -52,9 +49,7 @@ export function nodeParts<A extends DeclaredApp>(
   return {
     handle: app.handle,
     cron: app.cron,
-    localStatus: app.localStatus,
     localReport: app.localReport,
-    localCalls: app.localCalls,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup) => joinShards(backup, app),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,

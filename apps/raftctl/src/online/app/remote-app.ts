@@ -1,14 +1,5 @@
 import { type DeclaredApp, DeclaredClient, defineApp } from '@lolraft/app';
-import {
-  type AppDescription,
-  encode,
-  encodeMessage,
-  INSPECT_SERVICE,
-  type InspectMethods,
-  textOf,
-  WATCH_METHOD,
-  WATCH_SERVICE,
-} from '@lolraft/app/internal';
+import { type AppDescription, encode, INSPECT_SERVICE, type InspectMethods, textOf } from '@lolraft/app/internal';
 import { describeFailure, EXIT } from '@lolraft/cli';
 import type { RaftClient } from '@lolraft/raft-client';
 import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
@@ -16,8 +7,8 @@ import { ShardClient } from '@lolraft/sharding/client';
 import { shardApp, ShardedAppClient } from '@lolraft/sharding/declared';
 import type { OnlineCall } from '../../command.js';
 
-/** Milliseconds. A node without the method refuses it at once. */
-const PROBE_TIMEOUT = 1_000;
+const NO_SERVICE =
+  'this cluster runs no declared app, or a node has an older build of lol: check --endpoints, or upgrade all nodes';
 
 type StandIn = DeclaredApp<object, Functions, Functions>;
 type Functions = Record<string, (state: object, input: unknown) => unknown>;
@@ -94,10 +85,10 @@ export async function withApp(call: OnlineCall, run: (app: RemoteApp) => Promise
     await using app = new RemoteApp(call, await describe(call));
     return await run(app);
   } catch (error) {
-    if (isMissingMethod(error)) throw new RaftError(error.code, await whyNoService(call.client), { cause: error });
+    if (error instanceof RaftError && error.code === 'METHOD_NOT_FOUND')
+      throw new RaftError(error.code, NO_SERVICE, { cause: error });
     if (!(error instanceof AppError)) throw error;
-    const data = 'data' in error ? error.data : undefined;
-    call.terminal.note(describeFailure('raftctl', error, call.json, { appCode: error.appCode, data }));
+    call.terminal.note(describeFailure('raftctl', error, call.json, { appCode: error.appCode, data: error.data }));
     return EXIT.failed;
   }
 }
@@ -125,19 +116,4 @@ async function inspect<M extends keyof InspectMethods>(
 
 function byName<F>(names: readonly string[], each: F): Record<string, F> {
   return Object.fromEntries(names.map((name) => [name, each]));
-}
-
-function isMissingMethod(error: unknown): error is RaftError {
-  return error instanceof RaftError && error.code === 'METHOD_NOT_FOUND';
-}
-
-/** Older builds serve the watches of a declared app too. They refuse this request with another error. */
-async function whyNoService(client: RaftClient): Promise<string> {
-  const options = { leader: false, timeout: PROBE_TIMEOUT };
-  const [probe] = await Promise.allSettled([
-    client.stream(WATCH_SERVICE, WATCH_METHOD, encodeMessage({}), options).next(),
-  ]);
-  return probe.status === 'rejected' && isMissingMethod(probe.reason)
-    ? 'this cluster runs no declared app: "raftctl app" is for an app of defineApp. Check --endpoints'
-    : 'a node runs an older build of lol, which cannot serve "raftctl app": upgrade all nodes';
 }

@@ -1,6 +1,12 @@
-import { type AppDescription, type AppReport, combineReports, type GroupReport } from '@lolraft/app/internal';
+import {
+  type AppDescription,
+  type AppReport,
+  combineReports,
+  type GroupReport,
+  wrongClockText,
+} from '@lolraft/app/internal';
 import { EXIT, table } from '@lolraft/cli';
-import { printable } from '@lolraft/raft-core/internal';
+import { durationText, printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
 
@@ -22,7 +28,13 @@ export async function status(app: RemoteApp, call: Call): Promise<number> {
       ),
       ...section(
         ['KIND', 'NAME', 'PENDING', 'FAILED', 'LAG'],
-        report.tasks.map(({ kind, name, pending, failed, lag }) => [kind, name, `${pending}`, `${failed}`, time(lag)]),
+        report.tasks.map(({ kind, name, pending, failed, lag }) => [
+          kind,
+          name,
+          `${pending}`,
+          `${failed}`,
+          durationText(lag),
+        ]),
       ),
       ...warnings(report).map((line) => `warning: ${printable(line)}`),
     ],
@@ -49,18 +61,9 @@ function section(header: readonly string[], rows: readonly (readonly string[])[]
 }
 
 function warnings({ upgradeError, wrongClocks = {}, clockProblem }: AppReport): string[] {
+  const wrong = Object.entries(wrongClocks).map(([id, ahead]) => wrongClockText(id, ahead));
   return [
     ...(upgradeError === undefined ? [] : [`the last migration has failed: ${upgradeError}`]),
-    ...Object.entries(wrongClocks).map(
-      ([id, ahead]) => `the clock of ${id} is ${time(Math.abs(ahead))} ${ahead > 0 ? 'ahead' : 'behind'}: correct it`,
-    ),
-    ...(clockProblem === undefined ? [] : [clockProblem]),
+    ...(clockProblem === undefined ? wrong : [clockProblem]),
   ];
-}
-
-/** Rounded to a unit of which it has at least two. */
-function time(milliseconds: number): string {
-  const units = Object.entries({ d: 86_400_000, h: 3_600_000, m: 60_000, s: 1_000 });
-  const [unit, size] = units.find(([, each]) => milliseconds >= 2 * each) ?? ['ms', 1];
-  return `${Math.round(milliseconds / size)}${unit}`;
 }

@@ -1,3 +1,4 @@
+import { durationText } from '@lolraft/raft-core/internal';
 import type { AppOverview, CallRow, MemberRow, MoveRow, ShardRow, TaskRow } from '@lolraft/raft-client/internal';
 import { type Content, type Html, html } from './html.js';
 
@@ -93,13 +94,7 @@ export function taskTable(rows: readonly TaskRow[], remark: string | undefined):
     ['Kind', ({ kind }) => kind],
     ['Pending', ({ pending }) => count(pending), 'number'],
     ['Failed', ({ failed }) => failures(failed), 'number'],
-    ['Oldest due for', ({ lag }) => (lag > 0 ? age(lag) : '–'), 'number'],
+    ['Oldest due for', ({ lag }) => (lag > 0 ? durationText(lag) : '–'), 'number'],
   ];
   return table('Tasks', rows, columns, remark);
-}
-
-function age(milliseconds: number): string {
-  const seconds = Math.ceil(milliseconds / 1_000);
-  if (seconds < 120) return `${seconds} s`;
-  return seconds < 7_200 ? `${Math.floor(seconds / 60)} min` : `${count(Math.floor(seconds / 3_600))} h`;
 }

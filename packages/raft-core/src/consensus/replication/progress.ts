@@ -61,7 +61,7 @@ export class Progress {
   ackedRound = 0;
   /** When that round began on the leader's clock, or slightly earlier. */
   ackedRoundBegan = -Infinity;
-  /** Whether the peer's app can serve requests, as last reported. `undefined` until reported on this connection. */
+  /** Whether the peer could serve as leader: see `HeartbeatReply.lacksState`. Undefined until it has reported that. */
   hasState: boolean | undefined;
   /** @internal Whether the peer's disk is full, as last reported. */
   lacksSpace = false;

@@ -1,6 +1,6 @@
 import type { Consensus } from '../../consensus/consensus.js';
 import { isVoter } from '../../consensus/quorum.js';
-import { onAbort } from '../../internal/abort.js';
+import { linkSignal } from '../../internal/abort.js';
 import { membersOf } from '../../model/configuration.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { AppFailedError, NotLeaderError, type RaftError } from '../../model/errors.js';
@@ -127,7 +127,7 @@ export class Attachment {
     const { signal, timeout } = options;
     const startedAt = clock.now();
     const end = new AbortController();
-    const stopListening = onAbort(signal, () => end.abort());
+    const stopListening = linkSignal(signal, end);
     try {
       const limits = Number.isFinite(timeout) ? [waitFor(clock, Number(timeout) / 2, end.signal)] : [];
       await Promise.race([this.#drain(end.signal), ...limits]);

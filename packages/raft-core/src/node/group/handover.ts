@@ -10,6 +10,9 @@ import type { Administration } from './administration.js';
 /** Milliseconds for which a shutdown waits for the snapshot of a state that a replay may not reproduce. */
 const SNAPSHOT_TIMEOUT = 60_000;
 
+/** The app's work continues only after a `transfer`. After `beforeStop`, the node still serves as a follower. */
+export type HandoverReason = 'transfer' | 'beforeStop' | 'stop';
+
 interface HandoverDeps extends ComparisonDeps {
   readonly comparison: Comparison;
   readonly administration: Administration;
@@ -30,16 +33,13 @@ export class Handover {
     this.#deps = deps;
   }
 
-  /**
-   * Lets the app's work end, and hands over.
-   * @param stop `soon` and `now` say that the node stops, so its app starts no work again.
-   */
-  async run(stop: 'no' | 'soon' | 'now'): Promise<void> {
+  /** Lets the app's work end, and hands over. */
+  async run(reason: HandoverReason): Promise<void> {
     const { appWork } = this.#deps;
-    if (appWork === undefined) return this.#handOver(stop === 'now');
-    if (stop === 'no') return appWork.whileDrained({}, () => this.#handOver(false));
+    if (appWork === undefined) return this.#handOver(reason === 'stop');
+    if (reason === 'transfer') return appWork.whileDrained({}, () => this.#handOver(false));
     await appWork.drainToStop();
-    await this.#handOver(stop === 'now');
+    await this.#handOver(reason === 'stop');
     appWork.avoidLeading('stop', true);
   }
 

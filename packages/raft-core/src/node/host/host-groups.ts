@@ -436,7 +436,7 @@ export class HostGroups {
   /** Transfers leadership first, so that the other members need not wait for an election timeout. */
   async #stopGracefully(driver: GroupDriver): Promise<void> {
     if (driver.failure === undefined) {
-      await driver.handover.run('now');
+      await driver.handover.run('stop');
       await driver.rest();
     }
     await this.#unload(driver);

@@ -42,6 +42,7 @@ import type { ServiceDescription } from '../../model/service-description.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from '../limits.js';
 import { LogMemory } from '../disk/log-memory.js';
+import type { HandoverReason } from '../group/handover.js';
 import { failedChecks } from '../calls/host-problems.js';
 import { Mounts } from '../calls/mounts.js';
 import { neededRole } from '../calls/needed-role.js';
@@ -704,7 +705,7 @@ export class RaftHost {
   }
 
   async #handOverAndClose(): Promise<void> {
-    await this.#handOver('now');
+    await this.#handOver('stop');
     await this.close();
   }
 
@@ -713,16 +714,16 @@ export class RaftHost {
    * pending calls can complete. It remains the leader if no other node takes over in time.
    */
   handOver(): Promise<void> {
-    return this.#handOver('no');
+    return this.#handOver('transfer');
   }
 
   /** @internal `handOver` for a node that stops soon: its apps start no work again. */
   handOverToStop(): Promise<void> {
-    return this.#handOver('soon');
+    return this.#handOver('beforeStop');
   }
 
-  async #handOver(stop: 'no' | 'soon' | 'now'): Promise<void> {
-    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(stop)));
+  async #handOver(reason: HandoverReason): Promise<void> {
+    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(reason)));
   }
 
   /**

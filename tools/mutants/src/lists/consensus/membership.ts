@@ -484,7 +484,7 @@ const TRANSFER: readonly Mutant[] = [
     'this.#shuttingDown ??= this.#closing ?? this.#handOverAndClose();\n    return this.#shuttingDown;',
     'return this.#closing ?? this.#handOverAndClose();',
   ),
-  driver('a-shutdown-hands-nothing-over', 'rule 12', 'host/host', "    await this.#handOver('now');\n", ''),
+  driver('a-shutdown-hands-nothing-over', 'rule 12', 'host/host', "    await this.#handOver('stop');\n", ''),
 ];
 
 /** Faults of identity and settings. */
