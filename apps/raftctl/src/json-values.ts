@@ -66,6 +66,9 @@ export function valueFromJson(json: unknown, depth = 0): unknown {
   if (depth > 2 * MAX_DEPTH) throw new InvalidArgumentError('the input is nested too deeply');
   const read = (inner: unknown): unknown => valueFromJson(inner, depth + 1);
   if (Array.isArray(json)) return json.map(read);
+  // JavaScript prints larger numbers with an exponent, so they do not look exact.
+  if (typeof json === 'number' && Math.abs(json) > Number.MAX_SAFE_INTEGER && Math.abs(json) < 1e21)
+    throw new InvalidArgumentError(`a number near ${json} would lose digits: pass it as a string, or as $bigint`);
   if (!isObject(json)) return json;
   const tag = tagOf(json);
   if (tag === undefined) return mapValues(json, read);

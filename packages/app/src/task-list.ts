@@ -8,6 +8,7 @@ export interface TaskFilter {
   /** The name of the command, effect or cron job. */
   readonly name?: string | undefined;
   readonly state?: 'pending' | 'failed' | undefined;
+  readonly orderingKey?: string | number | bigint | undefined;
 }
 
 export interface TaskQuery extends TaskFilter {
@@ -31,7 +32,7 @@ export interface TaskInfo {
   readonly due: Date;
   /** The number of failed attempts. */
   readonly attempts: number;
-  /** The last error's message. If a timer's command threw, only the error code: the leader has logged the message. */
+  /** The last error's message. For a timer, it begins with the code of the command's error. */
   readonly error?: string;
   readonly orderingKey?: string;
   /** Set if it waits for an earlier effect with its ordering key. */

@@ -156,7 +156,7 @@ describe('raftctl app', function () {
     for (const user of ['ann', 'zoe']) timers.push(await node.commands.later({ user, delay: 3_600_000 }));
     await until(async () => (await node.status()).failures === 3, 'three failures');
     const status = await ok('app', 'status');
-    for (const row of [/^carts +2$/m, /^effect +mail +0 +3 /m, /^timer +put +2 +0 +0ms$/m, /in 2 groups/])
+    for (const row of [/^carts +2$/m, /^effect +mail +0 +3 /m, /^timer +put +2 +0 +0 ms$/m, /in 2 groups/])
       expect(status).to.match(row);
     expect((await ok('app', 'tasks')).trimEnd().split('\n')).to.have.length(6);
     const first = await json<Listed>('app', 'tasks', '--failed', '--limit', '2');
@@ -169,6 +169,8 @@ describe('raftctl app', function () {
     expect(await json('app', 'retry', '--failed', '--name', 'mail')).to.deep.equal({ retried: 2 });
     expect(await fails(2, 'app', 'drop', '--yes')).to.include('either by their keys');
     expect(await fails(2, 'app', 'drop', '--kind', 'timer')).to.include('has to be confirmed');
+    expect(await ok('app', 'drop', '--ordering-key', 'none')).to.equal('dropped 0 tasks\n');
+    expect(await fails(2, 'app', 'query', 'cart', '12345678901234567890')).to.include('would lose digits');
     expect(await fails(1, 'app', 'drop', HOSTILE)).to.include('UNKNOWN_TASK');
     expect(await ok('app', 'drop', timers[0]!)).to.equal('dropped 1 task\n');
     expect(await json('app', 'drop', '--kind', 'timer', '--yes')).to.deep.equal({ dropped: 1 });

@@ -23,7 +23,7 @@ export interface TaskRoute<O> {
   change(type: Change, key: string, shardKey: string | undefined, options: O | undefined): Promise<unknown>;
 }
 
-const FILTER = { kind: true, name: true, state: true } as const;
+const FILTER = { kind: true, name: true, state: true, orderingKey: true } as const;
 /** The most writes in flight while many tasks change. */
 const CONCURRENCY = 64;
 
@@ -59,7 +59,7 @@ export class TaskCalls<O> {
       return undefined;
     }
     if (Object.values({ ...which }).every((value) => value === undefined))
-      throw new InvalidArgumentError('drop needs the key of a task, or a filter with a kind, a name or a state');
+      throw new InvalidArgumentError('drop needs the key of a task, or a filter that is not empty');
     const tasks = await this.#select('drop', which, options);
     // A blocked effect would run as soon as those before it are gone, so the latest goes first.
     const blocked = tasks.filter(({ isBlocked }) => isBlocked).sort((a, b) => b.sequence - a.sequence);

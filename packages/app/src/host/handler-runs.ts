@@ -4,7 +4,8 @@ import { errorMessage, errorStack } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
 import { runKey } from '../machine/task-entries.js';
-import type { Task } from '../machine/tasks.js';
+import { queueOf, type Task } from '../machine/tasks.js';
+import type { FailureLog } from './failure-log.js';
 import { type Leader, waitForTrustedClock, writeEntry } from './leader.js';
 import type { Handler } from './workers.js';
 
@@ -26,13 +27,15 @@ export function retryDelay(failures: number, random?: () => number): number {
 /** Runs the handlers of effects and cron jobs and stores their results, during one term of the leader. */
 export class HandlerRuns {
   readonly #leader: Leader;
+  readonly #logFailure: FailureLog;
   readonly #startedAt: number;
   /** The runs whose result is not stored yet. Their promises never reject. */
   readonly #open = new Map<Promise<unknown>, Handler>();
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
-  constructor(leader: Leader) {
+  constructor(leader: Leader, logFailure: FailureLog) {
+    this.#logFailure = logFailure;
     this.#leader = leader;
     this.#startedAt = leader.clock.date();
   }
@@ -94,7 +97,8 @@ export class HandlerRuns {
 
   /** Logs a failed attempt, and decides on the next. */
   #failed(task: Task, handler: Handler, error: unknown): Pick<Settlement, 'error' | 'retryAt'> {
-    const { clock, log } = this.#leader;
+    const { clock } = this.#leader;
+    const log = (line: string): void => this.#logFailure(queueOf(task), line);
     const attempt = task.attempts + 1;
     const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
     if (error instanceof PermanentError || attempt >= handler.attempts) {

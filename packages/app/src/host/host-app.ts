@@ -19,10 +19,7 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
 }
 
 export interface HostAppOptions {
-  /**
-   * Gets warnings and errors, one line each, which the indented frames of a stack may follow. Control characters are
-   * escaped. Default: standard error.
-   */
+  /** Gets warnings and errors, one line each, with control characters escaped. Default: standard error. */
   readonly log?: ((line: string) => void) | undefined;
 }
 

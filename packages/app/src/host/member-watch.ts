@@ -113,6 +113,11 @@ export class MemberWatch {
     return this.#comparison?.wrong ?? {};
   }
 
+  /** See `ClockComparison.ahead`. */
+  get ahead(): number {
+    return this.#comparison?.ahead ?? 0;
+  }
+
   get problem(): string | undefined {
     return this.#host && this.#comparison && clockProblem(hostOfReplica(this.#host.node), this.#comparison);
   }

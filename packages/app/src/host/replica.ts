@@ -93,10 +93,10 @@ export class Replica {
 
   /** As far as this node has applied its log. */
   report(): AppReport {
-    const { descriptions, problem } = this.requests.members;
+    const { descriptions, problem, ahead } = this.requests.members;
     return {
       ...this.requests.status(),
-      tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date())),
+      tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
     };

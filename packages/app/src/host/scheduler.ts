@@ -8,6 +8,7 @@ import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '..
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
 import { CronJobs } from './cron-jobs.js';
+import { type FailureLog, failureLog } from './failure-log.js';
 import { HandlerRuns, SUSPECT_STARTS } from './handler-runs.js';
 import { type Leader, writeEntry } from './leader.js';
 import { ParkedTasks } from './parked-tasks.js';
@@ -40,6 +41,7 @@ export class Scheduler {
   readonly #running = new Map<string, Set<string>>();
   /** Queues for which the missing handler is logged. */
   readonly #warned = new Set<string>();
+  readonly #logFailure: FailureLog;
   readonly #runs: HandlerRuns;
   readonly #cronJobs: CronJobs;
   readonly #parked: ParkedTasks;
@@ -57,7 +59,8 @@ export class Scheduler {
     this.#leader = leader;
     this.#serves = serves;
     this.#startedAt = leader.clock.now();
-    this.#runs = new HandlerRuns(leader);
+    this.#logFailure = failureLog(leader);
+    this.#runs = new HandlerRuns(leader, this.#logFailure);
     this.#cronJobs = new CronJobs(leader.log);
     this.#parked = new ParkedTasks(leader.clock);
     onAbort(leader.signal, () => this.#timer?.cancel());
@@ -228,7 +231,7 @@ export class Scheduler {
       .catch((error: unknown) => {
         // The task has moved to another shard, whose leader runs it.
         if (error instanceof AppError && error.appCode === 'SHARD_NOT_HERE') return;
-        this.#leader.log(`the ${queue} ${id} has failed, and is listed by tasks(): ${errorMessage(error)}`);
+        this.#logFailure(queue, `the ${queue} ${id} has failed, and is listed by tasks(): ${errorMessage(error)}`);
       })
       .finally(() => {
         running.delete(id);

@@ -24,24 +24,27 @@ export function listTasks(tasks: Tasks, query: TaskQuery, selects?: Selects): En
   let length = 0;
   for (const task of merged(lists, after)) {
     if (selects?.(task) === false || (after !== undefined && byDueDate(task, after) === 0)) continue;
+    if (query.orderingKey !== undefined && task.orderingKey !== String(query.orderingKey)) continue;
     if (page.length === limit || length >= MAX_PAGE_LENGTH) return { tasks: page, hasMore: true };
-    const { id, key, kind, name, input, due, sequence, attempts, orderingKey, error = task.lastError } = task;
+    const { id, key, kind, name, input, due, sequence, attempts, orderingKey } = task;
+    const error = [task.error, task.lastError].filter((text) => text !== undefined).join(': ');
     page.push({
       ...{ id, key, kind, name, input, due, sequence, attempts },
       state: task.error === undefined ? 'pending' : 'failed',
-      ...(error !== undefined && { error }),
+      ...(error !== '' && { error }),
       ...(orderingKey !== undefined && { orderingKey }),
       ...(tasks.isBlocked(task) && { isBlocked: true }),
     });
-    length += input.length + (error?.length ?? 0);
+    length += input.length + error.length;
   }
   return { tasks: page, hasMore: false };
 }
 
 export function listFailures(tasks: Tasks, selects?: Selects): EncodedFailure[] {
   return listTasks(tasks, { state: 'failed', limit: MAX_FAILURES }, selects).tasks.map(
-    ({ id, kind, name, input, attempts, error = '', due }) => ({
-      ...{ key: id, kind, name, input, attempts, error },
+    ({ id, key, kind, name, input, attempts, due }) => ({
+      ...{ key: id, kind, name, input, attempts },
+      error: tasks.get(key, id)?.error ?? '',
       failedAt: new Date(due),
     }),
   );

@@ -34,7 +34,7 @@ import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { TaskDraft } from './task-draft.js';
 import { begin, dismiss, retry, runNow, schedule, settle } from './task-entries.js';
-import { Tasks } from './tasks.js';
+import { MAX_LAST_ERROR, Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
@@ -343,8 +343,15 @@ export class Machine implements Contents, EngineMachine {
         : new AppError('INVALID_INPUT', entry.error);
     this.onCommand?.('timer', task.name, info, result instanceof AppError);
     if (!(result instanceof AppError)) return result;
-    // Store only the code of a command's error, because the message may differ between Node versions.
-    this.tasks.put({ ...task, due: info.now, attempts: task.attempts + 1, error: entry.error ?? result.appCode });
+    // Only the code of a command's error is compared, because the message may differ between Node versions.
+    const lastError = entry.error === undefined ? result.message.slice(0, MAX_LAST_ERROR) : undefined;
+    this.tasks.put({
+      ...task,
+      due: info.now,
+      attempts: task.attempts + 1,
+      error: entry.error ?? result.appCode,
+      lastError,
+    });
     return result;
   }
 

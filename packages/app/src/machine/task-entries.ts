@@ -2,13 +2,10 @@ import { AppError } from '@lolraft/raft-core';
 import { encodeKey } from '../state/keys.js';
 import type { CommandInfo } from './context.js';
 import type { Operation, Settlement } from './messages.js';
-import type { Task, Tasks } from './tasks.js';
+import { MAX_LAST_ERROR, type Task, type Tasks } from './tasks.js';
 
 /** @limit Failed runs that are kept for each cron job. */
 const MAX_FAILED_RUNS = 100;
-
-/** Characters of the error that a task keeps until its next attempt. */
-const MAX_LAST_ERROR = 200;
 
 /** The key that a handler gets. It is the same for all attempts of one effect, or of one run of a cron job. */
 export function runKey({ id, name, input, schedule }: Task): string {
@@ -71,13 +68,16 @@ export function isDismissible({ error, schedule }: Task): boolean {
 }
 
 function noFailure(id: string): AppError {
-  return new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(id)}`);
+  return new AppError(
+    'UNKNOWN_FAILURE',
+    `there is no failure with the key ${JSON.stringify(id)}: the task has ended, or has had no failed attempt`,
+  );
 }
 
 export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
   const task = tasks.get(info.key ?? '', id);
   if (task?.error === undefined) return noFailure(id);
-  tasks.put({ ...task, due: info.now, attempts: 0, error: undefined, since: info.now });
+  tasks.put({ ...task, due: info.now, attempts: 0, error: undefined, lastError: undefined, since: info.now });
   return undefined;
 }
 

@@ -34,11 +34,14 @@ export interface Task {
 
   /** The date at which the delay until `due` began. Undefined if `due` is a fixed date, or has no delay. */
   readonly since?: number | undefined;
-  /** Why the last attempt has failed, if another follows. */
+  /** Why the last attempt has failed, unless `error` says that. */
   readonly lastError?: string | undefined;
   /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */
   readonly reached?: number | undefined;
 }
+
+/** Characters of `Task.lastError`. */
+export const MAX_LAST_ERROR = 200;
 
 /** The fields of a task that all replicas have, in the order in which they are stored. */
 export function comparedFields(task: Task): Task {

@@ -148,8 +148,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly endOnSignals?: boolean;
   /**
-   * Called with each warning and error of the node, as one line of text, which the indented frames of a stack may
-   * follow. Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
+   * Called with each warning and error of the node, as one line of text, even with a stack.
+   * Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
    */
   readonly log?: (line: string) => void;
 }

@@ -32,7 +32,7 @@ describe("a user's own log function", () => {
     it(`gets an input as text from ${name}, and the frames of the stack`, () => {
       const lines: string[] = [];
       expect(() => host((line) => lines.push(line)).query(request)).to.throw(FORGED);
-      expect(lines.join()).to.include(`TypeError: ${ESCAPED}\n    at `);
+      expect(lines.join()).to.include(`TypeError: ${ESCAPED} | at `);
     });
 
   it('gets an input as text from a class app or its client', () => {

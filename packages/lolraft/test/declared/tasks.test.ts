@@ -62,6 +62,8 @@ for (const hasShards of [false, true])
         ...[4, 5, 6].map((id) => [id, true]),
         [3, undefined],
       ]);
+      expect((await cluster.tasks({ orderingKey: 7 })).tasks).to.deep.equal(tasks);
+      expect((await cluster.tasks({ orderingKey: 'other' })).tasks).to.deep.equal([]);
       errors.delete(3);
       await cluster.retry(three!);
       await cluster.drop(five!);
@@ -129,6 +131,28 @@ describe('the retries of effects', () => {
     expect([dates.size, Math.min(...dates.values()) >= 500]).to.deep.equal([19, true]);
     await cluster.advance(3_600_000);
     expect(dates.get(0)).to.equal(3_600_000);
+  });
+});
+
+describe('failed timers', () => {
+  it('keep the message of their error, and do not flood the log', async () => {
+    const lines: string[] = [];
+    const broken = defineApp({
+      name: 'broken',
+      state: () => ({}),
+      commands: {
+        set: (_state, count: number, { after }): string[] => range(count).map(() => after(0, 'fail')),
+        fail() {
+          throw new Error('no stock');
+        },
+      },
+    });
+    await using cluster = await testCluster(broken, { log: (line) => lines.push(line) });
+    await cluster.commands.set(30);
+    expect((await cluster.tasks()).tasks[29]?.error).to.equal('COMMAND_FAILED: no stock');
+    expect((await cluster.failures())[29]?.error).to.equal('COMMAND_FAILED');
+    expect(lines).to.have.lengthOf(11);
+    expect(lines[10]).to.include('further failures (timer) are not logged');
   });
 });
 

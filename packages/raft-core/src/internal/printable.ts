@@ -1,5 +1,4 @@
 const UNPRINTABLE = /[\p{C}\p{Zl}\p{Zp}]/gu;
-const BEFORE_STACK_FRAME = /\n(?= {4}at )/;
 
 /**
  * Spells out the characters that end a line, control a terminal, are invisible, or reorder the text around them, such
@@ -9,10 +8,7 @@ export function printable(text: string): string {
   return text.replace(UNPRINTABLE, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`);
 }
 
-/**
- * Wraps a log whose messages may contain users' text. Only the frames of a stack keep their own lines. They are
- * indented, so none can pass for a message.
- */
+/** Wraps a log whose messages may contain users' text. A stack becomes one line too, because text can imitate it. */
 export function printableLog(log: (line: string) => void): (line: string) => void {
-  return (line) => log(line.split(BEFORE_STACK_FRAME).map(printable).join('\n'));
+  return (line) => log(printable(line.replaceAll('\n    at ', ' | at ')));
 }

@@ -9,9 +9,9 @@ describe('printable', () => {
     expect(printable(text)).to.equal(text);
   });
 
-  it('leaves a log only the line breaks before the frames of a stack', () => {
+  it('gives a log one line, also for a stack', () => {
     const lines: string[] = [];
     printableLog((line) => lines.push(line))('Error: a\nn1: b\n    at f (a.js:1:1)\n    at \rn1: c\n');
-    expect(lines).to.deep.equal(['Error: a\\u{a}n1: b\n    at f (a.js:1:1)\n    at \\u{d}n1: c\\u{a}']);
+    expect(lines).to.deep.equal(['Error: a\\u{a}n1: b | at f (a.js:1:1) | at \\u{d}n1: c\\u{a}']);
   });
 });

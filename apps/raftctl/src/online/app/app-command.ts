@@ -25,8 +25,11 @@ table may need a longer --timeout. On shards, rows and tasks that are moving may
 `;
 
 const TASKS_HELP = `
+A blocked effect waits for the one with its ordering key that is not blocked. Retry or drop that one.
+
 Examples:
   raftctl app tasks --pending --kind timer
+  raftctl app tasks --ordering-key user-7
   raftctl app tasks --failed --name sendMail --limit 1000 --json
 `;
 
@@ -58,6 +61,7 @@ function withFilter(command: Command): Command {
   return command
     .addOption(new Option('--kind <kind>', 'only tasks of this kind').choices(['timer', 'effect', 'cron']))
     .option('--name <name>', 'only those of this command, effect or cron job')
+    .option('--ordering-key <key>', 'only the effects with this ordering key')
     .addOption(new Option('--failed', 'only those that have failed permanently').conflicts('pending'))
     .option('--pending', 'only those that wait or run');
 }

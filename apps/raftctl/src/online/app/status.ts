@@ -49,7 +49,7 @@ function summary(app: AppDescription, report: AppReport, groups: number): string
   return [
     ['app', app.name],
     ['version in force', report.version === 0 ? 'none yet: the class app runs' : String(report.version)],
-    ['members', members.sort().join(', ') || '-'],
+    ['members that respond', members.sort().join(', ') || '-'],
     ['state', app.isSharded ? `${storage}, on shards in ${groups} ${groups === 1 ? 'group' : 'groups'}` : storage],
     ['commands', app.commands.join(', ')],
     ['queries', app.queries.join(', ') || '-'],

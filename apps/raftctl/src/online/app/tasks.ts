@@ -11,6 +11,7 @@ import type { RemoteApp } from './remote-app.js';
 interface FilterFlags {
   readonly kind?: TaskInfo['kind'];
   readonly name?: string;
+  readonly orderingKey?: string;
   readonly failed?: true;
   readonly pending?: true;
 }
@@ -33,7 +34,7 @@ export async function list(
     tasks.push(...page.tasks);
     ({ next } = page);
   } while (next !== undefined && tasks.length < limit);
-  const header = ['KEY', 'KIND', 'NAME', 'STATE', 'DUE', 'ATTEMPTS', 'INPUT', 'ERROR'];
+  const header = ['KEY', 'KIND', 'NAME', 'STATE', 'ORDERING KEY', 'DUE', 'ATTEMPTS', 'INPUT', 'ERROR'];
   call.show(
     () => (tasks.length === 0 ? 'no tasks' : table([header, ...tasks.map(row)])),
     () => ({ tasks: tasks.map((task) => ({ ...task, input: inputOf(task) })), next }),
@@ -55,10 +56,9 @@ export async function drop(
 ): Promise<number> {
   const filter = selection(call.options, keys);
   if (call.options.yes !== true && keys.length !== 1) {
-    const page = filter && (await app.client.tasks({ ...filter, limit: MAX_PAGE }));
-    const found = tasksText(page?.tasks.length ?? keys.length);
-    const question = `drop ${page?.next === undefined ? '' : 'at least '}${found}, which will never run? [y/N] `;
-    if (!(await call.confirm(question, '--yes'))) {
+    const found = filter ? await countByName(app, filter) : tasksText(keys.length);
+    if (found === '') return showCount(call, 'dropped', 0);
+    if (!(await call.confirm(`drop ${found}? They will never run. [y/N] `, '--yes'))) {
       call.terminal.note('raftctl: nothing was changed');
       return EXIT.failed;
     }
@@ -67,10 +67,23 @@ export async function drop(
   return showCount(call, 'dropped', count);
 }
 
-function filterOf({ kind, name, failed, pending }: FilterFlags): TaskFilter {
+/** Such as `3 of the effect mail, 1 of the timer expire`. Empty if no task matches. */
+async function countByName(app: RemoteApp, filter: TaskFilter): Promise<string> {
+  const counts = new Map<string, number>();
+  let after: string | undefined;
+  do {
+    const page = await app.client.tasks({ ...filter, limit: MAX_PAGE, after });
+    for (const { kind, name } of page.tasks) counts.set(`${kind} ${name}`, (counts.get(`${kind} ${name}`) ?? 0) + 1);
+    after = page.next;
+  } while (after !== undefined);
+  return printable([...counts].map(([what, count]) => `${count} of the ${what}`).join(', '));
+}
+
+function filterOf({ kind, name, orderingKey, failed, pending }: FilterFlags): TaskFilter {
   return {
     ...(kind !== undefined && { kind }),
     ...(name !== undefined && { name }),
+    ...(orderingKey !== undefined && { orderingKey }),
     ...(failed && { state: 'failed' }),
     ...(pending && { state: 'pending' }),
   };
@@ -81,7 +94,7 @@ function selection(flags: FilterFlags, keys: readonly string[]): TaskFilter | un
   const filter = filterOf(flags);
   const hasFilter = Object.keys(filter).length > 0;
   if (hasFilter === (keys.length === 0)) return hasFilter ? filter : undefined;
-  throw new InvalidArgumentError('name the tasks either by their keys, or by --failed, --pending, --kind or --name');
+  throw new InvalidArgumentError('name the tasks either by their keys, or by a filter such as --failed or --name');
 }
 
 /** Stops at the first error, and then says how far it has come. */
@@ -114,9 +127,18 @@ function inputOf({ input }: TaskInfo): unknown {
 }
 
 function row(task: TaskInfo): string[] {
-  const { key, kind, name, state, due, attempts, error = '', isBlocked } = task;
+  const { key, kind, name, state, due, attempts, error = '', orderingKey = '-', isBlocked } = task;
   const input = inputOf(task);
   const texts = [input === undefined ? '-' : printableJson(input), error];
   const cells = texts.map((text) => (text.length > MAX_CELL ? `${text.slice(0, MAX_CELL - 3)}...` : text));
-  return [key, kind, name, isBlocked === true ? 'blocked' : state, due.toJSON(), String(attempts), ...cells];
+  return [
+    key,
+    kind,
+    name,
+    isBlocked === true ? 'blocked' : state,
+    orderingKey,
+    due.toJSON(),
+    String(attempts),
+    ...cells,
+  ];
 }

@@ -66,8 +66,8 @@ export const SERVICES: readonly Mutant[] = [
     'the-outcome-of-an-apps-error-is-lost',
     'section 5: the same over every wire',
     'error/wire-error',
-    'Object.assign(error, { appCode, details });',
-    "Object.assign(error, { appCode, details, outcome: 'not_applied' });",
+    'Object.assign(error, { appCode, details },',
+    "Object.assign(error, { appCode, details, outcome: 'not_applied' },",
   ),
   wire(
     'the-request-of-a-service-is-a-view-of-the-frame',
