@@ -55,6 +55,15 @@ describe('a handover', () => {
     expect(new Set(test.sent.map(({ by }) => by)).size).to.equal(2);
   });
 
+  it('repeats no effect in a transfer by priority', async () => {
+    await using test = await mailing(3, 3_000);
+    const leader = await test.cluster.leader();
+    const { host } = test.cluster.others(leader)[0]!;
+    await leader.group.changeMembership([{ type: 'prioritize', id: host.id, priority: 9 }]);
+    await test.cluster.until(() => test.sent.at(-1)?.by === host.id, 'the transfer');
+    expect(await test.repeats()).to.equal(0);
+  });
+
   it('leaves half of its timeout for the transfer', async () => {
     await using test = await mailing(3, 20_000, { drainTimeout: 60_000 });
     const leader = await test.cluster.leader();

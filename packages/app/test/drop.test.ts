@@ -1,14 +1,18 @@
 import { expect } from 'chai';
 import { defineApp, effect } from '../src/index.js';
+import { decodeMessage, encodeMessage } from '../src/machine/messages.js';
 import { mergePages } from '../src/task-list.js';
 import { AppCluster } from './support/cluster.js';
-import { rejection } from './support/log.js';
+import { rejection, TestLog } from './support/log.js';
 
 const app = defineApp({
   name: 'work',
   state: () => ({}),
   effects: { sync: effect() },
-  commands: { sync: (_state, orderingKey: string | undefined, { emit }) => emit('sync', undefined, { orderingKey }) },
+  commands: {
+    sync: (_state, orderingKey: string | undefined, { emit }) => emit('sync', undefined, { orderingKey }),
+    later: (_state, orderingKey: string, { after }): string => after(0, 'sync', orderingKey),
+  },
 });
 
 /** As if an older build had bootstrapped it. */
@@ -38,10 +42,40 @@ describe('the cluster version', () => {
     expect(await versionOf(cluster)).to.equal(7);
   });
 
-  it('is raised by the first ordering key', async () => {
+  it('is raised before a command or a timer stores an ordering key, which an older build could not read', async () => {
     await using cluster = await oldCluster();
+    const { client } = cluster;
+    const [follower] = cluster.others(await cluster.leader());
+    await cluster.stop(follower!.id);
+    await cluster.pass(100);
+    const refused = await rejection(client.commands.sync('a', { timeout: 900 }));
+    expect(refused.message).to.include('an ordering key needs cluster version 7');
+    await client.commands.later('b');
+    await cluster.pass(6_000);
+    expect(await client.status()).to.include({ timers: 1, effects: 0, failures: 0 });
+    await cluster.start([follower!.id]);
+    await cluster.until(async () => (await client.status()).timers === 0, 'the timer');
+    await client.commands.sync('a');
+    expect((await client.tasks()).tasks.map(({ orderingKey }) => orderingKey)).to.deep.equal(['b', 'a']);
+    expect(await versionOf(cluster)).to.equal(7);
+  });
+
+  it('is raised by the first ordering key of a new cluster', async () => {
+    await using cluster = await new AppCluster(app, 3).start();
     await cluster.client.commands.sync('a');
-    await cluster.until(async () => (await versionOf(cluster)) === 7, 'the raise');
+    expect((await cluster.client.tasks()).tasks[0]).to.include({ orderingKey: 'a' });
+    expect(await versionOf(cluster)).to.equal(7);
+  });
+});
+
+describe('an entry of an older build', () => {
+  it('ignores an ordering key as that build does, with a warning', () => {
+    const [log, plain] = [new TestLog(app, 'seed'), new TestLog(app, 'seed')];
+    const { header, input } = decodeMessage<object>(log.prepare('sync', 'a'));
+    log.append(encodeMessage({ ...header, ordering: undefined }, input));
+    plain.call('sync');
+    expect(log.responses).to.deep.equal(plain.responses);
+    expect(log.lines.join()).to.include('the effects of sync are not ordered');
   });
 });
 

@@ -11,9 +11,11 @@ export class VersionRaise {
   host: AppHost | undefined;
   /** Called after each attempt. */
   onEnd: (() => void) | undefined;
+  /** Each command asks, and a version never falls. */
+  #isDone = false;
 
   get isDone(): boolean {
-    return (this.host?.logStatus?.().clusterVersion ?? 0) >= DERIVED_IDS_SINCE;
+    return (this.#isDone ||= (this.host?.logStatus?.().clusterVersion ?? 0) >= DERIVED_IDS_SINCE);
   }
 
   /** Whether the entries of that version must wait for a raise. A test cluster has no other builds, and no raise. */

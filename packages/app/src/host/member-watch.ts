@@ -236,6 +236,12 @@ export class MemberWatch {
     this.#deps.changed();
   }
 
+  /** Whether a member responded to the last poll with a build from before the comparison of clocks. */
+  get hasOlderBuild(): boolean {
+    for (const { date } of this.descriptions.values()) if (date === undefined) return true;
+    return false;
+  }
+
   /** By member: see `Engine.build`. */
   get builds(): Record<string, string> {
     const builds = [...this.descriptions].flatMap(([id, { sqlite }]) => (sqlite === undefined ? [] : [[id, sqlite]]));

@@ -193,7 +193,8 @@ export class Replica {
     const { manifest, pausedFor } = machine.meta;
     return (responses) => {
       const { tasks, meta } = machine;
-      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || machine.wantsSplit)
+      const wantsVersion = machine.wantsSplit || (machine.wantsOrdering && this.requests.raise.isNeeded);
+      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || wantsVersion)
         this.scheduler?.wake();
       if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
       this.#commands.endBatch();

@@ -99,7 +99,7 @@ export class Scheduler {
     const agreed = date - clocks.ahead;
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
     const wantsRaise = machine.wantsSplit || queues.some((queue) => !queue.startsWith('cron '));
-    if (machine.tasks.hasOrdered || (machine.meta.mayRaise === true && wantsRaise)) this.#raiseVersion();
+    if (machine.wantsOrdering || (machine.meta.mayRaise === true && wantsRaise)) this.#raiseVersion();
     if (machine.wantsSplit) this.#splitFields();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
@@ -200,7 +200,8 @@ export class Scheduler {
     const isFirst = this.#raiseAt === -Infinity;
     this.#raiseAt = clock.now() + MAX_SLEEP;
     void raise.start().then(() => {
-      const cost = 'a restore would give the effects of timers new keys, and a call copies all fields';
+      const cost =
+        'ordering keys are refused, a restore would give the effects of timers new keys, and a call copies all fields';
       if (isFirst && raise.error !== undefined) log(`for now, ${cost}: ${raise.error}`);
     });
   }

@@ -20,11 +20,15 @@ export interface CommandInfo {
   readonly key: string | undefined;
   /** The id of the timer that has fired, if the ids of new tasks derive from it. */
   readonly timer?: string | undefined;
+  /** See `Stamp.ordering`. */
+  readonly ordering?: boolean | undefined;
 }
 
 /** The context of one command. It collects the command's timers and effects, which count only if it succeeds. */
 export class CommandScope {
   readonly context: Context;
+  /** Whether the command has given an ordering key that its entry does not allow. */
+  lacksOrdering = false;
   readonly #app: DeclaredApp;
   readonly #commands: readonly string[];
   readonly #tasks: Tasks;
@@ -136,7 +140,9 @@ export class CommandScope {
     if (!Object.hasOwn(this.#app.effects, name))
       throw new AppError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
     const text = encodeTaskInput(input, `the effect ${name}`);
-    const orderingKey = checkOrderingKey(options?.orderingKey);
+    const isAllowed = this.#info.ordering === true;
+    this.lacksOrdering ||= !isAllowed && options?.orderingKey !== undefined;
+    const orderingKey = isAllowed ? checkOrderingKey(options?.orderingKey) : undefined;
     return this.#add({ kind: 'effect', name, input: text, due: this.#info.now, orderingKey });
   }
 

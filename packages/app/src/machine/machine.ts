@@ -14,7 +14,7 @@ import {
 import { complete, encodeErrorWithData, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { errorMessage, migrating, versionPending } from '../errors.js';
+import { errorMessage, migrating, VERSION_PENDING, versionPending } from '../errors.js';
 import { isSameVersion, isTablePath, type Manifest, missingFrom } from '../manifest.js';
 import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import { digestOf, NO_STATE, splitFields, type StoredState, storeState } from '../state/stored-state.js';
@@ -45,6 +45,9 @@ const NO_RESPONSE = new Uint8Array();
  * number. Dates count up to this one, in the year 2223, which leaves safe integers for later numbers.
  */
 const MAX_SEQUENCE_DATE = 8e12;
+
+/** Milliseconds after which a timer fires again if its command has to wait for the cluster version. */
+const RAISE_DELAY = 5_000;
 
 /** Characters from which fields are worth splitting. Smaller ones leave the way back to an older build open. */
 const SPLIT_LENGTH = 200;
@@ -226,7 +229,13 @@ export class Machine implements Contents, EngineMachine {
     }
     const behind = this.meta.now - entry.now;
     if (behind < 0 || behind > MAX_CLOCK_SKEW) this.meta = { ...this.meta, now: entry.now };
-    const response = this.#perform(entry, input, { index, now: this.meta.now, seed: entry.seed, key: entry.key });
+    const response = this.#perform(entry, input, {
+      index,
+      now: this.meta.now,
+      seed: entry.seed,
+      key: entry.key,
+      ordering: entry.ordering,
+    });
     // The snapshot format of a class app cannot store this metadata.
     if (this.#class !== undefined && this.meta.pausedFor === undefined) this.meta = NO_META;
     if (!(response instanceof AppError)) return response ?? NO_RESPONSE;
@@ -341,6 +350,10 @@ export class Machine implements Contents, EngineMachine {
             timer: entry.derivesIds && task.id,
           })
         : new AppError('INVALID_INPUT', entry.error);
+    if (entry.ordering === false && result instanceof AppError && result.appCode === VERSION_PENDING) {
+      this.tasks.put({ ...task, due: info.now + RAISE_DELAY });
+      return undefined;
+    }
     this.onCommand?.('timer', task.name, info, result instanceof AppError);
     if (!(result instanceof AppError)) return result;
     // Only the code of a command's error is compared, because the message may differ between Node versions.
@@ -353,6 +366,11 @@ export class Machine implements Contents, EngineMachine {
       lastError,
     });
     return result;
+  }
+
+  /** See `Runner.wantsOrdering`. */
+  get wantsOrdering(): boolean {
+    return this.#runner.wantsOrdering;
   }
 
   /** A state without declared fields is a dictionary or has only tables, and would gain nothing. */

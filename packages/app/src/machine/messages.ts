@@ -55,6 +55,11 @@ export interface Stamp {
   readonly init?: Manifest | undefined;
   /** With `init`, but not from older builds: the leader's initial state; null if it is large or a database. */
   readonly state?: InitialState | null | undefined;
+  /**
+   * What the ordering key of an effect does. True: it counts. False: the command fails with `VERSION_PENDING`, until the
+   * cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
+   */
+  readonly ordering?: boolean | undefined;
 }
 
 /** The result of one run of a handler. */

@@ -3,7 +3,7 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
-import { callerError, errorMessage, errorStack, isBug, synchronous } from '../errors.js';
+import { callerError, errorMessage, errorStack, isBug, synchronous, versionPending } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -11,6 +11,7 @@ import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
+import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
 import type { TaskDraft } from './task-draft.js';
@@ -58,6 +59,8 @@ interface CommandResult {
 export class Runner {
   readonly log: (line: string) => void;
   readonly guard: Guard;
+  /** Whether a command has given an ordering key before the cluster version allowed that. */
+  wantsOrdering = false;
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
   readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
@@ -88,6 +91,7 @@ export class Runner {
         (error) => this.#logRejection(`the command ${name}`, error),
       );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
+      if (scope.lacksOrdering) this.#withoutOrdering(name, info);
       done = { state: this.commit(transaction, contents, scope, info.key), response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
@@ -99,6 +103,15 @@ export class Runner {
     // Outside the `try`: the command is already applied, so a logger error must not be reported as its failure.
     this.#warnIfLarge(done.state);
     return done;
+  }
+
+  /** It runs after the command, so that the command cannot catch the error. */
+  #withoutOrdering(name: string, { ordering }: CommandInfo): void {
+    this.wantsOrdering = true;
+    const needs = `an ordering key needs cluster version ${DERIVED_IDS_SINCE}, which is raised once all members are connected`;
+    if (ordering === false) throw versionPending(needs);
+    if (this.#mayLog('ordering'))
+      this.log(`the effects of ${name} are not ordered: ${needs} and have this build of lol`);
   }
 
   /** A throw fails the command, and must leave the state unchanged. */

@@ -150,10 +150,6 @@ export class Tasks {
     return this.#isIn(BLOCKED, task);
   }
 
-  get hasOrdered(): boolean {
-    return this.#ordered.size > 0;
-  }
-
   /** Adds a stored task to its queue, or removes it. The queues are not replicated. */
   setQueued(task: Task, isQueued: boolean): void {
     if (task.orderingKey === undefined) this.#setIn(queueOf(task), task, isQueued);

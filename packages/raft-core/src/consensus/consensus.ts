@@ -212,6 +212,19 @@ export class Consensus {
     leadership.heartbeatAt = Math.min(leadership.heartbeatAt, now);
   }
 
+  /** @internal See `ConsensusState.appDrains`. */
+  setAppDrains(): void {
+    this.#s.appDrains = true;
+  }
+
+  /** @internal Returns `Leadership.wantedTransfer` once. */
+  takeWantedTransfer(): NodeId | undefined {
+    const { leadership } = this.#s;
+    const target = leadership?.wantedTransfer;
+    if (leadership !== undefined && target !== undefined) leadership.wantedTransfer = undefined;
+    return target;
+  }
+
   /** @internal See `ConsensusState.hasUnreported`. The next step acts on it. */
   setUnreported(hasUnreported: boolean): void {
     this.#s.hasUnreported = hasUnreported;

@@ -195,6 +195,8 @@ export interface Leadership {
   leaseUsedAt: number;
   /** The earliest time for a priority transfer. */
   priorityAt: number;
+  /** @internal With `ConsensusState.appDrains`: the target of the transfer that the driver should begin. */
+  wantedTransfer?: NodeId | undefined;
   /** When this node ceased to be a voter. `Infinity` while it is one. */
   retiredAt: number;
   /** Removed members that have been notified. */
@@ -341,6 +343,8 @@ export class ConsensusState {
   appBlocked = false;
   /** @internal See `AppHost.avoidLeading`. */
   appAvoidsLeading = false;
+  /** @internal Whether the driver begins a transfer by priority, after the work of the app has ended. */
+  appDrains = false;
   /** The start time and entry bytes of each pending write, oldest first. */
   openWrites: { write: number; since: number; bytes: number }[] = [];
   #openBytes = 0;

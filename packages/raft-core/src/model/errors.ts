@@ -537,7 +537,8 @@ export class AppError extends RaftError {
     invariant(details.length <= MAX_APP_DETAILS, () => `the details of an error have ${details.length} bytes`);
     this.appCode = appCode;
     this.details = copyBytes(details);
-    Object.assign(this, errorData(details));
+    // A subclass may have a getter of that name.
+    if (!Reflect.has(this, 'data')) Object.assign(this, errorData(details));
   }
 }
 

@@ -168,7 +168,8 @@ export function transferByPriority(s: ConsensusState, l: Leadership): void {
   const best = preferred(s, l);
   if (best === undefined) return;
   l.priorityAt = s.now + (s.needsSnapshot || s.appAvoidsLeading ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
-  begin(s, l, best.id, undefined);
+  if (s.appDrains && !s.avoidsLeading) l.wantedTransfer = best.id;
+  else begin(s, l, best.id, undefined);
 }
 
 /** The best eligible voter, if its effective priority exceeds this node's. */

@@ -3,7 +3,7 @@ import { isVoter } from '../../consensus/quorum.js';
 import { linkSignal } from '../../internal/abort.js';
 import { membersOf } from '../../model/configuration.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
-import { AppFailedError, NotLeaderError, type RaftError } from '../../model/errors.js';
+import { AppFailedError, NotLeaderError, RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
@@ -72,7 +72,10 @@ export class Attachment {
       readState: (level, timeout, read) => this.#readState({ level, timeout }, read),
       describeMembers: () => this.#describeMembers(),
       members: () => this.#members(),
-      onHandover: (drain) => void this.#drains.push(drain),
+      onHandover: (drain) => {
+        this.#drains.push(drain);
+        consensus.setAppDrains();
+      },
       avoidLeading: (avoids) => this.avoidLeading('app', avoids),
       logStatus: () => {
         const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
@@ -97,6 +100,8 @@ export class Attachment {
     const { term, leadership, lacksState, appBlocked } = consensus.state;
     // Callers would wait for this app, although another node can respond.
     if (appBlocked && leadership === undefined) this.#deps.failCalls('the app of this node is blocked: see its log');
+    const preferred = consensus.takeWantedTransfer();
+    if (preferred !== undefined) void this.#transferByPriority(preferred);
     const leads = failure === undefined && leadership !== undefined && !lacksState;
     if (!leads || this.#leadership?.term !== term) this.#leadership?.end.abort();
     const isStarted = this.#leadership?.end.signal.aborted === false;
@@ -143,6 +148,16 @@ export class Attachment {
     else this.#reasonsNotToLead.delete(reason);
     this.#deps.consensus.setAppAvoidsLeading(this.#reasonsNotToLead.size > 0);
     this.#deps.wake();
+  }
+
+  async #transferByPriority(target: NodeId): Promise<void> {
+    const deps = this.#deps;
+    try {
+      await this.whileDrained({}, async () => deps.failure ?? deps.administration.transfer(target, {}));
+    } catch (error) {
+      // The leader tries again later.
+      if (!(error instanceof RaftError)) deps.stop(new AppFailedError(deps.applier.applied, error));
+    }
   }
 
   #drain(resumed: AbortSignal): Promise<unknown> {

@@ -142,6 +142,7 @@ export const DECLARED: readonly Mutant[] = [
     'MAX_SEQUENCE_DATE) * 1_000',
     'MAX_SEQUENCE_DATE) * 0',
   ),
+  app('ordering-key-precedes-its-version', ORDER, 'machine/context', 'this.#info.ordering === true', 'true'),
   app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, task.id);', ''),
   app(
     'repeated-result-counts-again',
