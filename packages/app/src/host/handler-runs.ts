@@ -1,5 +1,4 @@
-import { waitFor } from '@lolraft/raft-core';
-import { backoff, linkSignal, onAbort } from '@lolraft/raft-core/internal';
+import { backoff, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
@@ -28,7 +27,7 @@ export function retryDelay(failures: number, random?: () => number): number {
 export class HandlerRuns {
   readonly #leader: Leader;
   readonly #logFailure: FailureLog;
-  readonly #startedAt: number;
+  readonly #startDate: number;
   /** The runs whose result is not stored yet. Their promises never reject. */
   readonly #open = new Map<Promise<unknown>, Handler>();
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
@@ -37,7 +36,7 @@ export class HandlerRuns {
   constructor(leader: Leader, logFailure: FailureLog) {
     this.#logFailure = logFailure;
     this.#leader = leader;
-    this.#startedAt = leader.clock.date();
+    this.#startDate = leader.clock.date();
   }
 
   /** @param key on shards: the key of the task. @throws {AppError} as `writeEntry`. */
@@ -52,13 +51,7 @@ export class HandlerRuns {
   async drain(resumed: AbortSignal): Promise<void> {
     const { host, log } = this.#leader;
     await Promise.all(
-      [...this.#open].map(async ([ended, { drainTimeout }]) => {
-        const end = new AbortController();
-        const stopListening = linkSignal(resumed, end);
-        await Promise.race([ended, waitFor(host.clock, drainTimeout, end.signal)]);
-        stopListening();
-        end.abort();
-      }),
+      [...this.#open].map(([ended, { drainTimeout }]) => waitAtMost(host.clock, ended, drainTimeout, resumed)),
     );
     const names = new Set([...this.#open.values()].map(({ name }) => name));
     if (names.size > 0 && !resumed.aborted)
@@ -70,7 +63,7 @@ export class HandlerRuns {
     const starts = (task.starts ?? 0) + 1;
     const crashesLeaders = starts > MAX_STARTS;
     // Only a task that was due before this term can have been interrupted. Other tasks skip this entry.
-    if (!crashesLeaders && (task.due <= this.#startedAt || starts > 1)) {
+    if (!crashesLeaders && (task.due <= this.#startDate || starts > 1)) {
       const begun = writeEntry(leader, { type: 'begin', id: task.id, due: task.due, starts, key });
       this.#lastBegin = Promise.allSettled([begun]);
       await begun;

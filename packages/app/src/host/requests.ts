@@ -191,9 +191,14 @@ export class Requests {
     if (init !== undefined) this.#machine.engine?.checkFirstEntry(now);
     if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     const state = init && this.#initialState;
-    const ordering = !this.raise.isNeeded || (this.members.hasOlderBuild ? undefined : false);
+    const ordering = operation.type === 'command' || operation.type === 'fire' ? this.#ordering : undefined;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(Object.assign({}, operation, { now, seed: this.seed, init, state, ordering }), input);
+  }
+
+  /** See `Stamp.ordering`. */
+  get #ordering(): boolean | undefined {
+    return !this.raise.isNeeded || (this.members.hasOlderBuild ? undefined : false);
   }
 
   #classApp(): RaftApp {

@@ -14,6 +14,6 @@ export function appOverview(local: LocalApp): AppOverview {
     version,
     members,
     calls: calls.filter((count) => count.calls > 0),
-    tasks: tasks.filter(({ pending, failed }) => pending + failed > 0),
+    tasks,
   };
 }

@@ -39,7 +39,7 @@ export async function list(
     () => (tasks.length === 0 ? 'no tasks' : table([header, ...tasks.map(row)])),
     () => ({ tasks: tasks.map((task) => ({ ...task, input: inputOf(task) })), next }),
   );
-  if (next !== undefined && !call.json) call.terminal.note(`raftctl: for more, add --after ${printable(next)}`);
+  if (next !== undefined && !call.json) call.terminal.note(`raftctl: for more, add --after ${next}`);
   return EXIT.ok;
 }
 

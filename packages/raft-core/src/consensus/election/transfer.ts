@@ -50,7 +50,7 @@ function begin(s: ConsensusState, l: Leadership, target: NodeId, id: number | un
 /** Below all members that can accept writes, and above those that cannot serve reads. */
 const FULL_DISK_PRIORITY = -1 / 2;
 
-/** A member's priority as leader, or -1 unless its app is known to have state. */
+/** A member's priority as leader, or -1 unless it is known to be able to serve as one. */
 function effectivePriority(hasState: boolean | undefined, member: Member | undefined): number {
   return hasState === true ? (member?.priority ?? 0) : -1;
 }

@@ -9,7 +9,7 @@ import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { AppHost, DescribedMember } from '../../ports/app-host.js';
 import type { CallerOptions, ReadOptions } from '../calls/call-options.js';
-import { waitFor } from '../wait-for.js';
+import { waitAtMost } from '../wait-for.js';
 import type { Administration } from '../group/administration.js';
 import type { Applier } from '../group/applier.js';
 import type { GroupReads } from '../group/group-reads.js';
@@ -116,11 +116,6 @@ export class Attachment {
     this.#stop.abort(error);
   }
 
-  /** Whether the app has work that a handover must wait for. */
-  get hasDrains(): boolean {
-    return this.#drains.length > 0;
-  }
-
   /** Pauses the app's work for good, and resolves when that has ended. */
   drainToStop(): Promise<unknown> {
     return (this.#finalDrain ??= this.#drain(this.#stop.signal));
@@ -134,8 +129,7 @@ export class Attachment {
     const end = new AbortController();
     const stopListening = linkSignal(signal, end);
     try {
-      const limits = Number.isFinite(timeout) ? [waitFor(clock, Number(timeout) / 2, end.signal)] : [];
-      await Promise.race([this.#drain(end.signal), ...limits]);
+      await waitAtMost(clock, this.#drain(end.signal), (timeout ?? Infinity) / 2);
       return await handOver({ signal, timeout: timeout && Math.max(timeout / 2, timeout + startedAt - clock.now()) });
     } finally {
       stopListening();

@@ -506,7 +506,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** Undefined if the app has no work that a handover must wait for. */
   get appWork(): Attachment | undefined {
-    return this.#attachment?.hasDrains === true ? this.#attachment : undefined;
+    return this.consensus.state.appDrains ? this.#attachment : undefined;
   }
 
   get handover(): Handover {

@@ -218,12 +218,12 @@ export class RaftGroup {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     const request = { type: 'transferLeadership', group: this.id, target } as const;
     const { appWork } = this.#driver;
-    const transfer = (rest: CallerOptions): Promise<TransferredLeadership> =>
+    const transfer = (remaining: CallerOptions): Promise<TransferredLeadership> =>
       this.#driver.failure === undefined
-        ? this.#driver.administration.transfer(target, rest)
+        ? this.#driver.administration.transfer(target, remaining)
         : Promise.reject(notApplied(this.#driver.failure));
-    const handOver = (rest: CallerOptions): Promise<TransferredLeadership> =>
-      this.#driver.prepareHandover()?.then(() => transfer(rest)) ?? transfer(rest);
+    const handOver = (remaining: CallerOptions): Promise<TransferredLeadership> =>
+      this.#driver.prepareHandover()?.then(() => transfer(remaining)) ?? transfer(remaining);
     const drains = appWork !== undefined && this.isLeader && target !== this.#driver.consensus.state.identity.node;
     return this.#orForward(drains ? appWork.whileDrained(options, handOver) : handOver(options), origin, (to) =>
       to(request, options).then(({ leader, term }) => ({ leader, term })),

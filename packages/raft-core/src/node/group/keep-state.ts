@@ -43,6 +43,7 @@ export function keepState(driver: GroupDriver, target: NodeId | undefined): Tran
 export function refuseRemoval(driver: GroupDriver, changes: readonly ConfigurationChange[]): RaftError | undefined {
   const { divergence } = driver.comparison;
   const { configuration, identity, leadership } = driver.consensus.state;
+  // A voter that avoids leading for another reason counts as without a state, which only refuses more.
   if (leadership === undefined || configuration.voters.some(({ id }) => leadership.peers.get(id)?.hasState === true))
     return undefined;
   const mayBeOnly = (id: NodeId): boolean =>
