@@ -13,7 +13,7 @@ const app = defineApp({
     date: (_state, _input, { now }) => now.getTime(),
     set: (_state, delay: number, { after }) => after(delay, 'fire'),
     setAt: (_state, date: number, { at }) => at(new Date(date), 'fire'),
-    fire: (state) => void state.fired++,
+    fire: (state) => state.fired++,
     mail: (_state, _input, { emit }) => emit('mail'),
   },
   queries: { fired: (state) => state.fired },
@@ -76,7 +76,7 @@ describe('one wrong clock in three', () => {
 
   it('fires no timer early while another node is down, and commands and effects continue', async () => {
     let mails = 0;
-    await using cluster = new AppCluster(app, 3, (node) => node.handle('mail', () => void mails++));
+    await using cluster = new AppCluster(app, 3, (node) => node.handle('mail', () => mails++));
     await cluster.start();
     const { client } = cluster;
     await cluster.makeLeader('n1');
@@ -158,6 +158,22 @@ describe('a corrected clock', () => {
       expect(await client.status()).to.include({ timers: 1, effects: 0 });
     });
 
+  it('that was ahead does not keep later missed runs from being made up', async () => {
+    const runs: number[] = [];
+    await using cluster = new AppCluster(app, 1, (node) =>
+      node.cron('job', '*/5 * * * * *', ({ scheduledAt }) => void runs.push(Number(scheduledAt))),
+    );
+    cluster.skews.set('n1', 24 * HOUR);
+    await cluster.start();
+    await cluster.until(() => runs.length > 0, 'a run');
+    cluster.skews.clear();
+    await cluster.until(() => runs.at(-1)! <= cluster.date, 'a run by the right clock');
+    const before = runs.length;
+    cluster.skews.set('n1', 3 * MINUTE);
+    await cluster.until(() => runs.at(-1)! > cluster.date + 3 * MINUTE - 5_000, 'the last missed run');
+    expect(runs.length - before).to.be.at.least(36);
+  });
+
   it('that was behind fires no timer early, and makes up no run that has happened', async () => {
     const runs: number[] = [];
     await using cluster = new AppCluster(app, 1, (node) =>
@@ -169,7 +185,8 @@ describe('a corrected clock', () => {
     await cluster.until(() => runs.at(-1)! < cluster.date - HOUR, 'a run by the wrong clock');
     cluster.skews.clear();
     await cluster.until(() => runs.at(-1)! > cluster.date - 1_000, 'a run by the right clock');
-    expect(runs.length).to.be.below(100);
+    expect(runs.length).to.be.below(30);
+    expect(new Set(runs).size).to.equal(runs.length);
     expect(await cluster.client.queries.fired()).to.equal(0);
   });
 });

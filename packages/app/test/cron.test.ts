@@ -24,8 +24,11 @@ describe('a cron pattern', () => {
     expect(runsOn('2030-03-31', '30 2,14 * * *', paris)).to.deep.equal(['01:00', '12:30']);
     expect(runsOn('2030-10-27', '30 2,14 * * *', paris)).to.deep.equal(['00:30', '13:30']);
     expect(runsOn('2030-10-27', '30 2-3 * * *', paris)).to.deep.equal(['00:30', '02:30']);
+    expect(runsOn('2030-03-31', '*/30 2 * * *', paris)).to.deep.equal(['01:00']);
+    expect(runsOn('2030-10-27', '0 */30 2 * * *', paris)).to.deep.equal(['00:00', '00:30']);
     for (const day of ['2030-03-31', '2030-10-27']) {
       expect(runsOn(day, '30 2 * * *', paris)).to.have.lengthOf(1);
+      expect(runsOn(day, '0 */2 * * *', paris).filter((time) => time < '02')).to.have.lengthOf(1);
       expect(runsOn(day, '30 * * * *', paris)).to.have.lengthOf(24);
     }
   });

@@ -18,8 +18,12 @@ const app = defineApp({
 /** As if an older build had bootstrapped it. */
 async function oldCluster(): Promise<AppCluster<typeof app>> {
   const cluster = await new AppCluster(app, 3).start();
+  // Such a build writes no initial state into the first entry.
+  for (const { replica } of cluster.running) {
+    const initialize = replica.machine.initialize.bind(replica.machine);
+    replica.machine.initialize = (manifest, environment) => initialize(manifest, environment);
+  }
   await cluster.until(() => cluster.running.every(({ replica }) => replica.machine.rules), 'the first entry');
-  for (const { replica } of cluster.running) replica.machine.meta = { ...replica.machine.meta, mayRaise: undefined };
   return cluster;
 }
 
@@ -60,11 +64,16 @@ describe('the cluster version', () => {
     expect(await versionOf(cluster)).to.equal(7);
   });
 
-  it('is raised by the first ordering key of a new cluster', async () => {
-    await using cluster = await new AppCluster(app, 3).start();
+  it('is raised once all members of a new cluster have met, before its first ordering key', async () => {
+    await using cluster = await new AppCluster(app, 3).start(['n1', 'n2']);
+    await cluster.leader();
+    await cluster.pass(3_000);
+    await cluster.start(['n3']);
+    await cluster.until(async () => (await versionOf(cluster)) === 7, 'the raise');
+    await cluster.stop('n3');
     await cluster.client.commands.sync('a');
     expect((await cluster.client.tasks()).tasks[0]).to.include({ orderingKey: 'a' });
-    expect(await versionOf(cluster)).to.equal(7);
+    expect(cluster.lines).to.deep.equal([]);
   });
 });
 

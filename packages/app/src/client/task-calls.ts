@@ -44,7 +44,7 @@ export class TaskCalls<O> {
   }
 
   async retry(which: string | TaskFilter, options?: O): Promise<number | undefined> {
-    if (typeof which === 'string') return void (await this.#route.change('retry', which, undefined, options));
+    if (typeof which === 'string') return this.#route.change('retry', which, undefined, options).then(() => undefined);
     const tasks = await this.#select('retry', which, options);
     const waiting = tasks.filter(({ attempts }) => attempts > 0);
     return this.#changeAll('retry', waiting, options);

@@ -42,9 +42,11 @@ export class CronJobs {
       // A clock that was ahead has scheduled the run.
       return scheduledAt > (cron.next(now + MAX_CLOCK_SKEW) ?? Infinity) ? skipTo(cron.next(now)) : undefined;
     }
-    // Before a clock was set back, the job has had its runs up to `reached`.
-    const earliest = Math.max(now - cron.catchUpWindow, Math.min(task.reached ?? -Infinity, now - MISSED_AFTER));
     if (task.attempts > 0 || now - scheduledAt <= Math.min(MISSED_AFTER, cron.catchUpWindow)) return undefined;
+    // If a clock that was set back has returned, the job has had its runs up to `reached`.
+    const { reached = -Infinity } = task;
+    const hasReturned = reached > scheduledAt && (cron.next(now) ?? Infinity) >= reached;
+    const earliest = Math.max(now - cron.catchUpWindow, hasReturned ? reached : -Infinity);
     const missed = `has missed its runs since ${new Date(scheduledAt).toISOString()}`;
     if (scheduledAt >= earliest) {
       if (cron.catchUp) this.#logOnce(name, `${missed}, and makes them up: its option catchUpWindow limits that`);

@@ -89,22 +89,25 @@ export class HandlerRuns {
   }
 
   /** Logs a failed attempt, and decides on the next. */
-  #failed(task: Task, handler: Handler, error: unknown): Pick<Settlement, 'error' | 'retryAt'> {
+  #failed(task: Task, handler: Handler, error: unknown): Pick<Settlement, 'error' | 'cause' | 'retryAt'> {
     const { clock } = this.#leader;
     const log = (line: string): void => this.#logFailure(queueOf(task), line);
     const attempt = task.attempts + 1;
+    // The message of a failed `fetch` says nothing without its cause.
+    const cause = error instanceof Error && error.cause !== undefined ? errorMessage(error.cause) : undefined;
     const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
+    const because = cause === undefined ? '' : ` (cause: ${cause})`;
     if (error instanceof PermanentError || attempt >= handler.attempts) {
-      log(`${what} has failed for good, and is listed by tasks(): ${errorStack(error)}`);
-      return { error: errorMessage(error) };
+      log(`${what} has failed for good, and is listed by tasks(): ${errorStack(error)}${because}`);
+      return { error: errorMessage(error), cause };
     }
-    if (attempt === 1) log(`${what} has failed, and is tried again: ${errorMessage(error)}`);
+    if (attempt === 1) log(`${what} has failed, and is tried again: ${errorMessage(error)}${because}`);
     const named = error instanceof RetryAfterError ? Math.ceil(error.delay) : NaN;
     // A result counts once only because it changes the date, so no delay is zero.
     const delay = Number.isNaN(named)
       ? retryDelay(attempt, () => clock.random())
       : Math.min(Math.max(named, 1), MAX_NAMED_DELAY);
-    return { error: errorMessage(error), retryAt: clock.date() + delay };
+    return { error: errorMessage(error), cause, retryAt: clock.date() + delay };
   }
 
   /** Resolves with the error of the handler, if any. It does not wait for a handler that ignores its signal. */

@@ -25,8 +25,8 @@ const BACKOFF = { min: 50, max: 1_000 };
 /** A date that has moved by this many milliseconds against the monotonic clock has jumped. */
 const JUMP = 1_000;
 /**
- * Milliseconds after which a leader uses a clock that no majority contradicts, so that commands continue. The others may
- * have no description, as after they have diverged, or may fail to take over.
+ * Milliseconds after which a leader uses a clock that no majority contradicts, so that commands continue. The others
+ * may have no description, as after they have diverged, or may fail to take over.
  */
 const COMPARISON_TIMEOUT = 5_000;
 

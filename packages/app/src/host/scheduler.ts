@@ -1,5 +1,5 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { taskError } from '../machine/task-draft.js';
@@ -17,6 +17,8 @@ import { ParkedTasks } from './parked-tasks.js';
 const TIMER_CONCURRENCY = 256;
 /** The date may jump while the leader sleeps, so it checks again after this many milliseconds. */
 const MAX_SLEEP = 10_000;
+/** The delays between attempts to raise the cluster version. */
+const RAISE_BACKOFF = { min: 250, max: 5_000 };
 /** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
 const HANDLER_GRACE = 5_000;
 /**
@@ -51,6 +53,9 @@ export class Scheduler {
   #splitIn: Version | undefined;
   /** The monotonic time of the next attempt to raise the cluster version. */
   #raiseAt = -Infinity;
+  #raises = 0;
+  #hasParked = false;
+  #hasWarnedOfRaise = false;
   /** Milliseconds into the term at which the running suspect has started, if there is one. */
   #suspectSince: number | undefined;
 
@@ -98,8 +103,7 @@ export class Scheduler {
     // Timers and cron jobs wait until a majority has reached their date, so one wrong clock fires none early.
     const agreed = date - clocks.ahead;
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
-    const wantsRaise = machine.wantsSplit || queues.some((queue) => !queue.startsWith('cron '));
-    if (machine.wantsOrdering || (machine.meta.mayRaise === true && wantsRaise)) this.#raiseVersion();
+    const raiseDelay = this.#raiseIfWanted();
     if (machine.wantsSplit) this.#splitFields();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
@@ -111,7 +115,7 @@ export class Scheduler {
       .sort((a, b) => startsOf(a) - startsOf(b))
       .map((queue) => this.#startQueue(queue, queue.startsWith('effect ') ? date : agreed));
     const parked = this.#parked.release(machine.tasks, requests.members.jumps, (task) => this.#runNow(task));
-    const sleep = Math.min(parked, ...delays);
+    const sleep = Math.min(raiseDelay, parked, ...delays);
     if (sleep !== Infinity)
       this.#timer = clock.setTimer(Math.min(sleep, clock.maxSleep ?? MAX_SLEEP), () => this.wake());
   }
@@ -133,7 +137,8 @@ export class Scheduler {
       if (cron === undefined || this.#runningIn(queue).has(id)) continue;
       const job = { name, cron, task: machine.tasks.get('', id) };
       const entry = this.#cronJobs.correction(job, now, isClockRight ? requests.members.jumps : undefined);
-      if (entry !== undefined) this.#track(queue, id, writeEntry(this.#leader, { ...entry, key: this.#serves && '' }));
+      if (entry !== undefined)
+        this.#track(queue, { id, name }, writeEntry(this.#leader, { ...entry, key: this.#serves && '' }));
     }
   }
 
@@ -142,9 +147,10 @@ export class Scheduler {
     const { id, key, due } = task;
     const running = this.#runningIn(queueOf(task));
     if (running.has(id) || this.#serves?.(key) === false) return true;
-    this.#raiseVersion();
+    this.#hasParked = true;
+    if (this.#leader.requests.raise.isNeeded) this.#raiseIfWanted();
     if (this.#leader.requests.raise.isNeeded || running.size >= TIMER_CONCURRENCY) return false;
-    this.#track(queueOf(task), id, writeEntry(this.#leader, { type: 'runNow', id, due, key: this.#serves && key }));
+    this.#track(queueOf(task), task, writeEntry(this.#leader, { type: 'runNow', id, due, key: this.#serves && key }));
     return true;
   }
 
@@ -181,7 +187,7 @@ export class Scheduler {
     }
     for (const task of due) {
       const work = handler ? this.#runs.run(task, handler, this.#serves && task.key) : this.#fire(task);
-      this.#track(queue, task.id, isSuspect(task) ? work.finally(() => (this.#suspectSince = undefined)) : work);
+      this.#track(queue, task, isSuspect(task) ? work.finally(() => (this.#suspectSince = undefined)) : work);
     }
     return delay;
   }
@@ -193,17 +199,25 @@ export class Scheduler {
     return taskError(latest.app, task) !== undefined && taskError(rules.app, task) === undefined;
   }
 
-  #raiseVersion(): void {
-    const { requests, clock, log } = this.#leader;
+  /** Raises the cluster version if the app wants that. Returns the milliseconds until the next attempt. */
+  #raiseIfWanted(): number {
+    const { machine, requests, clock, log } = this.#leader;
     const { raise } = requests;
-    if (!raise.isNeeded || clock.now() < this.#raiseAt) return;
-    const isFirst = this.#raiseAt === -Infinity;
-    this.#raiseAt = clock.now() + MAX_SLEEP;
+    if (!raise.isNeeded || raise.attempt !== undefined) return Infinity;
+    const isNew = machine.meta.mayRaise === true;
+    const isUsed = machine.wantsSplit || machine.tasks.size(TIMERS) > 0;
+    const isUrgent = machine.wantsOrdering || this.#hasParked || (isNew && isUsed);
+    // A raise needs all members, so a new cluster does not wait for its first ordering key.
+    if (!isUrgent && !(isNew && Object.keys(machine.latest.app.effects).length > 0)) return Infinity;
+    if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();
+    this.#raiseAt = clock.now() + backoff(RAISE_BACKOFF, ++this.#raises);
     void raise.start().then(() => {
-      const cost =
-        'ordering keys are refused, a restore would give the effects of timers new keys, and a call copies all fields';
-      if (isFirst && raise.error !== undefined) log(`for now, ${cost}: ${raise.error}`);
+      if (!isUrgent || raise.error === undefined || this.#hasWarnedOfRaise) return;
+      this.#hasWarnedOfRaise = true;
+      const cost = 'ordering keys are refused, a restore would give the effects of timers new keys';
+      log(`for now, ${cost}, and a call copies all fields: ${raise.error}`);
     });
+    return Infinity;
   }
 
   #warnOfMissingHandler(queue: string, { id, kind, name }: Task, elapsed: number): number {
@@ -226,13 +240,16 @@ export class Scheduler {
     return running;
   }
 
-  #track(queue: string, id: string, work: Promise<unknown>): void {
+  #track(queue: string, { id, name }: Pick<Task, 'id' | 'name'>, work: Promise<unknown>): void {
     const running = this.#runningIn(queue).add(id);
     void work
       .catch((error: unknown) => {
         // The task has moved to another shard, whose leader runs it.
         if (error instanceof AppError && error.appCode === 'SHARD_NOT_HERE') return;
-        this.#logFailure(queue, `the ${queue} ${id} has failed, and is listed by tasks(): ${errorMessage(error)}`);
+        this.#logFailure(
+          queue,
+          `the ${queue} ${id} (${name}) has failed, and is listed by tasks(): ${errorMessage(error)}`,
+        );
       })
       .finally(() => {
         running.delete(id);

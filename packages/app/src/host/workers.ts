@@ -1,14 +1,13 @@
-import { CallCounts } from './call-counts.js';
 import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { Cron } from 'croner';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
-import { errorMessage } from '../errors.js';
 import { queueOf, type Task } from '../machine/tasks.js';
 import { historyOf } from '../machine/versions.js';
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
+import { CallCounts } from './call-counts.js';
+import { parseCron } from './cron-pattern.js';
 
 /** One attempt of an effect or of a cron run. */
 export interface Run {
@@ -207,17 +206,4 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
 
 function checkFunction(what: string, value: unknown): void {
   if (typeof value !== 'function') throw new InvalidArgumentError(`${what} must be a function`);
-}
-
-function parseCron(name: string, pattern: string, timeZone: string): (date: number) => number | undefined {
-  try {
-    // A list or range of hours then runs once at a change of daylight saving time, as a single hour does.
-    const cron = new Cron(pattern, { timezone: timeZone, fixedTimeRule: 'no-wildcard' });
-    if (cron.nextRun(new Date(0)) === null) throw new Error('no date matches it');
-    return (date) => cron.nextRun(new Date(date))?.getTime();
-  } catch (error) {
-    throw new InvalidArgumentError(
-      `the cron job ${name} cannot use the pattern "${pattern}" in the time zone ${timeZone}: ${errorMessage(error)}`,
-    );
-  }
 }

@@ -351,7 +351,7 @@ export class Machine implements Contents, EngineMachine {
           })
         : new AppError('INVALID_INPUT', entry.error);
     if (entry.ordering === false && result instanceof AppError && result.appCode === VERSION_PENDING) {
-      this.tasks.put({ ...task, due: info.now + RAISE_DELAY });
+      this.tasks.put({ ...task, due: info.now + RAISE_DELAY, lastError: result.message });
       return undefined;
     }
     this.onCommand?.('timer', task.name, info, result instanceof AppError);

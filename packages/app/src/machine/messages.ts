@@ -56,8 +56,8 @@ export interface Stamp {
   /** With `init`, but not from older builds: the leader's initial state; null if it is large or a database. */
   readonly state?: InitialState | null | undefined;
   /**
-   * What the ordering key of an effect does. True: it counts. False: the command fails with `VERSION_PENDING`, until the
-   * cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
+   * What the ordering key of an effect does. True: it counts. False: the command fails with `VERSION_PENDING`, until
+   * the cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
    */
   readonly ordering?: boolean | undefined;
 }
@@ -69,6 +69,8 @@ export interface Settlement {
   /** The due date of the task that ran. An entry for an earlier run has no effect. */
   readonly due: number;
   readonly error?: string | undefined;
+  /** The message of the error's `cause`. It is only shown. */
+  readonly cause?: string | undefined;
   /** After an error: the date of the next attempt. Without it, the failure is final. */
   readonly retryAt?: number | undefined;
   /** For a cron job: the date of its next run. */

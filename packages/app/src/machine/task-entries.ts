@@ -26,18 +26,20 @@ export function begin(tasks: Tasks, entry: Extract<Operation, { type: 'begin' }>
 
 /** Records the result of a handler: the task is done, will be retried, or has failed permanently. */
 export function settle(tasks: Tasks, settlement: Settlement, info: CommandInfo): void {
-  const { id, due, error, retryAt, next, nextStarts } = settlement;
+  const { id, due, error, cause, retryAt, next, nextStarts } = settlement;
   const begun = tasks.get(info.key ?? '', id);
   if (begun?.due !== due || begun.error !== undefined) return;
   const task = { ...begun, starts: undefined, since: undefined, lastError: undefined };
   const attempts = task.attempts + 1;
   if (retryAt !== undefined) {
-    tasks.put({ ...task, attempts, due: retryAt, since: info.now, lastError: error?.slice(0, MAX_LAST_ERROR) });
+    const lastError = (cause === undefined ? error : `${error}: ${cause}`)?.slice(0, MAX_LAST_ERROR);
+    tasks.put({ ...task, attempts, due: retryAt, since: info.now, lastError });
     return;
   }
   tasks.delete(task.key, id);
   if (error !== undefined) {
-    tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error });
+    const lastError = cause?.slice(0, MAX_LAST_ERROR);
+    tasks.put({ ...task, id: runKey(task), schedule: undefined, due: info.now, attempts, error, lastError });
     if (task.kind === 'cron') pruneFailedRuns(tasks, task);
   }
   if (next === undefined) return;

@@ -34,7 +34,7 @@ export interface Task {
 
   /** The date at which the delay until `due` began. Undefined if `due` is a fixed date, or has no delay. */
   readonly since?: number | undefined;
-  /** Why the last attempt has failed, unless `error` says that. */
+  /** What is known of the last failed attempt, beyond `error`. */
   readonly lastError?: string | undefined;
   /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */
   readonly reached?: number | undefined;

@@ -84,7 +84,8 @@ for (const hasShards of [false, true])
 
     it('are listed by kind, name and state, in pages, and can be retried and dropped', async () => {
       cluster.handle('sync', handler);
-      for (const id of range(5)) errors.set(id, id < 3 ? new PermanentError('gone') : new Error('down'));
+      for (const id of range(5))
+        errors.set(id, id < 3 ? new PermanentError('gone') : new Error('down', { cause: 'refused' }));
       const timer = await cluster.commands.later(500);
       await cluster.commands.emit({ ids: range(5) });
       await cluster.commands.emit({ ids: range(7), name: 'erase' });
@@ -105,7 +106,7 @@ for (const hasShards of [false, true])
         },
       ]);
       const waiting = await cluster.tasks({ name: 'sync', state: 'pending' });
-      expect(waiting.tasks.map(({ error }) => error)).to.deep.equal(['down', 'down']);
+      expect(waiting.tasks.map(({ error }) => error)).to.deep.equal(['down: refused', 'down: refused']);
 
       errors.clear();
       expect(await cluster.retry({})).to.equal(5);

@@ -15,7 +15,7 @@ export function waitFor(clock: Clock, milliseconds: number, signal?: AbortSignal
   });
 }
 
-/** Waits for `work`, but only for this many milliseconds, and until the signal aborts. Rejects if `work` does so first. */
+/** Waits for `work`, but only for this many milliseconds, and until the signal aborts. Rejects with `work`. */
 export async function waitAtMost(
   clock: Clock,
   work: unknown,
