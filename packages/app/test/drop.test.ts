@@ -77,6 +77,25 @@ describe('the cluster version', () => {
   });
 });
 
+describe('a dropped effect that runs', () => {
+  it('gets its signal, and holds up its ordering key until its handler ends', async () => {
+    const events: string[] = [];
+    await using cluster = new AppCluster(app, 1, (node, own) =>
+      node.handle('sync', async (_input, { signal }) => {
+        events.push('start');
+        await own.pass(1_000);
+        events.push(signal.aborted ? 'aborted' : 'end');
+      }),
+    );
+    await cluster.start();
+    const first = await cluster.client.commands.sync('a');
+    await cluster.client.commands.sync('a');
+    await cluster.client.drop(first);
+    await cluster.until(() => events.length === 4, 'both runs');
+    expect(events).to.deep.equal(['start', 'aborted', 'start', 'end']);
+  });
+});
+
 describe('an entry of an older build', () => {
   it('ignores an ordering key as that build does, with a warning', () => {
     const [log, plain] = [new TestLog(app, 'seed'), new TestLog(app, 'seed')];

@@ -126,7 +126,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /** Deletes all tasks that match, one write each. `timeout` applies to each. Resolves with their number. */
   drop(filter: TaskFilter, options?: CallerOptions): Promise<number>;
   /**
-   * Deletes a pending or failed task. A running handler is not interrupted. A leader that has a dropped cron job
+   * Deletes a pending or failed task. The signal of its running handler fires. A leader that has a dropped cron job
    * schedules it again from now on.
    * @throws {AppError} `UNKNOWN_TASK`
    */

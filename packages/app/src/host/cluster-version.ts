@@ -2,6 +2,8 @@ import type { AppHost } from '@lolraft/raft-core';
 import { errorMessage } from '../errors.js';
 import { DERIVED_IDS_SINCE } from '../machine/messages.js';
 
+type RaiseOptions = Parameters<NonNullable<AppHost['raiseClusterVersion']>>[1];
+
 /** Raises the cluster version to `DERIVED_IDS_SINCE` when the app first needs it. */
 export class VersionRaise {
   /** The attempt in progress. It never rejects. */
@@ -24,16 +26,16 @@ export class VersionRaise {
   }
 
   /** Joins the attempt in progress, if there is one. */
-  start(): Promise<void> {
-    return (this.attempt ??= this.#raise().then(() => {
+  start(options?: RaiseOptions): Promise<void> {
+    return (this.attempt ??= this.#raise(options).then(() => {
       this.attempt = undefined;
       this.onEnd?.();
     }));
   }
 
-  async #raise(): Promise<void> {
+  async #raise(options: RaiseOptions): Promise<void> {
     try {
-      await this.host?.raiseClusterVersion?.(DERIVED_IDS_SINCE);
+      await this.host?.raiseClusterVersion?.(DERIVED_IDS_SINCE, options);
       this.error = undefined;
     } catch (error) {
       this.error = errorMessage(error);

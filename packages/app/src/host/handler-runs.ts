@@ -1,9 +1,10 @@
-import { backoff, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
+import { backoff, linkSignal, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
 import { runKey } from '../machine/task-entries.js';
 import { queueOf, type Task } from '../machine/tasks.js';
+import { encodeKey } from '../state/keys.js';
 import type { FailureLog } from './failure-log.js';
 import { type Leader, waitForTrustedClock, writeEntry } from './leader.js';
 import type { Handler } from './workers.js';
@@ -23,42 +24,76 @@ export function retryDelay(failures: number, random?: () => number): number {
   return Math.ceil(backoff(BACKOFF, failures, random));
 }
 
+/** A run whose result is not stored yet. */
+interface OpenRun {
+  readonly handler: Handler;
+  /** Never rejects. */
+  readonly ended: Promise<unknown>;
+}
+
+/** Tasks with the same slot never run at once, even if one is renamed or dropped while it runs. */
+function slotOf({ id, key, orderingKey }: Task): string {
+  return orderingKey === undefined ? id : encodeKey([key, orderingKey]);
+}
+
 /** Runs the handlers of effects and cron jobs and stores their results, during one term of the leader. */
 export class HandlerRuns {
   readonly #leader: Leader;
   readonly #logFailure: FailureLog;
+  readonly #serves: ((key: string) => boolean) | undefined;
   readonly #startDate: number;
-  /** The runs whose result is not stored yet. Their promises never reject. */
-  readonly #open = new Map<Promise<unknown>, Handler>();
+  /** The handlers that run, each with the controller of its signal. */
+  readonly #attempts = new Map<Task, AbortController>();
+  /** By slot. */
+  readonly #open = new Map<string, OpenRun>();
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
 
-  constructor(leader: Leader, logFailure: FailureLog) {
+  /** @param serves see `Scheduler`. */
+  constructor(leader: Leader, logFailure: FailureLog, serves: ((key: string) => boolean) | undefined) {
+    this.#serves = serves;
     this.#logFailure = logFailure;
     this.#leader = leader;
     this.#startDate = leader.clock.date();
   }
 
-  /** @param key on shards: the key of the task. @throws {AppError} as `writeEntry`. */
-  run(task: Task, handler: Handler, key: string | undefined): Promise<void> {
-    const run = this.#run(task, handler, key);
-    const ended: Promise<unknown> = Promise.allSettled([run]).then(() => this.#open.delete(ended));
-    this.#open.set(ended, handler);
+  /** @throws {AppError} as `writeEntry`. */
+  run(task: Task, handler: Handler): Promise<void> {
+    const run = this.#run(task, handler).finally(() => this.#open.delete(slotOf(task)));
+    this.#open.set(slotOf(task), { handler, ended: Promise.allSettled([run]) });
     return run;
+  }
+
+  /** Whether the task must wait for the end of a run. */
+  isBusy(task: Task): boolean {
+    return this.#open.has(slotOf(task));
+  }
+
+  /** Fires the signals of the handlers whose task was dropped, or has moved to another shard. */
+  abortObsolete(): void {
+    for (const [task, attempt] of this.#attempts)
+      if (this.#isObsolete(task)) attempt.abort(new Error('the task was dropped, or has moved to another shard'));
+  }
+
+  #isObsolete({ key, id }: Task): boolean {
+    return this.#leader.machine.tasks.get(key, id) === undefined || this.#serves?.(key) === false;
   }
 
   /** Resolves when the result of each run is stored, or its `drainTimeout` has passed, or `resumed` has fired. */
   async drain(resumed: AbortSignal): Promise<void> {
     const { host, log } = this.#leader;
     await Promise.all(
-      [...this.#open].map(([ended, { drainTimeout }]) => waitAtMost(host.clock, ended, drainTimeout, resumed)),
+      [...this.#open.values()].map(({ ended, handler }) =>
+        waitAtMost(host.clock, ended, handler.drainTimeout, resumed),
+      ),
     );
-    const names = new Set([...this.#open.values()].map(({ name }) => name));
+    const names = new Set([...this.#open.values()].map(({ handler }) => handler.name));
     if (names.size > 0 && !resumed.aborted)
       log(`the next leader repeats ${[...names].join(', ')}, which did not end within the option drainTimeout`);
   }
 
-  async #run(task: Task, handler: Handler, key: string | undefined): Promise<void> {
+  async #run(task: Task, handler: Handler): Promise<void> {
+    const key = this.#serves && task.key;
     const leader = this.#leader;
     const starts = (task.starts ?? 0) + 1;
     const crashesLeaders = starts > MAX_STARTS;
@@ -68,16 +103,14 @@ export class HandlerRuns {
       this.#lastBegin = Promise.allSettled([begun]);
       await begun;
     } else await this.#lastBegin;
-    // Meanwhile a handover may have begun, or an operator may have dropped the task.
-    if (leader.signal.aborted || leader.isDraining() || leader.machine.tasks.get(task.key, task.id) === undefined)
-      return;
+    if (leader.signal.aborted || leader.isDraining() || this.#isObsolete(task)) return;
     const failure = crashesLeaders
       ? { error: new PermanentError('leader after leader has stopped while it ran: its handler may end the process') }
       : await this.#attempt(task, handler);
-    // A handler that a change of leader has aborted has not failed.
-    leader.workers.calls.add(task.kind, task.name, failure !== undefined && !leader.signal.aborted);
-    // Otherwise the next leader runs the task again.
-    if (!(await waitForTrustedClock(leader))) return;
+    const isInterrupted = leader.signal.aborted || this.#isObsolete(task);
+    leader.workers.calls.add(task.kind, task.name, failure !== undefined && !isInterrupted);
+    // Unless the task was dropped, another leader runs it again.
+    if (isInterrupted || !(await waitForTrustedClock(leader))) return;
     const result = failure && this.#failed(task, handler, failure.error);
     let next: number | undefined;
     if (result?.retryAt === undefined && task.schedule !== undefined && handler.cron !== undefined) {
@@ -110,22 +143,21 @@ export class HandlerRuns {
     return { error: errorMessage(error), cause, retryAt: clock.date() + delay };
   }
 
-  /** Resolves with the error of the handler, if any. It does not wait for a handler that ignores its signal. */
+  /** Resolves with the error of the handler, if any. Its timeout and the end of the term also end the wait for it. */
   async #attempt(task: Task, { run, timeout }: Handler): Promise<{ readonly error: unknown } | undefined> {
-    const attempt = new AbortController();
-    const { signal } = attempt;
-    const timer = this.#leader.clock.setTimer(timeout, () =>
-      attempt.abort(new Error(`the handler did not end within its timeout of ${timeout} ms`)),
+    const { clock, machine, signal } = this.#leader;
+    const [attempt, end] = [new AbortController(), new AbortController()];
+    this.#attempts.set(task, attempt);
+    linkSignal(end.signal, attempt);
+    const timer = clock.setTimer(timeout, () =>
+      end.abort(new Error(`the handler did not end within its timeout of ${timeout} ms`)),
     );
-    const stopListening = onAbort(this.#leader.signal, () =>
-      attempt.abort(new Error('this node does not lead any more')),
-    );
+    const stopListening = onAbort(signal, () => end.abort(new Error('this node does not lead any more')));
     try {
       await new Promise((resolve, reject) => {
-        onAbort(signal, () => reject(signal.reason as Error));
-        Promise.resolve(
-          run(task, { key: runKey(task), attempt: task.attempts + 1, signal }, this.#leader.machine.latest),
-        ).then(resolve, reject);
+        onAbort(end.signal, () => reject(end.signal.reason as Error));
+        const details = { key: runKey(task), attempt: task.attempts + 1, signal: attempt.signal };
+        Promise.resolve(run(task, details, machine.latest)).then(resolve, reject);
       });
       return undefined;
     } catch (error) {
@@ -133,6 +165,7 @@ export class HandlerRuns {
     } finally {
       timer.cancel();
       stopListening();
+      this.#attempts.delete(task);
     }
   }
 }

@@ -71,6 +71,7 @@ export class MemberWatch {
   /** Identifies the poll in progress. */
   #poll: object | undefined;
   #failures = 0;
+  #olderBuilds: readonly string[] = [];
   readonly #logged = new Map<string, string | undefined>();
 
   constructor(deps: MemberWatchDeps) {
@@ -184,6 +185,11 @@ export class MemberWatch {
     if (this.#noticeJump()) return this.#pollMembers(host);
     this.#poll = undefined;
     this.descriptions = descriptions;
+    this.#olderBuilds = members
+      .map(({ id }) => hostOfReplica(id))
+      .filter((id) =>
+        descriptions.has(id) ? descriptions.get(id)?.date === undefined : this.#olderBuilds.includes(id),
+      );
     this.#warnOfBuilds();
     const comparison = compareClocks(offsets, voters) ?? (this.#hasTimedOut ? RIGHT_CLOCK : undefined);
     if (comparison !== undefined)
@@ -236,10 +242,9 @@ export class MemberWatch {
     this.#deps.changed();
   }
 
-  /** Whether a member responded to the last poll with a build from before the comparison of clocks. */
+  /** Whether a member has last responded with a build from before the comparison of clocks. */
   get hasOlderBuild(): boolean {
-    for (const { date } of this.descriptions.values()) if (date === undefined) return true;
-    return false;
+    return this.#olderBuilds.length > 0;
   }
 
   /** By member: see `Engine.build`. */

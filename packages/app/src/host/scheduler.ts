@@ -65,7 +65,7 @@ export class Scheduler {
     this.#serves = serves;
     this.#startedAt = leader.clock.now();
     this.#logFailure = failureLog(leader);
-    this.#runs = new HandlerRuns(leader, this.#logFailure);
+    this.#runs = new HandlerRuns(leader, this.#logFailure, serves);
     this.#cronJobs = new CronJobs(leader.log);
     this.#parked = new ParkedTasks(leader.clock);
     onAbort(leader.signal, () => this.#timer?.cancel());
@@ -95,6 +95,7 @@ export class Scheduler {
   #startDueTasks(): void {
     const { machine, requests, clock, signal } = this.#leader;
     this.#timer?.cancel();
+    this.#runs.abortObsolete();
     // The end of a pause wakes the scheduler, and so does each comparison of the clocks.
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
     const date = clock.date();
@@ -166,7 +167,7 @@ export class Scheduler {
     let delay = Infinity;
     for (const task of machine.tasks.inOrder(queue)) {
       if (running.size + due.length >= (handler?.concurrency ?? TIMER_CONCURRENCY)) break;
-      if (running.has(task.id) || this.#serves?.(task.key) === false) continue;
+      if (running.has(task.id) || this.#runs.isBusy(task) || this.#serves?.(task.key) === false) continue;
       // A new effect has the date of its command, which may be ahead of this clock.
       if (task.due > now && !(task.kind === 'effect' && task.attempts === 0 && task.due <= machine.meta.now)) {
         delay = task.due - now;
@@ -186,7 +187,7 @@ export class Scheduler {
       due.push(task);
     }
     for (const task of due) {
-      const work = handler ? this.#runs.run(task, handler, this.#serves && task.key) : this.#fire(task);
+      const work = handler ? this.#runs.run(task, handler) : this.#fire(task);
       this.#track(queue, task, isSuspect(task) ? work.finally(() => (this.#suspectSince = undefined)) : work);
     }
     return delay;

@@ -15,7 +15,7 @@ export interface Run {
   readonly key: string;
   /** Starts at 1. An attempt interrupted by a leader change is not counted. */
   readonly attempt: number;
-  /** Fires at the timeout, and when this node stops leading. */
+  /** Fires at the timeout, when this node stops leading, and if the task is dropped or moves to another shard. */
   readonly signal: AbortSignal;
 }
 

@@ -34,17 +34,12 @@ import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { TaskDraft } from './task-draft.js';
 import { begin, dismiss, retry, runNow, schedule, settle } from './task-entries.js';
+import { nextSequence } from './task-order.js';
 import { MAX_LAST_ERROR, Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
 const NO_RESPONSE = new Uint8Array();
-
-/**
- * The sequence number of an ordered effect is at least its date in microseconds, so that a restored cluster repeats no
- * number. Dates count up to this one, in the year 2223, which leaves safe integers for later numbers.
- */
-const MAX_SEQUENCE_DATE = 8e12;
 
 /** Milliseconds after which a timer fires again if its command has to wait for the cluster version. */
 const RAISE_DELAY = 5_000;
@@ -321,8 +316,7 @@ export class Machine implements Contents, EngineMachine {
       for (const task of result.scope.changes?.values() ?? []) if (task?.kind === 'timer') this.use(task.name);
     this.state = result.state;
     result.scope.commit((isOrdered) => {
-      const least = isOrdered ? Math.floor(Math.min(info.now, MAX_SEQUENCE_DATE) * 1_000) : 0;
-      this.meta = { ...this.meta, sequence: Math.max(this.meta.sequence + 1, least) };
+      this.meta = { ...this.meta, sequence: nextSequence(this.meta.sequence, isOrdered ? info.now : 0) };
       return this.meta.sequence;
     });
     return encodeResponse(result.response, this.#digest);

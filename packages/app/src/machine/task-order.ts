@@ -11,3 +11,19 @@ export interface TaskPosition {
 export function byDueDate(a: TaskPosition, b: TaskPosition): number {
   return a.due - b.due || a.sequence - b.sequence || compareStrings(a.id, b.id) || compareStrings(a.key, b.key);
 }
+
+/** A date in the year 2223, which leaves safe integers for later sequence numbers. */
+const MAX_SEQUENCE_DATE = 8e12;
+
+/**
+ * @param date that of an ordered effect, and otherwise 0. Its number is at least that date in microseconds, so that a
+ * restored cluster repeats none.
+ */
+export function nextSequence(last: number, date: number): number {
+  return Math.max(last + 1, Math.floor(Math.min(date, MAX_SEQUENCE_DATE) * 1_000));
+}
+
+/** Whether a group, or one that has moved keys to it, has had an ordered effect. Only that gives so high a number. */
+export function hasUsedOrdering(sequence: number): boolean {
+  return sequence >= 2 ** 44;
+}

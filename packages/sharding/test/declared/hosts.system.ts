@@ -1,4 +1,5 @@
-import { defineApp, Table } from '@lolraft/app';
+import { once } from 'node:events';
+import { defineApp, effect, Table } from '@lolraft/app';
 import { type Clock, systemClock, waitFor } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -66,6 +67,30 @@ describe('a declared app on shards', function () {
     expect(await Promise.all(OWNERS.map((owner) => client.queries.balance(owner)))).to.deep.equal(balances);
     expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
     expect(cluster.lines).to.deep.equal([]);
+  });
+
+  it('keeps ordered effects going over a split while a host is down, and aborts the run that moves', async () => {
+    const app = defineApp({
+      name: 'map',
+      state: () => ({ rows: new Table<string, number>() }),
+      effects: { sync: effect<number>() },
+      commands: { sync: (_state, id: number, { emit }) => emit('sync', id, { orderingKey: 'row' }) },
+    });
+    const sharded = shardApp(app, { sync: () => 'pear' });
+    const runs: { id: number; signal: AbortSignal }[] = [];
+    await using cluster = await new DeclaredService(systemClock()).deploy(sharded, undefined, (hosted) =>
+      hosted.handle('sync', (id, { signal }) => runs.push({ id, signal }) === 1 && once(signal, 'abort')),
+    );
+    const client = cluster.connect(sharded);
+    for (const id of [1, 2]) await client.commands.sync(id);
+    const [{ group } = { group: '' }] = (await cluster.admin.map()).shards;
+    const follower = cluster.service.running.find(({ host }) => !host.group(group).isLeader);
+    await cluster.service.stop(follower!.host.id);
+    await cluster.admin.split('m');
+    await client.commands.sync(3);
+    await until(() => runs.length === 4, 'all effects');
+    expect(runs.map(({ id }) => id)).to.deep.equal([1, 1, 2, 3]);
+    expect(String(runs[0]!.signal.reason)).to.include('has moved to another shard');
   });
 
   it('logs that the replicas of a shard differ', async () => {

@@ -87,7 +87,8 @@ export class Attachment {
         };
       },
       readLog: (before, count, maxBytes) => this.#readLog(before, count, maxBytes),
-      raiseClusterVersion: (version) => this.#deps.administration.change([{ type: 'clusterVersion', version }], {}),
+      raiseClusterVersion: (version, options) =>
+        this.#deps.administration.change([{ type: 'clusterVersion', version, ...options }], {}),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
       setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
     };

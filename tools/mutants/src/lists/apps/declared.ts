@@ -138,7 +138,7 @@ export const DECLARED: readonly Mutant[] = [
   app(
     'restore-repeats-sequence-numbers',
     ORDER,
-    'machine/machine',
+    'machine/task-order',
     'MAX_SEQUENCE_DATE) * 1_000',
     'MAX_SEQUENCE_DATE) * 0',
   ),
