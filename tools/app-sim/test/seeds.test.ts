@@ -12,6 +12,10 @@ describe('the simulator of apps', () => {
     expect((await simulate({ seed: 10_478, inSqlite: false })).failure).to.equal(undefined);
   });
 
+  it('lets a node whose clock was wrong lead if all others have diverged', async () => {
+    expect((await simulate({ seed: 77, inSqlite: false })).failure).to.equal(undefined);
+  });
+
   it('repeats a seed exactly', async () => {
     const options = { seed: 7, inSqlite: false, fault: 'price' } as const;
     expect(await simulate(options)).to.deep.equal(await simulate(options));

@@ -75,8 +75,10 @@ export class HandlerRuns {
       if (this.#isObsolete(task)) attempt.abort(new Error('the task was dropped, or has moved to another shard'));
   }
 
+  /** Whether the task is no longer this leader's to run. */
   #isObsolete({ key, id }: Task): boolean {
-    return this.#leader.machine.tasks.get(key, id) === undefined || this.#serves?.(key) === false;
+    const { machine, signal } = this.#leader;
+    return signal.aborted || machine.tasks.get(key, id) === undefined || this.#serves?.(key) === false;
   }
 
   /** Resolves when the result of each run is stored, or its `drainTimeout` has passed, or `resumed` has fired. */
@@ -103,11 +105,11 @@ export class HandlerRuns {
       this.#lastBegin = Promise.allSettled([begun]);
       await begun;
     } else await this.#lastBegin;
-    if (leader.signal.aborted || leader.isDraining() || this.#isObsolete(task)) return;
+    if (leader.isDraining() || this.#isObsolete(task)) return;
     const failure = crashesLeaders
       ? { error: new PermanentError('leader after leader has stopped while it ran: its handler may end the process') }
       : await this.#attempt(task, handler);
-    const isInterrupted = leader.signal.aborted || this.#isObsolete(task);
+    const isInterrupted = this.#isObsolete(task);
     leader.workers.calls.add(task.kind, task.name, failure !== undefined && !isInterrupted);
     // Unless the task was dropped, another leader runs it again.
     if (isInterrupted || !(await waitForTrustedClock(leader))) return;

@@ -64,6 +64,8 @@ export class MemberWatch {
   #comparison: ClockComparison | undefined = RIGHT_CLOCK;
   #epoch: number;
   #isConfirmed = false;
+  /** Whether the last comparison has found that another node should lead. */
+  #isOutranked = false;
   #avoidsLeading = false;
   /** While this node leads: the monotonic time from which `COMPARISON_TIMEOUT` counts. */
   #waitsSince: number | undefined;
@@ -105,7 +107,7 @@ export class MemberWatch {
   /** Why this node must not date an entry now. A client retries. */
   refusal(): UnavailableError | undefined {
     const clocks = this.clocks();
-    if (clocks !== undefined && clocks.own !== 'wrong' && (!this.#avoidsLeading || this.#hasTimedOut)) return undefined;
+    if (clocks !== undefined && clocks.own !== 'wrong' && (!this.#isOutranked || this.#hasTimedOut)) return undefined;
     return new UnavailableError(this.problem ?? "the leader compares its clock with the members'", 'not_applied');
   }
 
@@ -172,7 +174,7 @@ export class MemberWatch {
       if (sample !== undefined && id !== self) offsets.set(id, sample.offset);
       // Commands must not wait for the timeout of a member that hangs.
       const early = this.#poll === poll && this.#comparison === undefined ? compareClocks(offsets, voters) : undefined;
-      if (early?.own === 'right') this.#accept(host, early, []);
+      if (early?.own === 'right') this.#accept(early, []);
     };
     add(self, undefined);
     await Promise.all(
@@ -194,10 +196,12 @@ export class MemberWatch {
     const comparison = compareClocks(offsets, voters) ?? (this.#hasTimedOut ? RIGHT_CLOCK : undefined);
     if (comparison !== undefined)
       this.#accept(
-        host,
         comparison,
         voters.flatMap((id) => offsets.get(id) ?? []),
       );
+    // If the others do not respond, they may have diverged, and this may be the only node that can lead.
+    const avoids = comparison !== undefined && this.#isOutranked;
+    if (avoids !== this.#avoidsLeading) host.avoidLeading?.((this.#avoidsLeading = avoids));
     this.#failures = this.#comparison?.own === 'right' ? 0 : this.#failures + 1;
     const delay = this.#failures === 0 ? POLL_INTERVAL : backoff(BACKOFF, this.#failures);
     this.#timer = host.clock.setTimer(delay, () => void this.#pollMembers(host));
@@ -226,16 +230,13 @@ export class MemberWatch {
     return sample;
   }
 
-  #accept(host: AppHost, comparison: ClockComparison, voters: readonly Offset[]): void {
+  #accept(comparison: ClockComparison, voters: readonly Offset[]): void {
     const { own } = comparison;
     this.#comparison = comparison;
     if (own !== 'undecided') this.#isConfirmed = own === 'right';
-    const avoids = own === 'undecided' ? hasBetterClock(voters, this.#isConfirmed) : own === 'wrong';
-    if (avoids !== this.#avoidsLeading) {
-      this.#avoidsLeading = avoids;
-      this.#restartTimeout();
-      host.avoidLeading?.(avoids);
-    }
+    const isOutranked = own === 'undecided' ? hasBetterClock(voters, this.#isConfirmed) : own === 'wrong';
+    if (isOutranked !== this.#isOutranked) this.#restartTimeout();
+    this.#isOutranked = isOutranked;
     if (own !== (this.#logged.get('clock') ?? 'right'))
       this.#deps.log(this.problem ?? "the clock of this node agrees with the majority's again");
     this.#logged.set('clock', own);

@@ -165,7 +165,8 @@ export class CommandScope {
 /** @throws {AppError} `INVALID_VALUE` */
 function checkOrderingKey(key: unknown): string | undefined {
   if (key === undefined || (typeof key === 'string' && key.length <= MAX_ORDERING_KEY)) return key;
-  if (typeof key === 'bigint' || Number.isFinite(key)) return checkOrderingKey(String(key));
+  if (typeof key === 'bigint' || (typeof key === 'number' && Number.isFinite(key)))
+    return checkOrderingKey(String(key));
   throw invalidValue(`an ordering key must be a number, or a string of at most ${MAX_ORDERING_KEY} characters`);
 }
 
