@@ -118,7 +118,7 @@ for (const kind of [app, sharded])
 
       const logged = nodes.lines.filter((line) => line.includes('all is well'));
       expect(logged).to.have.length(2);
-      for (const line of logged) expect(line).to.match(/^\P{C}+(\n {4}at \P{C}+)+$/u);
+      for (const line of logged) expect(line).to.match(/^\P{C}+ \| at \P{C}+$/u);
     });
   });
 
