@@ -1,4 +1,5 @@
-import { backoff, linkSignal, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
+import type { Timer } from '@lolraft/raft-core';
+import { backoff, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
@@ -148,16 +149,19 @@ export class HandlerRuns {
   /** Resolves with the error of the handler, if any. Its timeout and the end of the term also end the wait for it. */
   async #attempt(task: Task, { run, timeout }: Handler): Promise<{ readonly error: unknown } | undefined> {
     const { clock, machine, signal } = this.#leader;
-    const [attempt, end] = [new AbortController(), new AbortController()];
+    const attempt = new AbortController();
+    let timer: Timer | undefined;
+    let stopListening: (() => void) | undefined;
     this.#attempts.set(task, attempt);
-    linkSignal(end.signal, attempt);
-    const timer = clock.setTimer(timeout, () =>
-      end.abort(new Error(`the handler did not end within its timeout of ${timeout} ms`)),
-    );
-    const stopListening = onAbort(signal, () => end.abort(new Error('this node does not lead any more')));
     try {
       await new Promise((resolve, reject) => {
-        onAbort(end.signal, () => reject(end.signal.reason as Error));
+        const end = (why: string): void => {
+          const error = new Error(why);
+          reject(error);
+          attempt.abort(error);
+        };
+        timer = clock.setTimer(timeout, () => end(`the handler did not end within its timeout of ${timeout} ms`));
+        stopListening = onAbort(signal, () => end('this node does not lead any more'));
         const details = { key: runKey(task), attempt: task.attempts + 1, signal: attempt.signal };
         Promise.resolve(run(task, details, machine.latest)).then(resolve, reject);
       });
@@ -165,8 +169,8 @@ export class HandlerRuns {
     } catch (error) {
       return { error };
     } finally {
-      timer.cancel();
-      stopListening();
+      timer?.cancel();
+      stopListening?.();
       this.#attempts.delete(task);
     }
   }
