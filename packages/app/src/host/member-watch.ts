@@ -44,7 +44,7 @@ interface MemberWatchDeps {
   readonly log: (line: string) => void;
   /** By host. The groups of a host share them, so that the polls do not grow with the number of shards. */
   readonly samples?: Map<string, Sample> | undefined;
-  /** Called when the comparison of the clocks has changed. */
+  /** Called after each comparison of the clocks. */
   changed(): void;
 }
 
@@ -74,7 +74,8 @@ export class MemberWatch {
   #poll: object | undefined;
   #failures = 0;
   #olderBuilds: readonly string[] = [];
-  readonly #logged = new Map<string, string | undefined>();
+  #loggedClock: ClockComparison['own'] = 'right';
+  #loggedBuilds = '';
 
   constructor(deps: MemberWatchDeps) {
     this.#deps = deps;
@@ -237,9 +238,9 @@ export class MemberWatch {
     const isOutranked = own === 'undecided' ? hasBetterClock(voters, this.#isConfirmed) : own === 'wrong';
     if (isOutranked !== this.#isOutranked) this.#restartTimeout();
     this.#isOutranked = isOutranked;
-    if (own !== (this.#logged.get('clock') ?? 'right'))
+    if (own !== this.#loggedClock)
       this.#deps.log(this.problem ?? "the clock of this node agrees with the majority's again");
-    this.#logged.set('clock', own);
+    this.#loggedClock = own;
     this.#deps.changed();
   }
 
@@ -257,8 +258,8 @@ export class MemberWatch {
   #warnOfBuilds(): void {
     const builds = Object.entries(this.builds);
     const mix = builds.map(([id, build]) => `${id} has ${build}`).join('; ');
-    if (new Set(builds.map(([, build]) => build)).size <= 1 || mix === this.#logged.get('builds')) return;
-    this.#logged.set('builds', mix);
+    if (new Set(builds.map(([, build]) => build)).size <= 1 || mix === this.#loggedBuilds) return;
+    this.#loggedBuilds = mix;
     this.#deps.log(`the members run different builds of SQLite, which may compute different rows: ${mix}`);
   }
 }

@@ -54,6 +54,7 @@ export class Scheduler {
   /** The monotonic time of the next attempt to raise the cluster version. */
   #raiseAt = -Infinity;
   #raises = 0;
+  /** Whether the delay of a parked task has ended. Its entry needs the raised version. */
   #hasParked = false;
   #hasWarnedOfRaise = false;
   /** Milliseconds into the term at which the running suspect has started, if there is one. */
@@ -149,7 +150,7 @@ export class Scheduler {
     const running = this.#runningIn(queueOf(task));
     if (running.has(id) || this.#serves?.(key) === false) return true;
     this.#hasParked = true;
-    if (this.#leader.requests.raise.isNeeded) this.#raiseIfWanted();
+    this.#raiseIfWanted();
     if (this.#leader.requests.raise.isNeeded || running.size >= TIMER_CONCURRENCY) return false;
     this.#track(queueOf(task), task, writeEntry(this.#leader, { type: 'runNow', id, due, key: this.#serves && key }));
     return true;
