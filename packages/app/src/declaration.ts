@@ -116,6 +116,17 @@ export type CompleteMigration<Old, S, Mapped> = [Mapped] extends [never]
     ? unknown
     : { readonly migrate: unknown };
 
+/** How long the results of idempotency keys are kept. A change needs no new version. */
+export interface IdempotencyOptions {
+  /** Milliseconds after its first command at which a key expires. Default: 3,600,000. */
+  readonly ttl?: number | undefined;
+  /**
+   * Bytes of all keys and results of one group, at which new keys get `TOO_MANY_KEYS`. A key counts as 122 bytes and
+   * its result, and takes about four times that in memory. Default: 67,108,864.
+   */
+  readonly maxBytes?: number | undefined;
+}
+
 /** The argument of `defineApp`. */
 export interface AppDefinition<
   S,
@@ -142,6 +153,8 @@ export interface AppDefinition<
   readonly commands: C & Functions<Name, NoInfer<S>, NoInfer<I>, NoInfer<Context<Name, I, E>>>;
   /** Synchronous functions that read the state. */
   readonly queries?: Q & Functions<QueryName, NoInfer<S>, NoInfer<I>, QueryContext>;
+  /** The bounds of the option `idempotencyKey` of commands. */
+  readonly idempotency?: IdempotencyOptions | undefined;
   /** The version before this one, unchanged. Its rules apply until all members run this version, and at replay. */
   readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
   /**
@@ -172,6 +185,7 @@ export interface DeclaredApp<S extends object = object, C = AnyFunctions, Q = An
   readonly effects: E;
   readonly commands: C;
   readonly queries: Q;
+  readonly idempotency?: IdempotencyOptions | undefined;
 }
 
 /** The type of the state of an app. */

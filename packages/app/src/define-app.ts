@@ -1,6 +1,13 @@
 import type { OptionNames } from '@lolraft/raft-core';
 import { checkOptionNames, InvalidArgumentError, REQUIRED } from '@lolraft/raft-core/client/internal';
-import type { AppDefinition, ClassVersion, CompleteMigration, DeclaredApp, Schemas } from './declaration.js';
+import type {
+  AppDefinition,
+  ClassVersion,
+  CompleteMigration,
+  DeclaredApp,
+  IdempotencyOptions,
+  Schemas,
+} from './declaration.js';
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
@@ -38,6 +45,7 @@ const PARTS: OptionNames<Definition> = {
   effects: true,
   commands: REQUIRED,
   queries: true,
+  idempotency: true,
   previous: true,
   migrateRows: true,
   migrate: true,
@@ -47,6 +55,7 @@ export const NAME = /^[\w-]{1,63}$/;
 export const MAX_NAME = 128;
 /** @limit Commands of one app. */
 const MAX_COMMANDS = 256;
+const MAX_IDEMPOTENCY_SETTING = 1e12;
 
 /** The type of a part that is left out. It has no keys, so no name is valid. */
 // eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type
@@ -104,6 +113,7 @@ function declare(definition: Definition): DeclaredApp {
     effects: checkedSchemas('effects', definition.effects),
     commands: checkedFunctions('commands', definition.commands),
     queries: checkedFunctions('queries', definition.queries),
+    ...(definition.idempotency !== undefined && { idempotency: checkedIdempotency(definition.idempotency) }),
   });
   checkNames(app);
   const migrateRows = checkedRowFunctions(app, definition);
@@ -129,6 +139,17 @@ function checkState(name: string, state: unknown): void {
   } catch (error) {
     throw new InvalidArgumentError(`the initial state of ${name} is not valid: ${errorMessage(error)}`);
   }
+}
+
+function checkedIdempotency(options: IdempotencyOptions): IdempotencyOptions {
+  if (Object(options) !== options)
+    throw new InvalidArgumentError('idempotency must be an object, such as { ttl: 86_400_000 }');
+  checkOptionNames('idempotency', options, { ttl: true, maxBytes: true }, { only: true });
+  const { ttl, maxBytes } = options;
+  for (const [name, value] of Object.entries({ ttl, maxBytes }))
+    if (value !== undefined && !(Number.isInteger(value) && value > 0 && value <= MAX_IDEMPOTENCY_SETTING))
+      throw new InvalidArgumentError(`idempotency.${name} must be an integer from 1 to 1e12, not ${String(value)}`);
+  return Object.freeze({ ttl, maxBytes });
 }
 
 function checkedRecord<T>(part: string, record: Readonly<Record<string, T>> = {}): Readonly<Record<string, T>> {

@@ -8,6 +8,7 @@ export type {
   DatabaseState,
   DeclaredApp,
   EmitOptions,
+  IdempotencyOptions,
   MigrationContext,
   PendingTask,
   QueryContext,
@@ -36,6 +37,7 @@ export type { AppStatus, Failure } from './status.js';
 // Calls it from a client.
 export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
 export type { TaskFilter, TaskInfo, TaskPage, TaskQuery } from './task-list.js';
+export type { CommandOptions } from './client/caller.js';
 export type { WatchOptions } from './client/watch.js';
 
 // An app's type refers to this one, so programs that emit declarations must be able to import it.

@@ -34,7 +34,7 @@ export type {
 } from './machine/engine.js';
 export { NO_STATE } from './state/stored-state.js';
 export { DATABASE, type Meta, writeSnapshot } from './machine/snapshot.js';
-export { type Task, Tasks } from './machine/tasks.js';
+export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
 export { hasDatabase } from './state/database.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';

@@ -40,6 +40,8 @@ export interface AppReport extends AppStatus {
   readonly tasks: readonly TaskCount[];
   /** By member that has responded lately: the newest version of its code. */
   readonly members: Readonly<Record<string, number>>;
+  /** Bytes of the results of idempotency keys, in the group that has the most. Older builds do not report it. */
+  readonly idempotencyBytes?: number;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
 }
@@ -80,6 +82,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
   return {
     ...(reports as readonly AppStatus[]).reduce(combineStatus),
     tasks: sumTaskCounts(reports.flatMap(({ tasks }) => tasks)),
+    idempotencyBytes: Math.max(...reports.map(({ idempotencyBytes = 0 }) => idempotencyBytes)),
     members: Object.fromEntries(reports.flatMap(({ members }) => Object.entries(members))),
     ...(clockProblem !== undefined && { clockProblem }),
   };

@@ -28,7 +28,7 @@ const renamed = { ...second, input: { renew: z.object({ price: z.number(), curre
 
 const trial = (log: TestLog, app: DeclaredApp) =>
   findMigrationError({ machine: log.replay(app).machine, log: () => undefined })?.message;
-const inputsOf = ({ machine }: TestLog) => [...machine.tasks.byId.values()].map(({ input }) => decode(input));
+const inputsOf = ({ machine }: TestLog) => [...machine.tasks.values()].map(({ input }) => decode(input));
 
 function subscribed(...prices: unknown[]): TestLog {
   const log = new TestLog(first);

@@ -40,7 +40,7 @@ describe('the cluster version', () => {
     await cluster.stop(follower!.id);
     await cluster.pass(100);
     const refused = await rejection(client.drop(key, { timeout: 900 }));
-    expect(refused.message).to.include('needs version 7').and.include(follower!.id);
+    expect(refused.message).to.include('needs cluster version 7').and.include(follower!.id);
     await cluster.start([follower!.id]);
     await client.drop(key);
     expect(await versionOf(cluster)).to.equal(7);

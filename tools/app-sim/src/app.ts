@@ -92,6 +92,8 @@ export function appOf(build: Build, inSqlite: boolean, probes: Probes): Declared
     state: inSqlite
       ? sqlite(SCHEMA)
       : (): Memory => ({ rows: new Table(), spare: Number(isExtended), seen: new Set() }),
+    // Not even a wrong clock lets a key expire, so a booking that is applied twice is always a fault.
+    idempotency: { ttl: 1e12 },
     input: { expire: schemaWith(field) },
     effects: Object.fromEntries(['mail', ...ORDERED].map((name) => [name, schemaWith(field)])),
     commands: {

@@ -32,9 +32,9 @@ export interface Surroundings extends Probes {
   log(line: string): void;
 }
 
-export function request(type: string, name: string, input?: unknown): Uint8Array {
+export function request(type: string, name: string, input?: unknown, idempotencyKey?: string): Uint8Array {
   return encodeMessage(
-    { type, app: 'bookings', cluster: 'bookings', version: 1, name },
+    { type, app: 'bookings', cluster: 'bookings', version: 1, name, idempotencyKey },
     encode(input, () => name),
   );
 }

@@ -49,6 +49,8 @@ export class Run implements Surroundings {
   readonly fault: (typeof FAULTS)[number];
   /** Only odd seeds have watches and a cron job, because these keep a group from becoming quiescent. */
   readonly isBusy: boolean;
+  /** Whether clients retry with an idempotency key in a new session, instead of in their first one. */
+  readonly hasKeys: boolean;
   readonly clocks: Clocks = new Clocks(this);
   readonly handlers: Handlers = new Handlers(this);
   readonly trace: string[] = [];
@@ -72,6 +74,7 @@ export class Run implements Surroundings {
     this.random = new Random(Math.floor(this.clock.random() * 2 ** 31));
     this.inSqlite = inSqlite;
     this.isBusy = seed % 2 === 1;
+    this.hasKeys = seed % 5 === 3;
     this.fault = fault ?? this.random.pick(inSqlite ? FAULTS.slice(0, -1) : FAULTS);
     this.release = { version: 1, mistake: this.fault === 'random' ? 'random' : undefined };
     this.cluster = new Cluster(this, nodeIds(this.random.pick([1, 2, 3, 3, 3, 3, 3, 5])));
@@ -114,12 +117,16 @@ export class Run implements Surroundings {
       this.fail(`stopped in a dispute: ${message}`);
   }
 
-  /** Starts a client that books once, and retries in its session. */
+  /** Starts a client that books once, and retries. */
   book(delay = [50, 1500, 4000][this.random.below(5)]): void {
     const id = ++this.bookings;
     if (delay !== undefined) this.timed.add(id);
     if (delay !== undefined) this.clocks.timed(id, delay);
-    const booking = this.#book(this.cluster, id, request('call', 'book', { id, delay }));
+    const booking = this.#book(
+      this.cluster,
+      id,
+      request('call', 'book', { id, delay }, this.hasKeys ? `${id}` : undefined),
+    );
     this.#calls.push(booking.catch((error: unknown) => (this.#failure ??= error as Error)));
   }
 
@@ -128,6 +135,7 @@ export class Run implements Surroundings {
     for (let attempts = 0; attempts < 4; attempts++) {
       if (attempts > 0) await waitFor(this.clock, ELECTION_TIMEOUT / 2);
       const leader = cluster.findLeader();
+      if (this.hasKeys) session = undefined;
       session ??= (await attempt(leader?.group.session('open', 0, CALL)))?.session;
       if (leader === undefined || session === undefined) continue;
       const { term } = leader.group.consensusState;

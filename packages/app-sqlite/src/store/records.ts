@@ -1,7 +1,7 @@
 // lol's own tables in the database. They change in the transaction of the commands.
 import { randomUUID } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import { type Meta, type Task, Tasks } from '@lolraft/app/internal';
+import { type Meta, type TaskRecord, Tasks } from '@lolraft/app/internal';
 import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntryError } from '@lolraft/raft-core';
 import type { Connection } from '../sql/binding.js';
 import { hasTable } from '../sql/schema.js';
@@ -58,7 +58,8 @@ export function readRecords(connection: Connection): Records {
   };
   if (format !== FORMAT) throw new UnknownEntryError(`the database has format ${format}: run a newer build of lol`);
   const tasks = new Tasks();
-  for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks')) tasks.put(JSON.parse(text) as Task);
+  for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks'))
+    tasks.put(JSON.parse(text) as TaskRecord);
   if (tasks.digest !== taskDigest) throw new CorruptionError('its timers and effects are damaged');
   return { position, installed, meta, tasks };
 }

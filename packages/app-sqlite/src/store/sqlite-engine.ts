@@ -9,7 +9,7 @@ import type {
   MigrationStep,
   RunningQuery,
   StateTransaction,
-  Task,
+  TaskRecord,
 } from '@lolraft/app/internal';
 import {
   AppError,
@@ -244,7 +244,7 @@ export class SqliteEngine implements Engine {
     const machine = this.#machine;
     const store = this.#store;
     const { meta, tasks } = machine;
-    const journal = new Map<string, Task | undefined>();
+    const journal = new Map<string, TaskRecord | undefined>();
     const commands: AppliedCommand[] = [];
     const responses: Uint8Array[] = [];
     const isAlone =

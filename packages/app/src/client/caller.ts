@@ -11,7 +11,7 @@ import {
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
-import { encodeMessage, type Request } from '../machine/messages.js';
+import { checkIdempotencyKey, encodeMessage, type Request } from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
 import type { Positioned } from './own-writes.js';
@@ -32,6 +32,15 @@ export interface DeclaredClientOptions {
   readonly cluster?: string | undefined;
   /** How long a call without its own timeout waits for a deploy, in milliseconds. Default: 10,000. */
   readonly timeout?: number | undefined;
+}
+
+/** The option that only the call of a command has. */
+export interface CommandOptions {
+  /**
+   * 1 to 256 characters that name one action. A repeated call with this key does not run the command again, and gets
+   * the first result or `AppError`. On shards, a key counts within its shard key. Default: each call is a new command.
+   */
+  readonly idempotencyKey?: string | undefined;
 }
 
 /** The initial and maximum retry delay of a call that waits for a deploy. */
@@ -55,21 +64,27 @@ export class Caller<K extends string | undefined> {
     this.#route = route;
     this.#names = { app: name, cluster: options.cluster ?? name, version };
     this.#timeout = options.timeout ?? 10_000;
-    this.commands = methods(app.commands, async (each, input, callOptions) =>
-      this.write('call', each, input, route.keyOf(each, input), callOptions),
-    );
-    this.queries = methods(app.queries, async (each, input, callOptions) =>
+    this.commands = methods(app.commands, COMMAND_OPTIONS, async (each, input, callOptions: CommandOptions = {}) => {
+      const { idempotencyKey, ...others } = callOptions;
+      checkIdempotencyKey(idempotencyKey);
+      const key = route.keyOf(each, input);
+      return this.#write(this.request('call', each, input, key, idempotencyKey), key, others);
+    });
+    this.queries = methods(app.queries, CALL_OPTIONS, async (each, input, callOptions) =>
       this.read('query', each, input, route.keyOf(each, input), callOptions),
     );
-    this.watch = methods(app.queries, (each, input, callOptions) => this.#watch(each, input, callOptions));
+    this.watch = methods(app.queries, CALL_OPTIONS, (each, input, callOptions) =>
+      this.#watch(each, input, callOptions),
+    );
   }
 
   /** @throws {AppError} `INVALID_VALUE` */
-  request(type: Request['type'], name: string, input: unknown, key?: string): Uint8Array {
+  request(type: Request['type'], name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
     const { app, cluster, version } = this.#names;
     return encodeMessage(
-      { type, app, cluster, version, name, key, data: type === 'call' || undefined },
+      { type, app, cluster, version, name, key, data: type === 'call' || undefined, idempotencyKey },
       encode(input, () => `the input of ${name}`),
+      idempotencyKey !== undefined,
     );
   }
 
@@ -80,7 +95,10 @@ export class Caller<K extends string | undefined> {
     key: K,
     options: CallerOptions = {},
   ): Promise<unknown> {
-    const request = this.request(type, name, input, key);
+    return this.#write(this.request(type, name, input, key), key, options);
+  }
+
+  async #write(request: Uint8Array, key: K, options: CallerOptions): Promise<unknown> {
     const send = async (each: CallerOptions): Promise<Uint8Array> => {
       const response = await this.#route.write(request, key, each);
       const hold = this.#watches.writesOf(key)?.hold;
@@ -136,22 +154,27 @@ const CALL_OPTIONS = {
   traceparent: true,
   tracestate: true,
 };
+const COMMAND_OPTIONS = { ...CALL_OPTIONS, idempotencyKey: true };
 
 /** Without this check, a JavaScript caller's second input would be silently dropped. */
-function checkCallOptions(name: string, options: unknown): void {
+function checkCallOptions(name: string, options: unknown, names: typeof CALL_OPTIONS): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidArgumentError(`${name} takes one input, and then options: pass several values as one object`);
-  checkOptionNames<Partial<typeof CALL_OPTIONS>>(`a call of ${name}`, options, CALL_OPTIONS, { only: true });
+  checkOptionNames<Partial<typeof CALL_OPTIONS>>(`a call of ${name}`, options, names, { only: true });
   const { timeout = 0 } = options as CallerOptions;
   if (typeof timeout !== 'number' || Number.isNaN(timeout))
     throw new InvalidArgumentError(`the timeout of ${name} must be a number of milliseconds, such as 5_000`);
 }
 
-function methods(functions: object, call: (name: string, input: unknown, options?: object) => unknown): unknown {
+function methods(
+  functions: object,
+  names: typeof CALL_OPTIONS,
+  call: (name: string, input: unknown, options?: object) => unknown,
+): unknown {
   const entries = Object.keys(functions).map((name) => [
     name,
     (input: unknown, options?: object) => {
-      if (options !== undefined) checkCallOptions(name, options);
+      if (options !== undefined) checkCallOptions(name, options, names);
       return call(name, input, options);
     },
   ]);

@@ -10,7 +10,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
 import type { EncodedPage, TaskFilter, TaskPage, TaskQuery } from '../task-list.js';
 import { TaskCalls } from './task-calls.js';
-import { Caller, type DeclaredClientOptions, type Route } from './caller.js';
+import { Caller, type CommandOptions, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
 import { WatchStreams } from './watch-streams.js';
 
@@ -47,6 +47,8 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `SQLITE_CONSTRAINT`, `SQLITE_ERROR`: A statement breaks a constraint, or is wrong. Other result codes of SQLite
  *   have the same prefix.
  * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
+ * - `IDEMPOTENCY_KEY_REUSED`: The idempotency key was used with another command or input.
+ * - `TOO_MANY_KEYS`: The results of idempotency keys have reached their limit. Retry when some have expired.
  * - `OTHER_SHARD`: On shards, the call has used a row outside of its shard key.
  * - `KEY_TOO_LARGE`: On shards, the rows or the timers and effects of one shard key would exceed their limit.
  * - `OUTSIDE_COMMAND`: A query has tried to change a table, or a table or context was used after its command.
@@ -72,7 +74,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
    * A method for each command. The command is applied once, however often it has to be sent.
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
-  readonly commands: Calls<A['commands'], A['input'], CallerOptions>;
+  readonly commands: Calls<A['commands'], A['input'], CallerOptions & CommandOptions>;
   /** A method for each query. Its result includes all previously acknowledged writes, unless `level` is weaker. */
   readonly queries: Calls<A['queries'], A['input'], ReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */

@@ -1,5 +1,5 @@
 import type { AppHost } from '@lolraft/raft-core';
-import { errorMessage } from '../errors.js';
+import { errorMessage, versionPending } from '../errors.js';
 import { DERIVED_IDS_SINCE } from '../machine/messages.js';
 
 type RaiseOptions = Parameters<NonNullable<AppHost['raiseClusterVersion']>>[1];
@@ -23,6 +23,17 @@ export class VersionRaise {
   /** Whether the entries of that version must wait for a raise. A test cluster has no other builds, and no raise. */
   get isNeeded(): boolean {
     return this.host?.raiseClusterVersion !== undefined && !this.isDone;
+  }
+
+  /**
+   * @param what needs the version.
+   * @throws {AppError} `VERSION_PENDING` until the version is raised. The caller retries.
+   */
+  require(what: string, options?: RaiseOptions): void {
+    if (!this.isNeeded) return;
+    const { error = 'it is being raised' } = this;
+    void this.start(options);
+    throw versionPending(`${what} needs cluster version ${DERIVED_IDS_SINCE}: ${error}`);
   }
 
   /** Joins the attempt in progress, if there is one. */

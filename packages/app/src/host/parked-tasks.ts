@@ -28,7 +28,7 @@ export class ParkedTasks {
     const [now, date] = [this.#clock.now(), this.#clock.date()];
     if (tasks.latestStart > date + MAX_CLOCK_SKEW && this.#searched !== `${jumps} ${tasks.latestStart}`) {
       this.#searched = `${jumps} ${tasks.latestStart}`;
-      for (const task of tasks.byId.values())
+      for (const task of tasks.values())
         if (delayStart(task) > date + MAX_CLOCK_SKEW && !this.#ends.has(task))
           this.#ends.set(task, now + task.due - delayStart(task));
       this.#ends = new Map([...this.#ends].sort(([a, aEnd], [b, bEnd]) => aEnd - bEnd || a.sequence - b.sequence));

@@ -97,6 +97,7 @@ export class Replica {
     return {
       ...this.requests.status(),
       tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
+      idempotencyBytes: this.machine.tasks.results.bytes,
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
     };

@@ -3,12 +3,13 @@ import { AppError, type AppHost, InvalidArgumentError, type MaybePromise, type R
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, migrating, versionPending } from '../errors.js';
+import { idempotencyOf } from '../machine/idempotency.js';
 import { encodeInitialState, type InitialState } from '../machine/initial-state.js';
 import type { Machine } from '../machine/machine.js';
 import {
-  DERIVED_IDS_SINCE,
   decodeRequest,
   encodeMessage,
+  type Idempotency,
   isMessage,
   type Operation,
   type Request,
@@ -89,17 +90,38 @@ export class Requests {
     const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
     // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
-    if (!manifest.commands.includes(name) || !Object.hasOwn(app.commands, name)) {
-      if (request.version < app.version) throw unknownFunction('command', request, app);
-      // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
-      // command.
-      return this.#stamp({ type: 'command', name: name.slice(0, MAX_NAME + 1), version: UNCHECKED, key });
-    }
+    const idempotency = this.#idempotency(request, input);
     const data = request.data === true || undefined;
-    return this.#stamp(
-      { type: 'command', name, version: app.version, key, data },
-      this.#checkedInput(app, name, input),
-    );
+    let refusal: Extract<Operation, { type: 'command' }>['refusal'];
+    try {
+      if (manifest.commands.includes(name) && Object.hasOwn(app.commands, name))
+        return this.#stamp(
+          { type: 'command', name, version: app.version, key, data, idempotency },
+          this.#checkedInput(app, name, input),
+        );
+      if (request.version < app.version) throw unknownFunction('command', request, app);
+    } catch (error) {
+      // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
+      if (idempotency === undefined || !(error instanceof AppError)) throw error;
+      refusal = { appCode: error.appCode, message: error.message, data: error.data };
+    }
+    // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
+    // command.
+    const shortName = name.slice(0, MAX_NAME + 1);
+    return this.#stamp({ type: 'command', name: shortName, version: UNCHECKED, key, data, idempotency, refusal });
+  }
+
+  #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
+    if (idempotencyKey === undefined) return undefined;
+    const { meta, latest } = this.#machine;
+    // All members of a cluster that began on this build have it, so one that is down need not refuse the first key.
+    const isNew = meta.manifest === undefined || meta.mayRaise === true;
+    this.raise.require('an idempotency key', isNew ? { ignoresAbsent: true } : undefined);
+    try {
+      return idempotencyOf(idempotencyKey, name, input, latest.app.idempotency);
+    } catch (error) {
+      throw callerError(error, 'COMMAND_FAILED');
+    }
   }
 
   /** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
@@ -125,12 +147,9 @@ export class Requests {
     return this.#afterRaise({ type: 'dismiss', id, orPending: true });
   }
 
-  /** @throws {AppError} `VERSION_PENDING` until the cluster version is raised. The client retries. */
   #afterRaise(operation: Operation): Operation {
-    if (!this.raise.isNeeded) return operation;
-    const { error = 'it is being raised' } = this.raise;
-    void this.raise.start();
-    throw versionPending(`to change a pending task, the cluster needs version ${DERIVED_IDS_SINCE}: ${error}`);
+    this.raise.require('a change of a pending task');
+    return operation;
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */

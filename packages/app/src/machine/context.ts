@@ -20,6 +20,8 @@ export interface CommandInfo {
   readonly key: string | undefined;
   /** The id of the timer that has fired, if the ids of new tasks derive from it. */
   readonly timer?: string | undefined;
+  /** Whether the result is stored for an idempotency key. */
+  readonly storesResult?: boolean | undefined;
   /** See `Stamp.ordering`. */
   readonly ordering?: boolean | undefined;
 }

@@ -27,6 +27,7 @@ import type {
   EngineOptions,
   Environment,
 } from './engine.js';
+import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
 import { decodeInitialState } from './initial-state.js';
 import { decodeMessage, type Entry, isMessage, MAX_CLOCK_SKEW, type UpgradeFailure } from './messages.js';
 import { encodeResponse } from './response.js';
@@ -230,19 +231,22 @@ export class Machine implements Contents, EngineMachine {
       seed: entry.seed,
       key: entry.key,
       ordering: entry.ordering,
+      storesResult: entry.type === 'command' && entry.idempotency !== undefined,
     });
     // The snapshot format of a class app cannot store this metadata.
     if (this.#class !== undefined && this.meta.pausedFor === undefined) this.meta = NO_META;
-    if (!(response instanceof AppError)) return response ?? NO_RESPONSE;
+    if (response === undefined) return NO_RESPONSE;
+    if (typeof response === 'string') return encodeResponse(response, this.#digest);
     return entry.type === 'command' && entry.data === true ? encodeErrorWithData(response) : encodeError(response);
   }
 
-  #perform(entry: Entry, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
+  /** Returns the encoded result of a command. */
+  #perform(entry: Entry, input: string, info: CommandInfo): string | AppError | undefined {
     const { tasks, meta } = this;
     if (this.migratesTasks && !KEEP_TASKS.includes(entry.type)) this.#migration = undefined;
     switch (entry.type) {
       case 'command':
-        return this.#pendingError(entry.name, entry.version) ?? this.#call(entry.name, input, info);
+        return this.#call(entry, input, info);
       case 'fire':
         return this.#fire(entry, input, info);
       case 'begin':
@@ -300,13 +304,22 @@ export class Machine implements Contents, EngineMachine {
     return undefined;
   }
 
-  #call(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
+  #call(entry: Extract<Entry, { type: 'command' }>, input: string, info: CommandInfo): string | AppError {
+    const { name, version, idempotency, refusal } = entry;
+    const withoutRun =
+      (idempotency && firstOutcome(this.tasks, idempotency, info)) ??
+      (refusal && new AppError(refusal.appCode, refusal.message, { data: refusal.data })) ??
+      this.#pendingError(name, version) ??
+      freeSpace(this.tasks, idempotency, info);
+    if (withoutRun !== undefined) return withoutRun;
     const result = this.#run(name, input, info);
+    const isPending = result instanceof AppError && result.appCode === VERSION_PENDING;
+    if (idempotency !== undefined && !isPending) storeOutcome(this.tasks, idempotency, info, result);
     this.onCommand?.('command', name, info, result instanceof AppError);
     return result;
   }
 
-  #run(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
+  #run(name: string, input: string, info: CommandInfo): string | AppError {
     const { app } = this.rules as Version;
     const { commands } = this.meta.manifest as Manifest;
     this.use(name);
@@ -319,7 +332,7 @@ export class Machine implements Contents, EngineMachine {
       this.meta = { ...this.meta, sequence: nextSequence(this.meta.sequence, isOrdered ? info.now : 0) };
       return this.meta.sequence;
     });
-    return encodeResponse(result.response, this.#digest);
+    return result.response;
   }
 
   /** From now on, all code must have this command. @throws {AppError} `WRONG_CODE` if this code lacks it. */
@@ -330,7 +343,7 @@ export class Machine implements Contents, EngineMachine {
   }
 
   /** An entry that another version has prepared has no effect, and the leader writes it again. */
-  #fire(entry: Extract<Entry, { type: 'fire' }>, input: string, info: CommandInfo): Uint8Array | AppError | undefined {
+  #fire(entry: Extract<Entry, { type: 'fire' }>, input: string, info: CommandInfo): string | AppError | undefined {
     const { manifest, pausedFor } = this.meta;
     const task = this.tasks.get(info.key ?? '', entry.id);
     if (task?.kind !== 'timer' || task.error !== undefined) return undefined;

@@ -8,6 +8,11 @@ import type { InitialState } from './initial-state.js';
  */
 const MARK = [0xff, 0x4c] as const;
 const FORMAT = 1;
+/**
+ * The same layout, for a message that builds before `DERIVED_IDS_SINCE` must refuse, because they would misread it: a
+ * request with an idempotency key, and a snapshot or piece with stored results or split fields.
+ */
+const EXTENDED_FORMAT = 2;
 const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
@@ -15,7 +20,7 @@ export const UNCHECKED = 0;
 
 /**
  * The cluster version from which the command of a timer takes the ids of its tasks from the timer's id, and from which
- * fields may be split. It also brings ordering keys, `runNow`, and `dismiss` of pending tasks.
+ * fields may be split. It also brings ordering keys, idempotency keys, `runNow`, and `dismiss` of pending tasks.
  */
 export const DERIVED_IDS_SINCE = 7;
 
@@ -43,6 +48,26 @@ export interface Request {
   readonly key?: string | undefined;
   /** Whether the client can read the data of an error in the response to a command. Older builds cannot. */
   readonly data?: true | undefined;
+  readonly idempotencyKey?: string | undefined;
+}
+
+/** @limit Characters of an idempotency key. */
+const MAX_IDEMPOTENCY_KEY = 256;
+
+/** @throws {InvalidArgumentError} unless `key` is an idempotency key or undefined. */
+export function checkIdempotencyKey(key: unknown): void {
+  if (key !== undefined && !(typeof key === 'string' && key.length > 0 && key.length <= MAX_IDEMPOTENCY_KEY))
+    throw new InvalidArgumentError(`idempotencyKey must be a string of 1 to ${MAX_IDEMPOTENCY_KEY} characters`);
+}
+
+/** An idempotency key in an entry. It has the leader's settings, so these can change without a new version. */
+export interface Idempotency {
+  /** See `StoredResult`. */
+  readonly id: string;
+  readonly call: number;
+  /** See `IdempotencyOptions`. */
+  readonly ttl: number;
+  readonly maxBytes: number;
 }
 
 /** The fields that the leader adds to each entry. */
@@ -99,6 +124,9 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly version: number;
       /** See `Request.data`. */
       readonly data?: true | undefined;
+      readonly idempotency?: Idempotency | undefined;
+      /** Why the leader refuses a call with an idempotency key. It is the response, unless the key has a result. */
+      readonly refusal?: { readonly appCode: string; readonly message: string; readonly data?: unknown } | undefined;
     }
   | { readonly type: 'init' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
@@ -137,15 +165,20 @@ export type Operation = { readonly key?: string | undefined } & (
 
 export type Entry = Operation & Stamp;
 
+export function isExtended(message: Uint8Array): boolean {
+  return message[2] === EXTENDED_FORMAT;
+}
+
 export function isMessage(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && bytes[1] === MARK[1];
 }
 
-export function encodeMessage(header: object, input = '', format = FORMAT): Uint8Array {
+/** @param extended see `EXTENDED_FORMAT`. */
+export function encodeMessage(header: object, input = '', extended = false): Uint8Array {
   const bytes = Buffer.from(`...${JSON.stringify(header)}\n${input}`);
   bytes[0] = MARK[0];
   bytes[1] = MARK[1];
-  bytes[2] = format;
+  bytes[2] = extended ? EXTENDED_FORMAT : FORMAT;
   return bytes;
 }
 
@@ -153,8 +186,8 @@ export function encodeMessage(header: object, input = '', format = FORMAT): Uint
 let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
-export function decodeMessage<H>(bytes: Uint8Array, otherFormat = FORMAT): Message<H> {
-  if (bytes[2] !== FORMAT && bytes[2] !== otherFormat)
+export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
+  if (bytes[2] !== FORMAT && !isExtended(bytes))
     throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
   const message = textOf(bytes, HEAD_BYTES);
   const end = message.indexOf('\n');
@@ -171,10 +204,11 @@ export function decodeRequest(bytes: Uint8Array, types: readonly Request['type']
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof UnknownEntryError)) throw error;
   }
-  const { type, app, cluster, version, name, key = '' } = message?.header ?? {};
+  const { type, app, cluster, version, name, key = '', idempotencyKey } = message?.header ?? {};
   const areTexts = [app, cluster, name, key].every((field) => typeof field === 'string');
   if (!areTexts || typeof version !== 'number' || !types.includes(type as Request['type']))
     throw new InvalidArgumentError('the request is damaged, or comes from a newer build of lol');
+  checkIdempotencyKey(idempotencyKey);
   return message as Message<Request>;
 }
 

@@ -11,6 +11,7 @@ import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
+import { checkStorable } from './idempotency.js';
 import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
@@ -91,6 +92,7 @@ export class Runner {
         (error) => this.#logRejection(`the command ${name}`, error),
       );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
+      if (info.storesResult === true) checkStorable(response, name);
       if (scope.lacksOrdering) this.#withoutOrdering(name, info);
       done = { state: this.commit(transaction, contents, scope, info.key), response, scope };
     } catch (error) {

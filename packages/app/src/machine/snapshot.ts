@@ -4,7 +4,7 @@ import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
 import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
-import { comparedFields, type Task, Tasks } from './tasks.js';
+import { comparedFields, isTask, type Task, type TaskRecord, Tasks } from './tasks.js';
 
 /** The metadata of the replicated state. */
 export interface Meta {
@@ -47,9 +47,6 @@ interface Header extends Meta {
   readonly tables: readonly string[];
 }
 
-/** The format of a header with split fields. */
-const SPLIT_FORMAT = 2;
-
 /** The first item of a line: the position of a table in the header, or one of these. */
 const TASKS = 'tasks';
 const CLASS = 'class';
@@ -87,9 +84,10 @@ export function writeSnapshot(
     tables: [...tables.keys()],
   };
   const taskView = tasks.byId.clone();
+  const isExtended = fields.isSplit || tasks.results.bytes > 0;
   return {
     async *read() {
-      yield encodeMessage(header, '', fields.isSplit ? SPLIT_FORMAT : undefined);
+      yield encodeMessage(header, '', isExtended);
       for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, textsOf(tree));
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);
@@ -121,11 +119,13 @@ function* lines(section: number | string, groups: Iterable<readonly string[]>): 
 }
 
 /** The fields have a fixed order, whichever entries made the task. */
-function* taskTexts(tasks: Iterable<Task>): Generator<[string]> {
-  for (const task of tasks) {
-    const { since, lastError, reached } = task;
-    yield [JSON.stringify(Object.assign(comparedFields(task), { since, lastError, reached }))];
-  }
+function* taskTexts(tasks: Iterable<TaskRecord>): Generator<[string]> {
+  for (const task of tasks) yield [JSON.stringify(isTask(task) ? storedFields(task) : task)];
+}
+
+function storedFields(task: Task): Task {
+  const { since, lastError, reached } = task;
+  return Object.assign(comparedFields(task), { since, lastError, reached });
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -159,14 +159,14 @@ export async function readSnapshot(
   let isComplete = false;
   for await (const bytes of splitLines(pieces)) {
     if (header === undefined) {
-      header = decodeMessage<Header>(bytes, SPLIT_FORMAT).header;
+      header = decodeMessage<Header>(bytes).header;
       await check(header);
       trees = header.tables.map(newRowTree);
       continue;
     }
     const [section, ...texts] = JSON.parse(textOf(bytes)) as [number | string, ...string[]];
     if (section === END) isComplete = true;
-    else if (section === TASKS) for (const text of texts) tasks.put(JSON.parse(text) as Task);
+    else if (section === TASKS) for (const text of texts) tasks.put(JSON.parse(text) as TaskRecord);
     else if (section === DATABASE && addToDatabase !== undefined) addToDatabase(texts);
     else if (section === CLASS) classSnapshot.push(Buffer.from(texts.join(''), 'base64'));
     else {

@@ -39,7 +39,7 @@ export class TaskDraft {
 
   /** @param some on shards: the tasks of one key. */
   context(some?: () => readonly Task[]): MigrationContext {
-    return { tasks: { [Symbol.iterator]: () => this.#pending(some?.() ?? this.tasks.byId.values()) } };
+    return { tasks: { [Symbol.iterator]: () => this.#pending(some?.() ?? this.tasks.values()) } };
   }
 
   *#pending(tasks: Iterable<Task>): Generator<PendingTask> {
@@ -75,7 +75,7 @@ export class TaskDraft {
    * @throws {AppError} `INVALID_VALUE`
    */
   check(target: DeclaredApp, old?: DeclaredApp, hasHandler?: (effect: Task) => boolean): void {
-    for (const stored of this.tasks.byId.values()) {
+    for (const stored of this.tasks.values()) {
       const task = this.resultOf(stored);
       if (task === undefined || task.kind === 'cron' || task.error !== undefined) continue;
       if (task.kind === 'effect' && !Object.hasOwn(target.effects, task.name) && hasHandler?.(task) === true) continue;

@@ -3,6 +3,7 @@ import { invalidValue } from '../errors.js';
 import { encode } from '../state/codec.js';
 import { hashEncoded, hashText } from '../state/digest.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
+import { hashOfResult, ResultIndex, type StoredResult } from './stored-results.js';
 import { byDueDate, type TaskPosition } from './task-order.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
@@ -38,6 +39,13 @@ export interface Task {
   readonly lastError?: string | undefined;
   /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */
   readonly reached?: number | undefined;
+}
+
+/** What `Tasks` stores. Snapshots, databases and moves copy both kinds alike. */
+export type TaskRecord = Task | StoredResult;
+
+export function isTask(record: TaskRecord | undefined): record is Task {
+  return record !== undefined && record.kind !== 'result';
 }
 
 /** Characters of `Task.lastError`. */
@@ -77,7 +85,8 @@ export function encodeTaskInput(input: unknown, what: string): string {
   );
 }
 
-function hashOf(task: Task): number {
+function hashOf(task: TaskRecord): number {
+  if (task.kind === 'result') return hashOfResult(task);
   const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey } = task;
   const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
   if (orderingKey !== undefined) others.push(orderingKey);
@@ -111,35 +120,47 @@ function listName(queue: string, { kind, name }: Task): string {
   return `${queue} ${kind} ${name}`;
 }
 
-/** The tasks of an app: part of its replicated state. */
+/** The tasks of an app, and the results of its idempotency keys: part of its replicated state. */
 export class Tasks {
   /** By the encoded tuple of key and id. */
-  readonly byId = newTree<string, Task>(compareStrings);
+  readonly byId = newTree<string, TaskRecord>(compareStrings);
+  readonly results = new ResultIndex();
   /** Grows with each change on this node. */
   changes = 0;
   /** Depends only on the current tasks, not on their history. */
   digest = 0;
   /** If set, it gets the former value of each task that changes, by its key in `byId`. */
-  journal: Map<string, Task | undefined> | undefined;
+  journal: Map<string, TaskRecord | undefined> | undefined;
   /** The latest `delayStart` of all tasks that this node has queued. */
   latestStart = -Infinity;
   readonly #lists = new Map<string, TaskList>();
   /** By key and ordering key, and then by sequence: the queued effects that have an ordering key. */
   readonly #ordered = new Map<string, Tree<number, Task>>();
 
-  get(key: string, id: string): Task | undefined {
+  record(key: string, id: string): TaskRecord | undefined {
     return this.byId.get(encodeKey([key, id]));
+  }
+
+  get(key: string, id: string): Task | undefined {
+    const record = this.record(key, id);
+    return isTask(record) ? record : undefined;
+  }
+
+  /** By key and id. */
+  *values(): Generator<Task, void, undefined> {
+    for (const record of this.byId.values()) if (isTask(record)) yield record;
   }
 
   /**
    * Adds a task, or replaces the one with its key and id.
    * @param isQueued on shards: false for a task of a key that the group does not serve. It is in no queue then.
    */
-  put(task: Task, isQueued = true): void {
+  put(task: TaskRecord, isQueued = true): void {
     this.delete(task.key, task.id);
     this.byId.set(encodeKey([task.key, task.id]), task);
     this.digest = (this.digest + hashOf(task)) | 0;
-    this.setQueued(task, isQueued);
+    if (isTask(task)) this.setQueued(task, isQueued);
+    else this.results.add(task);
   }
 
   isQueued(task: Task): boolean {
@@ -190,12 +211,13 @@ export class Tasks {
   }
 
   delete(key: string, id: string): void {
-    const task = this.get(key, id);
+    const task = this.record(key, id);
     if (this.journal?.has(encodeKey([key, id])) === false) this.journal.set(encodeKey([key, id]), task);
     if (task === undefined) return;
     this.byId.delete(encodeKey([key, id]));
     this.digest = (this.digest - hashOf(task)) | 0;
-    this.setQueued(task, false);
+    if (isTask(task)) this.setQueued(task, false);
+    else this.results.delete(task);
   }
 
   /** The lists of one queue, or of all. */

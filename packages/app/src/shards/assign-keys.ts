@@ -8,7 +8,15 @@ import type { Task } from '../machine/tasks.js';
 import { decode } from '../state/codec.js';
 import { decodeKey } from '../state/keys.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytesOf, taskBytes } from './pieces.js';
-import { entriesOf, isShardKey, type KeyFunctions, shardKeyOf, shardKeyOfCall, shardKeysIn } from './shard-keys.js';
+import {
+  entriesOf,
+  isShardKey,
+  type KeyFunctions,
+  shardKeyOf,
+  shardKeyOfCall,
+  shardKeysIn,
+  tasksOf,
+} from './shard-keys.js';
 import { otherFields, tooManyRows, tooManyTasks } from './shard-runner.js';
 
 /** An error names at most this many obstacles. */
@@ -29,7 +37,9 @@ export async function assignShardKeys(
   await machine.install(snapshot);
   const obstacles: string[] = [];
   for (const [, task] of entriesOf(machine.tasks.byId, '')) {
-    const obstacle = task.kind === 'cron' ? undefined : assignKey(machine, keys, task);
+    // A stored result has no input from which to take a shard key.
+    if (task.kind === 'result') machine.tasks.delete('', task.id);
+    const obstacle = task.kind === 'cron' || task.kind === 'result' ? undefined : assignKey(machine, keys, task);
     if (obstacle !== undefined) obstacles.push(obstacle);
   }
   if (machine.rules !== undefined)
@@ -68,7 +78,7 @@ function* stateObstacles({ state, tasks }: Machine): Generator<string, void, und
   for (const key of shardKeysIn([...state.tables.values(), tasks.byId], { from: '\0' })) {
     const rowSize = rowBytesOf(state, key);
     if (rowSize > MAX_ROW_BYTES) yield tooManyRows(key, rowSize).message;
-    const taskSize = entriesOf(tasks.byId, key).reduce((sum, [, task]) => sum + taskBytes(task), 0);
+    const taskSize = tasksOf(tasks, key).reduce((sum, task) => sum + taskBytes(task), 0);
     if (taskSize > MAX_TASK_BYTES) yield tooManyTasks(key, taskSize).message;
   }
 }

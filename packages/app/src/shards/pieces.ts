@@ -1,7 +1,8 @@
 import { UnknownEntryError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
-import { comparedFields, type Task } from '../machine/tasks.js';
+import type { StoredResult } from '../machine/stored-results.js';
+import { comparedFields, isTask, type Task, type TaskRecord } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -9,11 +10,11 @@ import type { StoredState } from '../state/stored-state.js';
 import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
 
 /*
- * A piece of a move is a message. Its input has two lines for each row and each task: a JSON head, and the value as the
- * codec has encoded it. Pieces are stored in the log.
+ * A piece of a move is a message. Its input has two lines for each row, task and stored result: a JSON head, and the
+ * value as the codec has encoded it. Pieces are stored in the log.
  *
  * A piece has whole shard keys, and must fit in an entry of 2 MiB. A move asks for 256 KiB, and one more key may come
- * on top, with the three limits below.
+ * on top, with the three limits below and those of idempotency keys.
  */
 
 /** @limit Bytes of all rows of one shard key. More get `KEY_TOO_LARGE`. Replays enforce it, so it cannot change. */
@@ -51,11 +52,11 @@ export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise'> {
 export interface Piece {
   readonly header: PieceHeader;
   readonly state: StoredState;
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly TaskRecord[];
 }
 
 type RowHead = [table: number, key: string];
-type TaskHead = Omit<Task, 'input'>;
+type TaskHead = Omit<Task, 'input'> | Omit<StoredResult, 'text'>;
 
 const jsonBytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
@@ -101,23 +102,25 @@ export function writePiece(
   };
   const trees = [...tables.values()];
   const texts: string[] = [];
+  const encoded = (): Uint8Array => encodeMessage(header, texts.join(''), tasks.results.bytes > 0);
   let bytes = 0;
   for (const key of shardKeysIn([...trees, tasks.byId], range)) {
-    if (bytes > maxBytes) return { bytes: encodeMessage(header, texts.join('')), next: key };
+    if (bytes > maxBytes) return { bytes: encoded(), next: key };
     let text = taskLines(entriesOf(tasks.byId, key).map(([, task]) => task));
     for (const [table, tree] of trees.entries())
       for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value.text);
     texts.push(text);
     bytes += Math.max(MIN_KEY_BYTES, Buffer.byteLength(text));
   }
-  return { bytes: encodeMessage(header, texts.join('')) };
+  return { bytes: encoded() };
 }
 
 function lines(head: RowHead | TaskHead, value: string): string {
   return `${JSON.stringify(head)}\n${value}\n`;
 }
 
-function taskLines(tasks: readonly Task[]): string {
+function taskLines(records: readonly TaskRecord[]): string {
+  const tasks = records.filter(isTask);
   const errors = tasks.flatMap(({ error }) => error ?? []);
   const length = jsonBytes(errors) > MAX_ERROR_BYTES ? MAX_ERROR_BYTES / CHARACTER_BYTES / errors.length : Infinity;
   let text = '';
@@ -126,6 +129,8 @@ function taskLines(tasks: readonly Task[]): string {
     const { input, ...head } = comparedFields(task);
     text += lines({ ...head, error: head.error?.slice(0, length) }, input);
   }
+  for (const { text: value, ...head } of records.filter((record) => record.kind === 'result'))
+    text += lines(head, value);
   return text;
 }
 
@@ -138,13 +143,13 @@ export function readPieceHeader(bytes: Uint8Array): PieceHeader {
 export function readPiece(bytes: Uint8Array): Piece {
   const { header, input } = decodePiece(bytes);
   const trees = header.tables.map(newRowTree);
-  const tasks: Task[] = [];
+  const tasks: TaskRecord[] = [];
   const texts = input.split('\n');
   for (let i = 0; i + 1 < texts.length; i += 2) {
     const head = JSON.parse(texts[i] as string) as RowHead | TaskHead;
     const value = texts[i + 1] as string;
     if (Array.isArray(head)) (trees[head[0]] as RowTree).put(head[1], value);
-    else tasks.push({ ...head, input: value });
+    else tasks.push(head.kind === 'result' ? { ...head, text: value } : { ...head, input: value });
   }
   const tables = new Map(header.tables.map((name, position) => [name, trees[position] as RowTree]));
   return { header, state: { fields: Fields.from(header.fields), tables }, tasks };

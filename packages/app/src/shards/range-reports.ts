@@ -39,6 +39,6 @@ export function report(
   let result: unknown;
   if (type === 'failures') result = listFailures(tasks, selects);
   else if (type === 'tasks') result = listTasks(tasks, decodeObject<TaskQuery>(request.input), selects);
-  else for (const task of tasks.byId.values()) if (task.id === name && selects(task)) result = task.key;
+  else for (const task of tasks.values()) if (task.id === name && selects(task)) result = task.key;
   return Buffer.from(encode(result, () => `the ${type}`));
 }

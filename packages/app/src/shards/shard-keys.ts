@@ -1,4 +1,5 @@
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { isTask, type Task, type Tasks } from '../machine/tasks.js';
 import type { Tree } from '../state/tree.js';
 import { decodeKey, encodeKey, type Key, prefixEnd } from '../state/keys.js';
 
@@ -83,4 +84,10 @@ export function entriesOf<V>(tree: Tree<string, V>, key: string): [string, V][] 
   const value = tree.get(plain);
   if (value !== undefined) entries.push([plain, value]);
   return entries;
+}
+
+export function tasksOf({ byId }: Tasks, key: string): Task[] {
+  return entriesOf(byId, key)
+    .map(([, record]) => record)
+    .filter(isTask);
 }

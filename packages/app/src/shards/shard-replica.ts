@@ -2,13 +2,20 @@ import { type AppHost, InvalidArgumentError, type RaftApp } from '@lolraft/raft-
 import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { versionPending } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import type { Machine } from '../machine/machine.js';
-import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED, WRITES } from '../machine/messages.js';
+import {
+  decodeMessage,
+  decodeRequest,
+  type Entry,
+  isExtended,
+  isMessage,
+  UNCHECKED,
+  WRITES,
+} from '../machine/messages.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { hasUsedOrdering } from '../machine/task-order.js';
-import { Tasks, TIMERS } from '../machine/tasks.js';
+import { isTask, Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import type { StoredState } from '../state/stored-state.js';
@@ -131,8 +138,8 @@ export class ShardReplica {
           return;
         }
         const isServed = this.#options.serves(key);
-        for (const [, task] of entriesOf(tasks.byId, key)) {
-          tasks.setQueued(task, isServed);
+        for (const [, record] of entriesOf(tasks.byId, key)) {
+          if (isTask(record)) tasks.setQueued(record, isServed);
           left--;
         }
       }
@@ -145,14 +152,9 @@ export class ShardReplica {
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
     const { manifest, sequence } = readPieceHeader(bytes);
-    const { raise } = this.replica.requests;
-    if (raise.isNeeded && hasUsedOrdering(sequence)) {
-      // An absent member must not hold up a move. It needs this build anyway, to run an app with ordering keys.
-      void raise.start({ ignoresAbsent: true });
-      throw versionPending(
-        `keys with ordered effects wait for the cluster version of their new group: ${raise.error ?? 'it is being raised'}`,
-      );
-    }
+    // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
+    if (hasUsedOrdering(sequence) || isExtended(bytes))
+      this.replica.requests.raise.require('a move with ordering keys or idempotency keys', { ignoresAbsent: true });
     if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 

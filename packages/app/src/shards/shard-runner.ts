@@ -15,7 +15,7 @@ import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
 import type { Transaction } from '../state/transaction.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
-import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
+import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
 
 /** The size of a shard key is cached if it is at least this large. Smaller keys are quick to measure. */
 const MIN_CACHED_BYTES = 4 * 1024;
@@ -121,7 +121,7 @@ export class ShardRunner extends Runner {
     for (const key of shardKeysIn(trees, { from: '' })) {
       // Cron jobs have the empty key.
       if (key === '') continue;
-      const tasks = (): Task[] => entriesOf(draft.tasks.byId, key).map(([, task]) => task);
+      const tasks = (): Task[] => tasksOf(draft.tasks, key);
       const part = yield* migrate(target, from, partOf(state, key), draft.context(tasks));
       const taskSize = tasks()
         .flatMap((task) => draft.resultOf(task) ?? [])
@@ -168,7 +168,7 @@ function findTaskExcess({ tasks }: Contents, key: string, { changes }: CommandSc
   const added = [...(changes?.values() ?? [])].filter((task) => task !== undefined);
   if (added.length === 0) return undefined;
   let size = added.reduce((sum, task) => sum + taskBytes(task), 0);
-  for (const [, task] of entriesOf(tasks.byId, key)) if (changes?.has(task.id) !== true) size += taskBytes(task);
+  for (const task of tasksOf(tasks, key)) if (changes?.has(task.id) !== true) size += taskBytes(task);
   return size > MAX_TASK_BYTES ? tooManyTasks(key, size) : undefined;
 }
 

@@ -76,6 +76,12 @@ const METRICS: readonly AppMetric[] = [
     read: ({ report }) => byName(report.tasks, (row) => row.lag / 1_000),
   },
   {
+    name: 'lol_app_idempotency_bytes',
+    help: 'The results of idempotency keys in the fullest group, as idempotency.maxBytes counts them.',
+    unit: 'bytes',
+    read: ({ report }) => report.idempotencyBytes ?? 0,
+  },
+  {
     name: 'lol_app_clock_wrong',
     help: '1 if the clock of this node disagrees with the majority, or if no majority of the clocks agrees.',
     read: ({ report }) => Number(report.clockProblem !== undefined),

@@ -43,7 +43,7 @@ export class ClusterClient extends RaftClient {
   }
 
   #keyOfTask(id: string): string | undefined {
-    const tasks = this.#cluster.nodes.leader?.replica?.machine.tasks.byId.values() ?? [];
+    const tasks = this.#cluster.nodes.leader?.replica?.machine.tasks.values() ?? [];
     return [...tasks].find((task) => task.id === id)?.key;
   }
 

@@ -3,6 +3,7 @@ import {
   type Contents,
   decode,
   decodeKey,
+  isTask,
   decodeResult,
   digestOf,
   hashEncoded,
@@ -117,13 +118,13 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
     }
   }
   for (const id of [...a.tasks.byId.keys(), ...b.tasks.byId.keys()]) {
-    const tasks = [a, b].map(({ tasks }) => tasks.byId.get(id));
+    const tasks = [a, b].map(({ tasks }) => tasks.byId.get(id)).map((each) => (isTask(each) ? each : undefined));
     const [task, other] = tasks.map((each) => each && { due: new Date(each.due), input: decode(each.input) });
     const { kind = '', name = '' } = tasks[0] ?? tasks[1] ?? {};
     const isSame = tasks[0]?.due === tasks[1]?.due && isSameValue(tasks[0]?.input ?? '', tasks[1]?.input ?? '');
     if (!isSame) return { path: `the ${kind} ${name}`, values: [show(task), show(other)] };
   }
-  // The digest catches what the comparisons above miss: a row that holds undefined, or the name of a timer.
+  // The digest catches what the comparisons above miss: a row that holds undefined, a timer's name, a stored result.
   const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
   if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
   const [meta, otherMeta] = [a, b].map((each) => ({ ...each.meta, unused: undefined, mayRaise: undefined }));

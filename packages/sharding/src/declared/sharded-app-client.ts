@@ -1,5 +1,6 @@
 import type {
   AppStatus,
+  CommandOptions,
   DeclaredApp,
   DeclaredClientOptions,
   Failure,
@@ -48,7 +49,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
    * A method for each command. The command is applied once, also if its key moves meanwhile.
    * It rejects with an `AppError` if the command throws. The `outcome` of other errors says whether it may be applied.
    */
-  readonly commands: Calls<A['commands'], A['input'], ShardCallOptions>;
+  readonly commands: Calls<A['commands'], A['input'], ShardCallOptions & CommandOptions>;
   /** A method for each query. Its result includes all writes acknowledged before, unless `level` is weaker. */
   readonly queries: Calls<A['queries'], A['input'], ShardReadOptions>;
   /** A method for each query that yields its result now, and the latest result after each change. */

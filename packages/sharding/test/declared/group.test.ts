@@ -29,8 +29,8 @@ class Group {
     return this.shard.replica.machine;
   }
 
-  request(name: string, input: unknown, key?: string): Uint8Array {
-    return this.#caller.request('call', name, input, key);
+  request(name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
+    return this.#caller.request('call', name, input, key, idempotencyKey);
   }
 
   append(payload: Uint8Array, app: RaftApp = this.shard.app): unknown {
@@ -38,8 +38,8 @@ class Group {
     return decodeResult(unwrapResponse(response!));
   }
 
-  call<I extends { owner: string }>(name: string, input: I): unknown {
-    return this.append(this.shard.app.prepareEntry!(this.request(name, input, input.owner)));
+  call<I extends { owner: string }>(name: string, input: I, idempotencyKey?: string): unknown {
+    return this.append(this.shard.app.prepareEntry!(this.request(name, input, input.owner, idempotencyKey)));
   }
 
   operate(operation: Parameters<Replica['requests']['entry']>[0]): void {
@@ -111,6 +111,35 @@ describe('a group of a declared app', () => {
     );
   });
 
+  it('moves the results and errors of idempotency keys with their shard key, through a migration', () => {
+    const source = new Group(bank1);
+    const deposit = (group: Group, owner: string, amount: number, key: string) =>
+      group.call('deposit', { owner, amount }, key);
+    expect([deposit(source, 'fig', 1, 'a'), deposit(source, 'pear', 2, 'a')]).to.deep.equal([1, 2]);
+    expect(() => deposit(source, 'fig', -2, 'b')).to.throw('fig has too little');
+    const target = new Group(version2().app);
+    deposit(target, 'pear', 5, 'c');
+    const range = { from: '', to: 'm' };
+    // Older builds refuse this format.
+    expect(source.piece(range)[2]).to.equal(2);
+    target.shard.importKeys(range, source.piece(range));
+    source.shard.importKeys(range, undefined);
+    expect([deposit(target, 'fig', 1, 'a'), deposit(target, 'fig', 1, 'd')]).to.deep.equal([1, 2]);
+    expect(() => deposit(target, 'fig', -2, 'b')).to.throw('fig has too little');
+    expect(source.machine.tasks.results.bytesOf('fig')).to.equal(0);
+  });
+
+  it('keeps the idempotency keys of a shard key small enough to move, apart from its timers', () => {
+    const group = new Group(bank1);
+    const owner = 'fig'.repeat(80);
+    expect(() => {
+      for (let i = 0; i < 1_000; i++) group.call('deposit', { owner, amount: 0 }, `key ${i}`);
+    }).to.throw('use more shard keys');
+    expect(group.piece().length).to.be.within(200 * 1024, 257 * 1024);
+    expect(group.call('promise', { owner, delay: 1 })).to.be.a('string');
+    expect(group.call('deposit', { owner: 'pear', amount: 1 }, 'key 0')).to.equal(1);
+  });
+
   it('queues only the tasks of keys that it serves', () => {
     const source = new Group(bank1);
     source.call('promise', { owner: 'fig', delay: 1 });
@@ -175,7 +204,7 @@ describe('a group of a declared app', () => {
   it('shortens the error messages of a key if they would not fit in a piece', () => {
     const source = new Group(bank1);
     for (let id = 0; id < 400; id++) source.call('send', { owner: 'fig', id });
-    for (const { id, due } of source.machine.tasks.byId.valuesArray())
+    for (const { id, due } of [...source.machine.tasks.values()])
       source.operate({ type: 'settle', key: 'fig', id, due, error: '€'.repeat(2_000) });
     expect(source.piece().length).to.be.below(384 * 1024);
     const target = new Group(bank1);

@@ -24,7 +24,11 @@ function depositing(client: ShardedAppClient<typeof bank1>, clock: Clock): () =>
     OWNERS.map(async (owner) => {
       let count = 0;
       while (!isOver) {
-        expect(await client.commands.deposit({ owner, amount: 1 }), owner).to.equal(++count);
+        // One owner has no idempotency keys. The others repeat an earlier deposit, which may have moved since.
+        const deposit = (number: number): Promise<number> =>
+          client.commands.deposit({ owner, amount: 1 }, owner === 'fig' ? {} : { idempotencyKey: String(number) });
+        expect(await deposit(++count), owner).to.equal(count);
+        if (owner !== 'fig') expect(await deposit(Math.ceil(count / 2)), owner).to.equal(Math.ceil(count / 2));
         // The memory network would otherwise leave no time for anything else.
         await waitFor(clock, 1);
       }

@@ -11,6 +11,7 @@ const ORDER = 'effects with one ordering key start in order';
 const DIGEST = 'a response has the digest of the state';
 const MOVES = 'a move keeps the data of its keys, and no other';
 const KEYS = 'a shard key stays apart, and small enough to move';
+const ONCE = 'a command with an idempotency key runs once, and keys are bounded';
 
 /** Faults of declared apps. */
 export const DECLARED: readonly Mutant[] = [
@@ -177,8 +178,8 @@ export const DECLARED: readonly Mutant[] = [
     'shard-tasks-stay-queued-after-their-key-left',
     TASKS,
     'shards/shard-replica',
-    'tasks.setQueued(task, isServed);',
-    'if (isServed) tasks.setQueued(task, true);',
+    'tasks.setQueued(record, isServed);',
+    'if (isServed) tasks.setQueued(record, true);',
   ),
   app(
     'shard-import-sets-the-date-back',
@@ -257,4 +258,24 @@ export const DECLARED: readonly Mutant[] = [
     'if (meta.manifest === undefined) return false;',
     'if (meta.manifest?.version !== 0) return false;',
   ),
+  app('key-is-not-stored', ONCE, 'machine/machine', 'undefined && !isPending)', 'undefined && isPending)'),
+  app('key-stores-version-pending', ONCE, 'machine/machine', ' && !isPending)', ' && (isPending || result !== input))'),
+  app('key-accepts-another-input', ONCE, 'machine/idempotency', 'stored.call !== call', 'stored.call === call + 0.5'),
+  app(
+    'key-is-deleted-early',
+    ONCE,
+    'machine/idempotency',
+    'oldest.expires > info.now',
+    'oldest.expires > info.now + 1',
+  ),
+  app('keys-are-unbounded', ONCE, 'machine/idempotency', 'if (isFull()) return', 'if (isKeyFull()) return'),
+  app(
+    'key-digest-has-a-message',
+    ONCE,
+    'machine/stored-results',
+    'hashEncoded(text, head) : head',
+    'hashEncoded(text, head) : hashText(text)',
+  ),
+  app('key-reaches-an-older-leader', ONCE, 'client/caller', '      idempotencyKey !== undefined,\n', ''),
+  app('key-ignores-an-older-member', ONCE, 'host/requests', 'meta.mayRaise === true', 'meta.mayRaise !== false'),
 ];

@@ -1,0 +1,93 @@
+// The rules of idempotency keys. They read only the entry and the replicated state.
+import { createHash } from 'node:crypto';
+import { AppError } from '@lolraft/raft-core';
+import type { IdempotencyOptions } from '../declaration.js';
+import { invalidValue } from '../errors.js';
+import { hashEncoded, hashText } from '../state/digest.js';
+import type { CommandInfo } from './context.js';
+import type { Idempotency } from './messages.js';
+import { MAX_STORED_ERROR, type StoredResult } from './stored-results.js';
+import type { Tasks } from './tasks.js';
+
+const DEFAULT_TTL = 3_600_000;
+const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
+
+/** @limit Bytes of the result of a command with an idempotency key. A larger one fails the command. */
+const MAX_RESULT_BYTES = 64 * 1024;
+/** @limit Bytes of the idempotency keys of one shard key: about 1,800 small results. More get `TOO_MANY_KEYS`. */
+const MAX_BYTES_OF_SHARD_KEY = 256 * 1024;
+/** A command deletes this many expired results, and more only to free space for its own. */
+const EXPIRED_PER_COMMAND = 64;
+
+/**
+ * What the leader records of a key.
+ * @param input as the client has sent it, because a schema may add random defaults.
+ * @throws {Error} if the input is damaged.
+ */
+export function idempotencyOf(key: string, name: string, input: string, options: IdempotencyOptions = {}): Idempotency {
+  const { ttl = DEFAULT_TTL, maxBytes = DEFAULT_MAX_BYTES } = options;
+  const id = `=${createHash('sha256').update(key, 'utf16le').digest().toString('base64url', 0, 16)}`;
+  return { id, call: hashEncoded(input, hashText(name)), ttl, maxBytes };
+}
+
+/** The encoded result or the error of the first command with this key. Undefined if the key is new or has expired. */
+export function firstOutcome(
+  tasks: Tasks,
+  { id, call }: Idempotency,
+  info: CommandInfo,
+): string | AppError | undefined {
+  const stored = tasks.record(info.key ?? '', id);
+  if (stored?.kind !== 'result' || stored.expires <= info.now) return undefined;
+  if (stored.call !== call)
+    return new AppError(
+      'IDEMPOTENCY_KEY_REUSED',
+      'this idempotency key was used with another command or input: give each action a key of its own',
+    );
+  if (stored.error === undefined) return stored.text;
+  const [message, data] = JSON.parse(stored.text) as [string, unknown?];
+  return new AppError(stored.error, message, { data });
+}
+
+/** Deletes expired results. Returns the error for a new key that does not fit: no result is deleted early. */
+export function freeSpace(tasks: Tasks, idempotency: Idempotency | undefined, info: CommandInfo): AppError | undefined {
+  const { results } = tasks;
+  const isFull = (): boolean => results.bytes >= (idempotency?.maxBytes ?? Infinity);
+  const isKeyFull = (): boolean =>
+    idempotency !== undefined && info.key !== undefined && results.bytesOf(info.key) >= MAX_BYTES_OF_SHARD_KEY;
+  for (let count = 0; count < EXPIRED_PER_COMMAND || isFull() || isKeyFull(); count++) {
+    const { oldest } = results;
+    if (oldest === undefined || oldest.expires > info.now) break;
+    tasks.delete(oldest.key, oldest.id);
+  }
+  if (isFull()) return tooManyKeys('have reached idempotency.maxBytes of the app', 'raise that');
+  return isKeyFull() ? tooManyKeys('of this shard key take 256 KiB', 'use more shard keys') : undefined;
+}
+
+function tooManyKeys(problem: string, advice: string): AppError {
+  return new AppError(
+    'TOO_MANY_KEYS',
+    `the idempotency keys ${problem}: retry when some have expired, lower idempotency.ttl, or ${advice}`,
+  );
+}
+
+/** Call it before the command commits. @throws {AppError} `INVALID_VALUE` */
+export function checkStorable(result: string, command: string): void {
+  const bytes = Buffer.byteLength(result);
+  if (bytes > MAX_RESULT_BYTES)
+    throw invalidValue(
+      `the result of ${command} takes ${bytes} bytes, and the limit with an idempotency key is 64 KiB: return an id`,
+    );
+}
+
+export function storeOutcome(tasks: Tasks, keyed: Idempotency, info: CommandInfo, outcome: string | AppError): void {
+  const { id, call, ttl } = keyed;
+  const head = { kind: 'result', id, key: info.key ?? '', call, expires: info.now + ttl } as const;
+  tasks.put(typeof outcome === 'string' ? { ...head, text: outcome } : { ...head, ...errorFields(outcome) });
+}
+
+function errorFields({ appCode, message, data }: AppError): Pick<StoredResult, 'error' | 'text'> {
+  const text = JSON.stringify(data === undefined ? [message] : [message, data]);
+  // JSON takes at most six bytes for a character.
+  const start = message.slice(0, (MAX_STORED_ERROR - 4) / 6);
+  return { error: appCode, text: Buffer.byteLength(text) <= MAX_STORED_ERROR ? text : JSON.stringify([start]) };
+}
