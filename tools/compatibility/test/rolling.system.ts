@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -65,19 +66,24 @@ const calls = defineApp({
           if ((await app.client.status()).leader !== id) await app.client.transferLeadership(id as never);
           await progress(id);
         };
+        const withKey = (timeout: number) => app.commands.add(-1, { idempotencyKey: 'once', timeout });
         const operate = async () => {
           await progress('n3');
+          await rejects(withKey(120_000), { code: 'INVALID_ARGUMENT', outcome: 'not_applied' });
           await deploy('n1', 'new', 'SIGTERM');
+          await rejects(withKey(3_000), { appCode: 'VERSION_PENDING' });
           await deploy('n2', 'new', 'SIGKILL');
           await deploy('n1', 'old', 'SIGKILL');
           await deploy('n3', 'new', 'SIGTERM');
           await deploy('n1', 'new', 'SIGTERM');
-          await app.client.raiseClusterVersion(7);
+          // The first idempotency key raises the cluster version to 7.
+          await withKey(120_000);
           await deploy('n2', 'new', 'SIGKILL');
+          await withKey(120_000);
         };
         await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
 
-        expect(await app.queries.count()).to.equal(writes);
+        expect(await app.queries.count()).to.equal(writes + 1);
         for (const id of IDS) {
           expect(cluster.log(id)).to.not.include('serves no calls');
           expect(cluster.log(id).includes('docs/comparison.md'), cluster.log(id)).to.equal(kind === 'random');
