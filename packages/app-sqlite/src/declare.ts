@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import type { DatabaseState } from '@lolraft/app';
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Database } from './database.js';
+import type { Migrations } from './migrations.js';
 import type { SqliteDeclaration } from './sql/schema.js';
-import { checkStatement } from './sql/statement-rules.js';
+import { checkStatement, isKeyPragma } from './sql/statement-rules.js';
 import { splitStatements, tokenize } from './sql/tokens.js';
 import { SqliteEngine } from './store/sqlite-engine.js';
 
@@ -22,28 +23,81 @@ function significantTokens(sql: string): string[] {
   );
 }
 
+function statementsOf(sql: string): string[] {
+  // A checkout with CRLF must create the same schema.
+  const statements = splitStatements(sql.replaceAll('\r\n', '\n')).filter((statement) => !isKeyPragma(statement));
+  for (const statement of statements) checkStatement(statement);
+  return statements;
+}
+
+function statementsOfFile({ name, sql }: Migrations['files'][number]): string[] {
+  try {
+    // Drizzle's marker also ends a statement that has no semicolon.
+    return sql.split('--> statement-breakpoint').flatMap(statementsOf);
+  } catch (error) {
+    throw error instanceof AppError ? new AppError(error.appCode, `the migration ${name}: ${error.message}`) : error;
+  }
+}
+
+/** The fingerprint of the schema before the first part, and after each. Only the statements count. */
+function fingerprintsOf(parts: readonly string[][]): string[] {
+  const hash = createHash('sha256').update('[');
+  const digest = (): string => hash.copy().update(']').digest('hex').slice(0, 12);
+  const fingerprints = [digest()];
+  let count = 0;
+  for (const part of parts) {
+    for (const sql of part) hash.update((count++ > 0 ? ',' : '') + JSON.stringify(significantTokens(sql)));
+    fingerprints.push(digest());
+  }
+  return fingerprints;
+}
+
+/** See `DatabaseDeclaration.changesSince`. @param parts the statements of each file of `history`. */
+function changesSince(
+  { history: old, fingerprint }: SqliteDeclaration,
+  history: Migrations | undefined,
+  parts: readonly string[][],
+): string | undefined {
+  if (old !== undefined && old.last === undefined)
+    throw new InvalidArgumentError(
+      'new migrations would change the schema of previous: ' +
+        'name the last one that it was deployed with, as in migrations(folder, { last: NAME })',
+    );
+  if (history === undefined) return undefined;
+  const count = fingerprintsOf(parts).indexOf(fingerprint);
+  if (count >= 0) return parts.slice(count).flat().join(';\n');
+  // Another first migration begins a new history, to which only `migrate` leads.
+  if (old === undefined || old.files[0]?.name !== history.files[0]?.name) return undefined;
+  const edited = old.files.find((file, i) => statementsOfFile(file).join() !== parts[i]?.join());
+  throw new InvalidArgumentError(
+    `the migration ${edited?.name} of previous is edited or missing in this version: ` +
+      'restore it, check last, and put each change into a new migration',
+  );
+}
+
 /**
  * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
- * @param schema the statements that create the database of this version in a new cluster.
+ * @param schema the statements that create the database of this version in a new cluster, or its {@link migrations}.
  * @param wrap makes what commands, queries and `migrate` get in place of the database, such as Drizzle's. It must
  * run no SQL itself.
  * @throws {InvalidArgumentError | AppError} `SQL_REFUSED` for a statement that replicas cannot run.
  */
 export function sqlite<T extends object = Database>(
-  schema: string,
+  schema: string | Migrations,
   wrap?: (database: Database) => T,
 ): SqliteState<NoInfer<T>> {
-  if (typeof schema !== 'string' || (wrap !== undefined && typeof wrap !== 'function'))
-    throw new InvalidArgumentError("sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)')");
-  // A checkout with CRLF must create the same schema.
-  const text = schema.replaceAll('\r\n', '\n');
-  const statements = splitStatements(text);
-  for (const statement of statements) checkStatement(statement);
-  const tokens = statements.map(significantTokens);
+  const history = typeof schema === 'string' ? undefined : schema;
+  if (!(typeof schema === 'string' || Array.isArray(schema?.files)) || !['undefined', 'function'].includes(typeof wrap))
+    throw new InvalidArgumentError(
+      "sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)'), or the result of migrations",
+    );
+  const parts = typeof schema === 'string' ? [statementsOf(schema)] : schema.files.map(statementsOfFile);
   const database: SqliteDeclaration = {
-    schema: text,
+    schema: parts.flat().join(';\n'),
+    history,
     wrap,
-    fingerprint: createHash('sha256').update(JSON.stringify(tokens)).digest('hex').slice(0, 12),
+    fingerprint: fingerprintsOf(parts).at(-1) as string,
+    changesSince: (previous) => changesSince(previous as SqliteDeclaration, history, parts),
     createEngine: (machine, options) => new SqliteEngine(machine, options),
   };
   const state = (): never => {

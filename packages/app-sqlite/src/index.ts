@@ -1,3 +1,4 @@
 export { backUpDatabase, type BackupOptions } from './backup.js';
 export { sqlite, type SqliteState } from './declare.js';
+export { migrations, type Migrations, type MigrationsOptions } from './migrations.js';
 export type { Database, RunResult, SqlParameters, SqlValue, Statement } from './database.js';

@@ -22,6 +22,8 @@ export interface Version {
   /** Queries that read the clock themselves. A watch treats them like those that use `now`. */
   readonly timedQueries: readonly string[];
   readonly previous: Version | ClassVersion | undefined;
+  /** See `DatabaseSchema.changesSince`. */
+  readonly changes: string | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
   readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
 }
@@ -118,10 +120,12 @@ function declare(definition: Definition): DeclaredApp {
   checkNames(app);
   const migrateRows = checkedRowFunctions(app, definition);
   const manifest = manifestOf(app, [String(migrate), ...Object.entries(migrateRows)].join());
+  const changes = schemaChanges(app, definition.previous);
   versions.set(app, {
     app,
     manifest,
-    previous: checkedPrevious(manifest, definition),
+    previous: checkedPrevious(manifest, definition, changes !== undefined),
+    changes,
     migrate,
     migrateRows,
     readsClockOrRandom: readsClockOrRandom(app),
@@ -210,7 +214,22 @@ function isClassVersion(value: unknown): value is ClassVersion {
   return typeof (value as Partial<ClassVersion> | null)?.host === 'function';
 }
 
-function checkedPrevious(manifest: Manifest, { previous, migrate, state }: Definition): Version['previous'] {
+function schemaChanges(app: DeclaredApp, previous: unknown): string | undefined {
+  if (!isDeclaredApp(previous) || !hasDatabase(previous) || !hasDatabase(app)) return undefined;
+  try {
+    return app.state.database.changesSince(previous.state.database);
+  } catch (error) {
+    throw new InvalidArgumentError(
+      `version ${app.version} of ${app.name} cannot follow version ${previous.version}, because ${errorMessage(error)}`,
+    );
+  }
+}
+
+function checkedPrevious(
+  manifest: Manifest,
+  { previous, migrate, state }: Definition,
+  hasChanges: boolean,
+): Version['previous'] {
   const { name, version } = manifest;
   if (migrate !== undefined && typeof migrate !== 'function')
     throw new InvalidArgumentError(`migrate of ${name} must be one function, from the state of previous`);
@@ -235,7 +254,7 @@ function checkedPrevious(manifest: Manifest, { previous, migrate, state }: Defin
       `version ${version} of ${name} follows a version in SQLite, so it must use SQLite too`,
     );
   const changed = changedFields(old.manifest, manifest);
-  if (migrate === undefined && changed.length > 0)
+  if (migrate === undefined && !hasChanges && changed.length > 0)
     throw new InvalidArgumentError(
       `version ${version} of ${name} needs migrate, because these fields of the state have changed: ` +
         changed.join(', '),

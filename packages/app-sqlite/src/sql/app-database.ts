@@ -9,7 +9,7 @@ import type { AppStatement, Functions } from './functions.js';
 import { refuseInheritedReplace } from './replacing-updates.js';
 import { indexedFunctions } from './schema.js';
 import { changeSchema, refuseShadowWrites } from './shadow-tables.js';
-import { checkStatement, type StatementInfo } from './statement-rules.js';
+import { checkStatement, isKeyPragma, type StatementInfo } from './statement-rules.js';
 import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
 
@@ -35,6 +35,8 @@ interface Prepared extends StatementInfo {
  * statement in a variable, while a snapshot replaces the database on only one node.
  */
 let running: { readonly database: AppDatabase; readonly call: Call } | undefined;
+
+const NO_OPERATION = 'SELECT 1 WHERE 0';
 
 /** What the app's code gets. It enforces the rules of the running call. */
 export class AppDatabase implements Database {
@@ -65,9 +67,14 @@ export class AppDatabase implements Database {
     return running?.database ?? this;
   }
 
+  /** Drizzle 1.0 takes the argument of `drizzle(db)` for options. Without a `client`, it opens a database of its own. */
+  get client(): Database {
+    return this;
+  }
+
   prepare<Row>(sql: string): Statement<Row> {
     if (typeof sql !== 'string') throw new TypeError('prepare needs the text of a statement');
-    return this.#statement(sql, false);
+    return this.#statement(running?.call.mode === 'schema' && isKeyPragma(sql) ? NO_OPERATION : sql, false);
   }
 
   exec(sql: string): void {
@@ -105,7 +112,7 @@ export class AppDatabase implements Database {
   #statement<Row>(text: string, isRaw: boolean): Statement<Row> {
     const shape = (row: readonly SqlValue[], { columns }: Prepared): Row =>
       toRow(row, isRaw ? undefined : columns) as Row;
-    return {
+    const statement: Statement<Row> = {
       run: (...parameters) =>
         this.#execute(text, parameters, ({ native, columns, kind }, values) => {
           // A binding's `run` may stop at the first row.
@@ -137,6 +144,8 @@ export class AppDatabase implements Database {
         }),
       raw: () => this.#statement(text, true),
     };
+    // Drizzle 1.0 calls this method of better-sqlite3. Integers are exact without it.
+    return Object.assign(statement, { safeIntegers: () => statement });
   }
 
   #counters(): ReturnType<NativeStatement['run']> {

@@ -1,6 +1,7 @@
 import type { DeclaredApp } from '@lolraft/app';
 import type { DatabaseDeclaration } from '@lolraft/app/internal';
 import type { Database } from '../database.js';
+import type { Migrations } from '../migrations.js';
 import type { Connection } from './binding.js';
 import { refused } from './errors.js';
 import { shadowTablesOf } from './shadow-tables.js';
@@ -8,6 +9,8 @@ import { nameOf, quoteName, tokenize } from './tokens.js';
 
 export interface SqliteDeclaration extends DatabaseDeclaration {
   readonly schema: string;
+  /** Set if the schema consists of migrations. */
+  readonly history: Migrations | undefined;
   readonly wrap: ((database: Database) => object) | undefined;
 }
 

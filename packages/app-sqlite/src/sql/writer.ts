@@ -156,8 +156,9 @@ export class Writer {
     this.open();
     const call = this.#enter('schema', environment);
     try {
-      for (const [position, { app, run }] of steps.entries()) {
+      for (const [position, { app, changes, run }] of steps.entries()) {
         if (isNew && position === 0) this.#database.exec(declarationOf(app).schema);
+        else if (changes !== undefined) this.#database.exec(changes);
         run(this.#stateOf(app));
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);

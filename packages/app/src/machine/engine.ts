@@ -8,6 +8,7 @@ import type {
   StoredSnapshot,
 } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
+import type { DatabaseSchema } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
@@ -45,6 +46,8 @@ export interface RunningQuery {
 
 export interface MigrationStep {
   readonly app: DeclaredApp;
+  /** See `DatabaseDeclaration.changesSince`. They run before `run`. */
+  readonly changes?: string | undefined;
   readonly run: (database: unknown) => void;
 }
 
@@ -108,9 +111,7 @@ export interface EngineOptions {
 }
 
 /** Describes a state that is a database. */
-export interface DatabaseDeclaration {
-  /** Changes with the schema. */
-  readonly fingerprint: string;
+export interface DatabaseDeclaration extends DatabaseSchema {
   /** Touches no file. @throws {InvalidArgumentError} */
   createEngine(machine: EngineMachine, options: EngineOptions): Engine;
 }

@@ -501,8 +501,8 @@ export class Machine implements Contents, EngineMachine {
       const work = runner.migrate(target, manifest?.version ?? 0, old, draft);
       return { from, draft, next: () => runner.withoutPromises(isTrial, () => runner.guard(() => work.next())) };
     }
-    const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ app, run }) => ({
-      app,
+    const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ run, ...step }) => ({
+      ...step,
       run: (database: unknown) => runner.withoutPromises(isTrial, () => run(database)),
     }));
     const environment = { now, seed: '', index: pause?.index ?? 0, ...pause?.stamp };

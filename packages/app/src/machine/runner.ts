@@ -214,7 +214,7 @@ function queryContext(now: Date, reads: ReadSet | undefined): QueryContext {
 
 /** Drizzle wraps the error of a statement in one that has neither its code nor its reason. */
 function statementError(error: unknown): unknown {
-  return error instanceof Error && error.name === 'DrizzleError' && error.cause instanceof AppError
+  return error instanceof Error && /^Drizzle(Query)?Error$/.test(error.name) && error.cause instanceof AppError
     ? error.cause
     : error;
 }

@@ -126,7 +126,7 @@ export function databaseSteps(...[target, from, old, context]: Parameters<typeof
   };
   return historyOf(target)
     .filter(({ app }) => app.version > from && hasDatabase(app))
-    .map((step) => ({ app: step.app, run: (database) => run(step, database) }));
+    .map((step) => ({ app: step.app, changes: step.changes, run: (database) => run(step, database) }));
 }
 
 /**

@@ -1,9 +1,20 @@
 /** Begins the only field in the manifest of a version whose state is a database. */
 export const SCHEMA_FIELD = 'the SQL schema ';
 
+/** The part of a `DatabaseDeclaration` that `defineApp` uses. */
+export interface DatabaseSchema {
+  /** Changes with the schema. */
+  readonly fingerprint: string;
+  /**
+   * The statements that lead from the schema of `previous` to this one, or undefined if only `migrate` does.
+   * @throws {InvalidArgumentError} if this version cannot follow that one.
+   */
+  changesSince(previous: DatabaseSchema): string | undefined;
+}
+
 /** The `state` function of such a version has a `DatabaseDeclaration` as its property `database`. */
 export function hasDatabase<A extends { readonly state: object }>(
   app: A,
-): app is A & { readonly state: { readonly database: { readonly fingerprint: string } } } {
+): app is A & { readonly state: { readonly database: DatabaseSchema } } {
   return 'database' in app.state;
 }

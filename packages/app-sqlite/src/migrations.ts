@@ -1,0 +1,70 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core/client/internal';
+import { errorMessage } from '@lolraft/raft-core/internal';
+
+export interface MigrationsOptions {
+  /**
+   * The name of the version's last migration, or a unique prefix such as `'0001'`. A version needs it once it is the
+   * `previous` of another. Default: the newest one.
+   */
+  readonly last?: string | undefined;
+}
+
+/** The result of {@link migrations}. */
+export interface Migrations extends MigrationsOptions {
+  /** The oldest first. */
+  readonly files: readonly { readonly name: string; readonly sql: string }[];
+}
+
+/**
+ * Reads the folder that `drizzle-kit generate` writes, as the schema for `sqlite`. A new cluster runs all migrations,
+ * and a deploy runs those that `previous` lacks.
+ * @param folder a path or a file URL.
+ * @throws {InvalidArgumentError} if the folder cannot be read, or `last` does not name one migration.
+ */
+export function migrations(folder: string | URL, options: MigrationsOptions = {}): Migrations {
+  checkOptionNames('migrations', options, { last: true }, { only: true });
+  const { last } = options;
+  try {
+    // A bundler may have a class URL of its own.
+    const root = String(folder).startsWith('file:') ? fileURLToPath(String(folder)) : (folder as string);
+    const files = listFiles(root);
+    const names = files.map(([name]) => name);
+    if (names.length === 0) throw new Error('there are none');
+    const count = last === undefined ? names.length : positionOf(last, names) + 1;
+    return { last, files: files.slice(0, count).map(([name, file]) => ({ name, sql: readText(file) })) };
+  } catch (error) {
+    throw new InvalidArgumentError(
+      `cannot read the migrations in ${String(folder)} (${errorMessage(error)}): ` +
+        'pass the folder that "drizzle-kit generate" writes, and deploy it with the program',
+    );
+  }
+}
+
+/** drizzle-kit 0.31 lists its files in a journal. Version 1.0 has a folder for each, whose name begins with a time. */
+function listFiles(root: string): [name: string, file: string][] {
+  const journal = path.join(root, 'meta', '_journal.json');
+  if (existsSync(journal)) {
+    const { entries } = JSON.parse(readText(journal)) as { readonly entries: readonly { readonly tag: string }[] };
+    return entries.map(({ tag }) => [tag, path.join(root, `${tag}.sql`)]);
+  }
+  return readdirSync(root)
+    .sort()
+    .map((name): [string, string] => [name, path.join(root, name, 'migration.sql')])
+    .filter(([, file]) => existsSync(file) || existsSync(path.join(file, '..', 'snapshot.json')));
+}
+
+function positionOf(last: string, names: readonly string[]): number {
+  const matches = names.includes(last) ? [last] : names.filter((name) => last !== '' && name.startsWith(last));
+  const [match, other] = matches;
+  if (match !== undefined && other === undefined) return names.indexOf(match);
+  throw new Error(`last is "${last}", which must name one of ${(match === undefined ? names : matches).join(', ')}`);
+}
+
+/** The decoder drops a byte order mark, and refuses other encodings. */
+function readText(file: string): string {
+  return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));
+}
