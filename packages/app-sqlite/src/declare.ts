@@ -12,6 +12,11 @@ import { SqliteEngine } from './store/sqlite-engine.js';
 /** The `state` of an app whose functions get a `T`. */
 export type SqliteState<T> = (() => T & DatabaseState) & { readonly database: object };
 
+/** Lets `drizzle({ client })` compile if the types of better-sqlite3 are installed. No app can use these members. */
+type BetterSqlite3Shape = Record<'prepare' | 'exec' | 'transaction', (unusable: never) => never> &
+  Record<'memory' | 'readonly' | 'name' | 'open' | 'inTransaction' | 'pragma' | 'function' | 'aggregate', never> &
+  Record<'loadExtension' | 'close' | 'defaultSafeIntegers' | 'backup' | 'table' | 'unsafeMode' | 'serialize', never>;
+
 /** The name of a column may follow these tokens. */
 const BEFORE_COLUMN = new Set(['(', ',', 'as', 'add', 'column', 'to']);
 const RESERVED = new Set(['check', 'constraint', 'foreign', 'primary', 'select', 'unique']);
@@ -84,7 +89,7 @@ function changesSince(
  */
 export function sqlite<T extends object = Database>(
   schema: string | Migrations,
-  wrap?: (database: Database) => T,
+  wrap?: (database: Database & BetterSqlite3Shape) => T,
 ): SqliteState<NoInfer<T>> {
   const history = typeof schema === 'string' ? undefined : schema;
   if (!(typeof schema === 'string' || Array.isArray(schema?.files)) || !['undefined', 'function'].includes(typeof wrap))
@@ -95,7 +100,7 @@ export function sqlite<T extends object = Database>(
   const database: SqliteDeclaration = {
     schema: parts.flat().join(';\n'),
     history,
-    wrap,
+    wrap: wrap as SqliteDeclaration['wrap'],
     fingerprint: fingerprintsOf(parts).at(-1) as string,
     changesSince: (previous) => changesSince(previous as SqliteDeclaration, history, parts),
     createEngine: (machine, options) => new SqliteEngine(machine, options),

@@ -19,6 +19,7 @@ import {
   ROWID_ERROR,
   selectLargeRow,
 } from './row-limits.js';
+import { runMigrations } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { changeSchema } from './shadow-tables.js';
 import { hasWord, quoteName, splitStatements } from './tokens.js';
@@ -44,6 +45,12 @@ interface SharedFile {
   readonly reads: { readonly add: WorkerRead };
   /** Begins a transaction with the write lock. */
   begin(): void;
+}
+
+/** Runs all or a part of the schema of `app`. */
+function runDeclared(connection: Connection, app: DeclaredApp, text: string, run: (sql: string) => void): void {
+  if (declarationOf(app).history !== undefined) runMigrations(connection, text, run);
+  else for (const sql of splitStatements(text)) run(sql);
 }
 
 /** Runs the app's functions on the connection that writes. Commands share a transaction. */
@@ -157,8 +164,8 @@ export class Writer {
     const call = this.#enter('schema', environment);
     try {
       for (const [position, { app, changes, run }] of steps.entries()) {
-        if (isNew && position === 0) this.#database.exec(declarationOf(app).schema);
-        else if (changes !== undefined) this.#database.exec(changes);
+        const text = isNew && position === 0 ? declarationOf(app).schema : changes;
+        runDeclared(connection, app, text ?? '', (sql) => this.#database.exec(sql));
         run(this.#stateOf(app));
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);
@@ -237,7 +244,7 @@ export class Writer {
       functions.use(environment);
       functions.addSchema(declarationOf(app).schema);
       fresh.exec('PRAGMA foreign_keys = OFF');
-      for (const sql of splitStatements(declarationOf(app).schema)) changeSchema(fresh, () => fresh.exec(sql));
+      runDeclared(fresh, app, declarationOf(app).schema, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
       const problems = schemaDifferences(this.connection, fresh);
       if (problems.length > 0)
         throw new AppError(
