@@ -19,7 +19,8 @@ export interface Statement<Row = Record<string, SqlValue>> {
   all(...parameters: SqlParameters): Row[];
   /**
    * Like `all`, but in a worker thread, so that a slow statement delays neither heartbeats nor commands. Only for a
-   * query, which returns the promise. The statement may see later commands than the rest of the query.
+   * query, which returns the promise. All statements of the query see one state. For that, a query that also has
+   * synchronous statements runs again when the thread is free.
    */
   allInWorker(...parameters: SqlParameters): Promise<Row[]>;
   /** The same statement with arrays as rows. */

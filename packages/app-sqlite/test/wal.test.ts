@@ -61,7 +61,7 @@ describe("SQLite's WAL", () => {
     let ended = 0;
     const query = { name: 'q', timeLeft: () => Infinity, abort: (error: Error) => void reports.push(error) };
     const reads = Array.from({ length: 1000 }, () =>
-      file.reads.add('SELECT sum(id) FROM t', [], 0, query).then(() => ended++),
+      file.reads.add('SELECT sum(id) FROM t', [], 0, { ...query }).then(() => ended++),
     );
     void file.reads.add('SELECT 1', [], 0, query);
     expect(String(reports)).to.include('1000 statements wait');
@@ -105,7 +105,7 @@ describe("SQLite's WAL", () => {
   it('is emptied while no command arrives and slow queries follow each other', async () => {
     const query = { name: 'q', timeLeft: () => Infinity, abort: () => undefined };
     for (let i = 0; i < 1_000; i++)
-      void file.reads.add(`${numbers(5e5)} SELECT count(*) FROM n, t WHERE id = 1`, [], 0, query);
+      void file.reads.add(`${numbers(5e5)} SELECT count(*) FROM n, t WHERE id = 1`, [], 0, { ...query });
     file.connection.exec('INSERT INTO t VALUES (0, randomblob(2000000))');
     await until(() => statSync(`${name}-wal`).size === 0, 'the WAL is empty');
     expect(reports).to.deep.equal([]);

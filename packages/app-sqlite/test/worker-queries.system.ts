@@ -78,6 +78,7 @@ describe('statements in the worker thread', function () {
     const none = () => undefined;
     const reads = new WorkerReads(module, path.join(replica.folder, 'app.db'), {
       pause: none,
+      writes: () => 0,
       failed: none,
       log: none,
     });

@@ -21,9 +21,17 @@ export interface Call {
   failure?: Error;
   hasWritten?: boolean;
   hasFailedStatement?: boolean;
+  /** Whether a statement has run on this thread. */
+  hasRead?: boolean;
 }
 
-export type WorkerRead = (sql: string, values: SqlValue[], now: number, query: RunningQuery) => Promise<SqlValue[][]>;
+export type WorkerRead = (
+  sql: string,
+  values: SqlValue[],
+  now: number,
+  query: RunningQuery,
+  call?: Pick<Call, 'hasRead'>,
+) => Promise<SqlValue[][]>;
 
 interface Prepared extends StatementInfo {
   readonly native: AppStatement;
@@ -134,14 +142,20 @@ export class AppDatabase implements Database {
           allRows(prepared, values).map((row) => shape(row, prepared)),
         ),
       allInWorker: (...parameters) =>
-        this.#execute(text, parameters, (prepared, values, { environment: { now, query } }) => {
-          if (query === undefined || prepared.kind !== 'read')
-            throw refused('allInWorker', 'it is only for a SELECT of a query');
-          const reading =
-            this.#current.#readInWorker?.(prepared.sql, values, now, query) ??
-            Promise.resolve(allRows(prepared, values));
-          return HandledPromise.resolve(reading).then((rows) => rows.map((row) => shape(row, prepared)));
-        }),
+        this.#execute(
+          text,
+          parameters,
+          (prepared, values, call) => {
+            const { now, query } = call.environment;
+            if (query === undefined || prepared.kind !== 'read')
+              throw refused('allInWorker', 'it is only for a SELECT of a query');
+            const reading =
+              this.#current.#readInWorker?.(prepared.sql, values, now, query, call) ??
+              Promise.resolve(allRows(prepared, values));
+            return HandledPromise.resolve(reading).then((rows) => rows.map((row) => shape(row, prepared)));
+          },
+          true,
+        ),
       raw: () => this.#statement(text, true),
     };
     // Drizzle 1.0 calls this method of better-sqlite3. Integers are exact without it.
@@ -171,6 +185,7 @@ export class AppDatabase implements Database {
     text: string,
     parameters: readonly unknown[],
     run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
+    isInWorker = false,
   ): T {
     const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
     const { kind, queryOnly } = prepared;
@@ -188,6 +203,7 @@ export class AppDatabase implements Database {
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
+      else if (!isInWorker) call.hasRead = true;
       const connection = this.#current.#connection;
       const step = (): T => run(prepared, values, call);
       return withRankErrorCode(

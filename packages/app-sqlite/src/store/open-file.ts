@@ -30,6 +30,7 @@ export class OpenFile {
   #syncing: Promise<unknown> | undefined;
   #hasSyncedNames = false;
   #isClosed = false;
+  #writes = 0;
 
   /** @param failed gets errors of background work that must stop the node. */
   constructor(
@@ -71,6 +72,7 @@ export class OpenFile {
     this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
     this.reads = new WorkerReads(module, file, {
       pause: () => this.#wal.readPause,
+      writes: () => this.#writes,
       log,
       failed: (error) => {
         if (isDamage(error)) failed(error);
@@ -93,6 +95,7 @@ export class OpenFile {
 
   /** Begins a transaction, unless another program holds the write lock. It never waits. */
   tryBegin(): boolean {
+    this.#writes++;
     return this.#withoutWaiting(() => this.connection.run('BEGIN IMMEDIATE'));
   }
 
@@ -112,6 +115,7 @@ export class OpenFile {
 
   /** Begins a transaction. @throws {StorageFailedError} if another program holds the write lock for 5 seconds. */
   begin(): void {
+    this.#writes++;
     // The entry is not the cause of this wait, so it must not be reported as endless.
     const index = this.applying[0] ?? 0;
     this.applying[0] = 0;
@@ -156,7 +160,7 @@ export class OpenFile {
   /** See `WalBound.backpressure`. */
   backpressure(): Promise<void> | undefined {
     try {
-      return this.#wal.backpressure();
+      return this.reads.holding?.then(() => this.backpressure()) ?? this.#wal.backpressure();
     } catch (error) {
       throw errorCode(error) === 'ENOENT' ? this.#deleted() : error;
     }

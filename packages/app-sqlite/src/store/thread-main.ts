@@ -15,21 +15,36 @@ function refused(what: string, reason: string): Error {
   return Object.assign(new Error(reason), { refused: what });
 }
 
+/** They stay open only during a transaction. */
+let connection: Connection | undefined;
+let functions: Functions | undefined;
+
+function open(): [Connection, Functions] {
+  if (connection !== undefined && functions !== undefined) return [connection, functions];
+  connection = new Connection(module, file, access);
+  connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
+  functions = new Functions(module, connection, refused);
+  for (const [text] of connection.all<[string]>('SELECT sql FROM sqlite_schema WHERE sql NOT NULL'))
+    functions.addSchema(text);
+  return [connection, functions];
+}
+
 function run({ sql, values, now }: ThreadRequest): ThreadResponse {
-  let connection: Connection | undefined;
   try {
-    connection = new Connection(module, file, access);
-    connection.exec('PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON');
-    const functions = new Functions(module, connection, refused);
+    const [connection, functions] = open();
     functions.use({ now });
-    for (const [text] of connection.all<[string]>('SELECT sql FROM sqlite_schema WHERE sql NOT NULL'))
-      functions.addSchema(text);
-    return { rows: withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values)) };
+    if (sql !== 'BEGIN' && sql !== 'COMMIT')
+      return { rows: withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values)) };
+    connection.exec(sql);
+    return { rows: [] };
   } catch (error) {
     const { message, code, errcode, refused } = error as ThreadError;
     return { message, code, errcode, refused };
   } finally {
-    connection?.close();
+    if (connection?.inTransaction === false) {
+      connection.close();
+      connection = functions = undefined;
+    }
   }
 }
 

@@ -24,7 +24,7 @@ interface WalBoundDeps {
   copyPages(): Promise<unknown[][]>;
   /** Empties the file, unless a lock is held. */
   truncate(): void;
-  /** Resolves when the running statement of `allInWorker` has ended. */
+  /** Resolves when the running query of `allInWorker` has ended. */
   readEnded(): Promise<unknown> | undefined;
   failed(error: unknown): void;
   log(line: string): void;

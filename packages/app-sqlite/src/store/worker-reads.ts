@@ -1,7 +1,8 @@
+import { setImmediate } from 'node:timers/promises';
 import { errorMessage, type RunningQuery, warnIfUnhandled } from '@lolraft/app/internal';
 import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
-import type { WorkerRead } from '../sql/app-database.js';
+import type { Call, WorkerRead } from '../sql/app-database.js';
 import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 
 /** @limit Statements of `allInWorker` that wait on a node. A further call fails, and its client retries. */
@@ -12,6 +13,7 @@ const SLOW_STATEMENT = 10_000;
 interface Read {
   readonly request: ThreadRequest;
   readonly query: RunningQuery;
+  readonly call: Pick<Call, 'hasRead'> | undefined;
   /** The milliseconds that were left when the statement was queued. */
   readonly timeout: number;
   /** By `performance.now`. */
@@ -21,8 +23,10 @@ interface Read {
 }
 
 interface WorkerReadsDeps {
-  /** No statement begins while this returns a promise. That promise never rejects. */
+  /** No query begins while this returns a promise. That promise never rejects. */
   pause(): Promise<void> | undefined;
+  /** Counts the transactions that the writer has begun. */
+  writes(): number;
   failed(error: unknown): void;
   log(line: string): void;
 }
@@ -33,7 +37,10 @@ export class WorkerReads {
   readonly #deps: WorkerReadsDeps;
   #thread: Thread | undefined;
   readonly #waiting: Read[] = [];
-  #running: Read | undefined;
+  /** The remaining statements of the query that has the thread. */
+  #running: Read[] = [];
+  #idle: Promise<void> | undefined;
+  #holding: Promise<void> | undefined;
   #prefersUrgent = false;
   #draining: Promise<void> | undefined;
 
@@ -42,13 +49,18 @@ export class WorkerReads {
     this.#deps = deps;
   }
 
-  /** Resolves when the running statement has ended. */
+  /** Resolves when the running query has ended its transaction. */
   get idle(): Promise<unknown> | undefined {
-    return this.#thread?.idle;
+    return this.#idle;
+  }
+
+  /** Commands wait for this. It takes one exchange with the idle thread, and never rejects. */
+  get holding(): Promise<unknown> | undefined {
+    return this.#holding && Promise.allSettled([this.#holding]);
   }
 
   /** If a statement is dropped, its query is aborted, and its promise never settles. */
-  readonly add: WorkerRead = (sql, values, now, query) =>
+  readonly add: WorkerRead = (sql, values, now, query, call) =>
     new Promise((resolve, reject) => {
       if (this.#waiting.length >= MAX_WAITING) this.#dropAbandoned();
       if (this.#waiting.length >= MAX_WAITING) {
@@ -58,15 +70,14 @@ export class WorkerReads {
       // The caller may change a blob while the statement waits.
       const request = structuredClone({ sql, values, now });
       const timeout = query.timeLeft();
-      this.#waiting.push({ request, query, timeout, deadline: performance.now() + timeout, resolve, reject });
+      this.#waiting.push({ request, query, call, timeout, deadline: performance.now() + timeout, resolve, reject });
       this.#draining ??= Promise.resolve().then(() => this.#drain());
     });
 
   /** Aborts all queries with an error after which clients repeat them. */
   abortAll(reason: string): void {
     const error = new UnavailableError(`${reason}: repeat the query`, 'not_applied');
-    for (const read of [this.#running, ...this.#waiting.splice(0)]) read?.query.abort(error);
-    this.#running = undefined;
+    for (const read of [...this.#running.splice(0), ...this.#waiting.splice(0)]) read.query.abort(error);
   }
 
   /** Waits only for the running statement. */
@@ -79,56 +90,105 @@ export class WorkerReads {
   async #drain(): Promise<void> {
     for (;;) {
       for (let pause = this.#deps.pause(); pause !== undefined; pause = this.#deps.pause()) await pause;
-      const read = (this.#running = this.#takeNext());
-      if (read === undefined) break;
-      await this.#run(read);
+      const first = this.#chooseNext();
+      if (first === undefined) break;
+      this.#running = [];
+      for (const read of this.#waiting.splice(0))
+        (read.query === first.query ? this.#running : this.#waiting).push(read);
+      await (this.#idle = this.#runQuery(first));
     }
     this.#draining = undefined;
   }
 
-  async #run(read: Read): Promise<void> {
+  /** Runs the statements of one query on one state. */
+  async #runQuery({ query, call }: Read): Promise<void> {
     const warning =
-      `the query ${read.query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
+      `the query ${query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
       'a shutdown wait for it. If it never ends, kill this node';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
     try {
-      this.#thread ??= new Thread(this.#data);
-      const rows = await this.#thread.run(read.request);
-      if (this.#running === read) read.resolve(rows);
+      const thread = (this.#thread ??= new Thread(this.#data));
+      const isMixed = call?.hasRead === true;
+      const hasTransaction = isMixed || this.#running.length > 1;
+      if (hasTransaction) await control(thread, 'BEGIN');
+      if (isMixed) await (this.#holding = this.#repeat(thread, query)).finally(() => (this.#holding = undefined));
+      for (let [read] = this.#running; read !== undefined; [read] = this.#running) {
+        await this.#run(thread, read);
+        this.#running.shift();
+      }
+      if (hasTransaction) await control(thread, 'COMMIT');
     } catch (error) {
       this.#deps.failed(error);
-      if (error instanceof AppError) {
-        if (this.#running === read) read.reject(warnIfUnhandled(error));
-        return;
-      }
       // The statement is not at fault, so another node can respond.
-      read.query.abort(
-        new UnavailableError(`this node cannot read its database: ${errorMessage(error)}`, 'not_applied'),
-      );
+      const message = `this node cannot read its database: ${errorMessage(error)}`;
+      for (const read of this.#running.splice(0)) read.query.abort(new UnavailableError(message, 'not_applied'));
+      // Its transaction may still be open.
+      await this.#thread?.close();
+      this.#thread = undefined;
     } finally {
       clearTimeout(timer);
     }
   }
 
   /**
-   * Takes the oldest statement and the most urgent one in turn, so that neither watches nor calls with short timeouts
+   * The synchronous statements of the query have seen a state that no other connection can return to. So the thread's
+   * transaction takes the present state while commands wait, and the query runs again on that.
+   */
+  async #repeat(thread: Thread, query: RunningQuery): Promise<void> {
+    for (;;) {
+      const writes = this.#deps.writes();
+      // A transaction gets its state at its first read.
+      await control(thread, 'SELECT 1 FROM sqlite_schema LIMIT 1');
+      if (this.#deps.writes() === writes) break;
+      // A batch had already passed `holding`.
+      for (const sql of ['COMMIT', 'BEGIN']) await control(thread, sql);
+    }
+    if (this.#running.length === 0) return;
+    const others = this.#waiting.splice(0);
+    query.repeat?.();
+    this.#running = this.#waiting.splice(0, Infinity, ...others);
+  }
+
+  async #run(thread: Thread, read: Read): Promise<void> {
+    if (isAbandoned(read)) return;
+    try {
+      const rows = await thread.run(read.request);
+      if (this.#running[0] === read) read.resolve(rows);
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error;
+      if (this.#running[0] === read) read.reject(warnIfUnhandled(error));
+    }
+    // If the result ends the query, its other statements must not begin.
+    if (this.#running.length > 1) await setImmediate();
+  }
+
+  /**
+   * Chooses the oldest statement and the most urgent one in turn, so that neither watches nor calls with short timeouts
    * starve. Statements that have used half of their time come last, the newest first. Otherwise each statement of an
    * overloaded queue would begin just before its deadline, and no caller would get a result.
    */
-  #takeNext(): Read | undefined {
+  #chooseNext(): Read | undefined {
     this.#dropAbandoned();
     const timely = this.#waiting.filter(({ query, timeout }) => query.timeLeft() >= timeout / 2);
     let [next] = timely;
-    if (next === undefined) return this.#waiting.pop();
+    if (next === undefined) return this.#waiting.at(-1);
     this.#prefersUrgent = !this.#prefersUrgent;
     if (this.#prefersUrgent) for (const read of timely) if (read.deadline < next.deadline) next = read;
-    return this.#waiting.splice(this.#waiting.indexOf(next), 1)[0];
+    return next;
   }
 
   #dropAbandoned(): void {
-    for (const read of this.#waiting.splice(0)) {
-      if (read.query.timeLeft() > 0) this.#waiting.push(read);
-      else read.query.abort(new DeadlineExceededError('not_applied', 'the worker thread was busy until the timeout'));
-    }
+    for (const read of this.#waiting.splice(0)) if (!isAbandoned(read)) this.#waiting.push(read);
   }
+}
+
+/** Aborts the query if its caller no longer waits. */
+function isAbandoned({ query }: Read): boolean {
+  if (query.timeLeft() > 0) return false;
+  query.abort(new DeadlineExceededError('not_applied', 'the worker thread was busy until the timeout'));
+  return true;
+}
+
+function control(thread: Thread, sql: string): Promise<unknown> {
+  return thread.run({ sql, values: [], now: 0 });
 }

@@ -42,6 +42,8 @@ export interface RunningQuery {
   timeLeft(): number;
   /** Fails the call for a reason of this node. The app never sees that error, so it cannot leave it unhandled. */
   abort(error: RaftError): void;
+  /** Ends this run of the app's function, and runs it again on the present state. The caller gets that result. */
+  repeat?(): void;
 }
 
 export interface MigrationStep {

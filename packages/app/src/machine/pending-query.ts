@@ -1,4 +1,4 @@
-import type { RaftError } from '@lolraft/raft-core';
+import type { MaybePromise, RaftError } from '@lolraft/raft-core';
 import type { RunningQuery } from './engine.js';
 
 /** The call of a query. It has no time left once it has a result or an error, so its other statements are dropped. */
@@ -8,6 +8,7 @@ export class PendingQuery implements RunningQuery {
   #hasEnded = false;
   #error: RaftError | undefined;
   #reject: ((error: RaftError) => void) | undefined;
+  #repeat: (() => void) | undefined;
 
   constructor(name: string, timeLeft: (() => number) | undefined) {
     this.name = name;
@@ -24,11 +25,19 @@ export class PendingQuery implements RunningQuery {
     this.#reject?.(this.#error);
   }
 
-  /** Settles as `result` does, or with the error of an earlier abort. */
-  settleWith<T>(result: Promise<T>): Promise<T> {
+  repeat(): void {
+    if (!this.#hasEnded) this.#repeat?.();
+  }
+
+  /**
+   * Settles as `result` does, or with the error of an earlier abort.
+   * @param runAgain gives the result after `repeat`.
+   */
+  settleWith<T>(result: Promise<T>, runAgain?: () => MaybePromise<T>): Promise<T> {
     const settled = new Promise<T>((resolve, reject) => {
       this.#reject = reject;
       if (this.#error !== undefined) reject(this.#error);
+      this.#repeat = runAgain && (() => void new Promise<T>((again) => again(runAgain())).then(resolve, reject));
       result.then(resolve, reject);
     }).finally(() => (this.#hasEnded = true));
     // If the end of the transaction throws, the caller gets that error, and never this promise.

@@ -149,7 +149,8 @@ export class Runner {
         },
       );
       // A database may run a statement in another thread.
-      if (engine !== undefined && result instanceof Promise) return query.settleWith(result.then(encoded).catch(fail));
+      if (engine !== undefined && result instanceof Promise)
+        return query.settleWith(result.then(encoded).catch(fail), () => this.query(app, stored, call));
       return encoded(synchronous(result, 'the query', name));
     } catch (error) {
       return fail(error);
