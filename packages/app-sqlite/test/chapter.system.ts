@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
-import { transformSync } from 'esbuild';
 import { ROOT } from './support/binding.js';
 import { run } from './support/cluster.js';
-
-const pages = ['docs/sqlite.md', 'docs/reference/sqlite.md'].map((page) => readFileSync(ROOT + page, 'utf8')).join('');
+import { writeMigrations } from './support/migration-folder.js';
+import { pages, writePrograms } from './support/pages.js';
 
 describe('docs/sqlite.md', function () {
   this.timeout(120_000);
@@ -15,11 +14,11 @@ describe('docs/sqlite.md', function () {
     const cwd = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
     try {
       symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
-      for (const [, name, code] of pages.matchAll(/^\/\/ ([\w-]+)\.mts\n([^]*?)^```/gm))
-        writeFileSync(
-          path.join(cwd, `${name}.mjs`),
-          transformSync(code!.replaceAll('.mts', '.mjs'), { loader: 'ts', target: 'node20' }).code,
-        );
+      writePrograms(cwd);
+      writeMigrations(path.join(cwd, 'drizzle'), {
+        '0000_users': 'CREATE TABLE `users` (`id` integer PRIMARY KEY NOT NULL, `name` text);',
+        '0001_email': 'ALTER TABLE `users` ADD `email` text;',
+      });
       const outputOf = async (name: string): Promise<string> =>
         (
           await run(process.execPath, [`${name}.mjs`], { cwd, env: { ...process.env, FORCE_COLOR: '0' } })

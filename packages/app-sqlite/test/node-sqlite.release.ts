@@ -22,6 +22,8 @@ describe('node:sqlite', function () {
         'dropped-promises.test',
         'dump.test',
         'migration.test',
+        'migration-folder.test',
+        'query-state.test',
         'statements.test',
         'time-functions.test',
         'wal.test',
