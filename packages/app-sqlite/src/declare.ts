@@ -92,7 +92,8 @@ export function sqlite<T extends object = Database>(
   wrap?: (database: Database & BetterSqlite3Shape) => T,
 ): SqliteState<NoInfer<T>> {
   const history = typeof schema === 'string' ? undefined : schema;
-  if (!(typeof schema === 'string' || Array.isArray(schema?.files)) || !['undefined', 'function'].includes(typeof wrap))
+  const isSchema = typeof schema === 'string' || Array.isArray(history?.files);
+  if (!isSchema || (wrap !== undefined && typeof wrap !== 'function'))
     throw new InvalidArgumentError(
       "sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)'), or the result of migrations",
     );

@@ -72,7 +72,8 @@ function appOf(relations: string): string {
     bytes: blob({ mode: 'buffer' }), json: text({ mode: 'json' }), at: integer({ mode: 'timestamp_ms' }),
     flag: integer({ mode: 'boolean' }), part: real(),
   });
-  const schema = 'CREATE TABLE t (id INTEGER PRIMARY KEY, up, big BLOB, exact NUMERIC, bytes, json, at, flag, part REAL)';
+  const schema =
+    'CREATE TABLE t (id INTEGER PRIMARY KEY, up, big BLOB, exact NUMERIC, bytes, json, at, flag, part REAL)';
   const row = {
     id: 1, up: null, big: 2n ** 70n, exact: 2n ** 62n + 1n, bytes: Buffer.of(0, 255), json: { a: [1] },
     at: new Date(5), flag: true, part: 2,
@@ -188,9 +189,8 @@ for (const [orm, kit, relations] of [
       let app = version(await change('first', {}));
       let cluster = await testCluster(app, OPTIONS);
       try {
-        await cluster.commands.exec(
-          "INSERT INTO shows (name) VALUES ('a'), ('b'); DELETE FROM shows WHERE id = 2; INSERT INTO seats VALUES (1, 1)",
-        );
+        await cluster.commands.exec("INSERT INTO shows (name) VALUES ('a'), ('b'); DELETE FROM shows WHERE id = 2");
+        await cluster.commands.exec('INSERT INTO seats VALUES (1, 1)');
         for (const [name, edit] of Object.entries(CHANGES)) {
           app = version(await change(name, edit), app);
           await (await testCluster(app, OPTIONS)).close();

@@ -17,7 +17,7 @@ const TRANSFER = 'UPDATE accounts SET balance = balance + iif(id = 1, -1, 1)';
 const balance = (db: Database) => db.prepare<{ balance: number }>('SELECT balance FROM accounts WHERE id = ?');
 const now = (db: Database, id: number): number => balance(db).get(id)!.balance;
 const later = async (db: Database, id: number): Promise<number> => (await balance(db).allInWorker(id))[0]!.balance;
-const all = (...parts: (number | Promise<number>)[]) => Promise.all(parts.map((part) => Promise.resolve(part)));
+const all = (...parts: unknown[]) => Promise.all(parts.map((part) => Promise.resolve(part)));
 
 const app = defineApp({
   ...sqlApp(ACCOUNTS),
@@ -25,7 +25,7 @@ const app = defineApp({
     bothInWorker: (db) => all(later(db, 1), later(db, 2)),
     firstAtOnce: (db) => all(now(db, 1), later(db, 2)),
     secondAtOnce: (db) => all(later(db, 1), now(db, 2)),
-    slow: (db) => Promise.all([now(db, 1), db.prepare(`${numbers(2e6)} SELECT count(*) FROM n`).allInWorker()]),
+    slow: (db) => all(now(db, 1), db.prepare(`${numbers(2e6)} SELECT count(*) FROM n`).allInWorker()),
     afterAwait: (db) => later(db, 1).then(() => later(db, 2)),
     untouched(db) {
       if (now(db, 2) > 0) throw new AppError('TOUCHED', 'a transfer has happened');

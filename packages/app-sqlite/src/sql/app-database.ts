@@ -75,7 +75,7 @@ export class AppDatabase implements Database {
     return running?.database ?? this;
   }
 
-  /** Drizzle 1.0 takes the argument of `drizzle(db)` for options. Without a `client`, it opens a database of its own. */
+  /** Drizzle 1.0 reads the `db` of `drizzle(db)` as options. Without `client`, it opens a database of its own. */
   get client(): Database {
     return this;
   }

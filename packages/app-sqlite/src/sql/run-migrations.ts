@@ -33,8 +33,9 @@ export function runMigrations(connection: Connection, text: string, run: (sql: s
   for (const [name, table] of lostTriggers)
     throw new AppError(
       'INVALID_VALUE',
-      `a migration rebuilds the table ${table}, which drops its trigger ${name}: run "drizzle-kit generate --custom", ` +
-        `and create the trigger again in that file, or write DROP TRIGGER IF EXISTS ${quoteName(name)}`,
+      `a migration rebuilds the table ${table}, which drops its trigger ${name}: ` +
+        'run "drizzle-kit generate --custom", and create the trigger again in that file, ' +
+        `or write DROP TRIGGER IF EXISTS ${quoteName(name)}`,
     );
 }
 

@@ -42,7 +42,7 @@ const SYSTEM_TABLE = /^sqlite_(master|schema|sequence)$/;
 /** After these tokens, SQLite takes a string for the name of a table. */
 const BEFORE_TABLE = new Set(['from', 'join', 'into', 'update', 'table', '.']);
 
-/** Tools write these around the rebuild of a table. A schema or migration ignores them: foreign keys are off there. */
+/** Tools write these around a table's rebuild. A schema or migration ignores them: foreign keys are off there. */
 export function isKeyPragma(sql: string): boolean {
   const words = tokenize(sql).map(nameOf).join(' ');
   return /^pragma (main \. )?(defer_)?foreign_keys (= \S+|\( \S+ \))( ;)?$/.test(words);
