@@ -100,7 +100,7 @@ describe('an idempotency key', () => {
 
   it('outlasts a version that removes its command', () => {
     const v1 = counter();
-    const v2 = defineApp({ ...v1, version: 2, previous: v1, commands: { take: v1.commands.take } });
+    const v2 = defineApp({ ...v1, version: 2, previous: v1, commands: { reset: (state) => void (state.count = 0) } });
     const old = new TestLog(v1);
     call(old, 'a');
     const log = old.replay(v2);

@@ -259,7 +259,7 @@ export const DECLARED: readonly Mutant[] = [
     'if (meta.manifest?.version !== 0) return false;',
   ),
   app('key-is-not-stored', ONCE, 'machine/machine', 'undefined && !isPending)', 'undefined && isPending)'),
-  app('key-stores-version-pending', ONCE, 'machine/machine', 'isPending = result', 'isPending = name === \'\' && result'),
+  app('key-stores-version-pending', ONCE, 'machine/machine', 'isPending = result', "isPending = name === '' && result"),
   app('key-accepts-another-input', ONCE, 'machine/idempotency', 'stored.call !== call', 'stored.call === call + 0.5'),
   app(
     'key-is-deleted-early',
