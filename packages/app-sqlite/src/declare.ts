@@ -6,6 +6,7 @@ import type { Migrations } from './migrations.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { checkStatement, isKeyPragma } from './sql/statement-rules.js';
 import { splitStatements, tokenize } from './sql/tokens.js';
+import { openCopy } from './store/development-copy.js';
 import { SqliteEngine } from './store/sqlite-engine.js';
 
 // With a plain function type, TypeScript would infer `T` only after it has checked the commands.
@@ -105,6 +106,7 @@ export function sqlite<T extends object = Database>(
     fingerprint: fingerprintsOf(parts).at(-1) as string,
     changesSince: (previous) => changesSince(previous as SqliteDeclaration, history, parts),
     createEngine: (machine, options) => new SqliteEngine(machine, options),
+    openCopy: (options) => openCopy(options, fingerprintsOf),
   };
   const state = (): never => {
     throw new AppError(

@@ -3,7 +3,7 @@
 // `handlePromises` covers any error of a promise that a call creates. It cannot see one that a timer or a continuation
 // creates later, so `warnIfUnhandled` covers lol's own errors in those.
 import { promiseHooks } from 'node:v8';
-import { printable } from '@lolraft/raft-core/client/internal';
+import { printable, RaftError } from '@lolraft/raft-core/client/internal';
 import { errorMessage } from './errors.js';
 
 export const PROMISE_ADVICE = 'use no promise, and end a statement of Drizzle with run(), not execute() or then()';
@@ -20,6 +20,16 @@ function hookUntilNextMicrotask(): void {
     stop();
   });
   isHooked = true;
+}
+
+/** Without the hook, each command would fail. @throws {RaftError} */
+export function checkRuntime(): void {
+  try {
+    if (!isHooked) hookUntilNextMicrotask();
+  } catch (cause) {
+    const message = `this runtime cannot run the commands of an app (${errorMessage(cause)}): start the node with Node.js`;
+    throw new RaftError('INVALID_ARGUMENT', message, { cause });
+  }
 }
 
 /** Calls `run`, and handles the rejections of all promises that it creates. @param promises receives them. */

@@ -3,7 +3,9 @@ export { isDeclaredApp } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export type { LocalReport } from './host/call-counts.js';
 export { Workers } from './host/workers.js';
-export { warnIfUnhandled } from './dropped-promises.js';
+export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
+export { BACKUP_PLACEHOLDERS } from './dev/backup-header.js';
+export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';
@@ -22,6 +24,7 @@ export { Transaction } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/app-sqlite.
 export type {
+  DatabaseCopy,
   DatabaseDeclaration,
   DatabaseLoader,
   Engine,

@@ -1,9 +1,10 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { isDeclaredApp } from '@lolraft/app/internal';
+import { checkRuntime, isDeclaredApp } from '@lolraft/app/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
+import { type DevStartOptions, startDevelopment } from './dev/start.js';
 import { checkStartOptions } from './node/options.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
@@ -13,16 +14,27 @@ import { isShardedApp } from './sharded-app/sharded-app.js';
  * folder. Once this resolves, the node runs. With the manual bootstrap and a new folder, it waits for the cluster.
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
-export function start<A extends DeclaredApp>(options: DeclaredStartOptions<A>): Promise<DeclaredNode<A>>;
+export function start<A extends DeclaredApp>(
+  options: DeclaredStartOptions<A> | DevStartOptions<A>,
+): Promise<DeclaredNode<A>>;
 /** The same for the result of `shardApp`. */
 export function start<S extends StartableApp>(options: ShardedStartOptions<S>): Promise<ShardedNode<S>>;
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>>;
 export async function start(
-  options: DeclaredStartOptions<DeclaredApp> | ShardedStartOptions<StartableApp> | StartOptions<App>,
+  input:
+    | DeclaredStartOptions<DeclaredApp>
+    | DevStartOptions<DeclaredApp>
+    | ShardedStartOptions<StartableApp>
+    | StartOptions<App>,
 ): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+  const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...input };
+  if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
+  if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
+  if (dev) return await startDevelopment(input as DevStartOptions<DeclaredApp>);
+  // `checkStartOptions` requires `id` and `members`.
+  const options = input as Exclude<typeof input, DevStartOptions<DeclaredApp>>;
   if (hasShardedApp(options)) return await startShardedApp(options);
-  const { app, shards }: { readonly app?: unknown; readonly shards?: unknown } = { ...options };
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app)) {
     const declared = { ...options, app, cluster: options.cluster ?? app.name };

@@ -37,13 +37,21 @@ export interface SqliteOptions {
  */
 export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions & SqliteOptions = {}): HostedApp<A> {
   checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
+  return hostedApp(app, options).hosted;
+}
+
+/** The result of `hostApp`, with its state machine. */
+export function hostedApp<A extends DeclaredApp>(
+  app: A,
+  options: HostAppOptions & SqliteOptions,
+): { readonly hosted: HostedApp<A>; readonly machine: Replica['machine'] } {
   const log = printableLog(options.log ?? ((line) => console.error(`${app.name}: ${line}`)));
   const { sqlite, folder } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
   const replica = new Replica(app, { log, workers, sqlite, folder });
-  return {
+  const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),
     localReport: () => ({ ...replica.report(), calls: workers.calls.list() }),
@@ -52,4 +60,5 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions &
     cron: workers.cron.bind(workers),
     lead: workers.lead.bind(workers),
   };
+  return { hosted, machine: replica.machine };
 }

@@ -116,4 +116,14 @@ export interface EngineOptions {
 export interface DatabaseDeclaration extends DatabaseSchema {
   /** Touches no file. @throws {InvalidArgumentError} */
   createEngine(machine: EngineMachine, options: EngineOptions): Engine;
+  /** For the development mode: copies a closed database into the folder `scratch`. @throws {CorruptionError} */
+  openCopy(options: Pick<EngineOptions, 'sqlite'> & { readonly file: string; readonly scratch: string }): DatabaseCopy;
+}
+
+export interface DatabaseCopy {
+  readonly meta: Meta;
+  readonly tasks: Tasks;
+  /** The rows under the schema of `app`, as the lines of `Engine.view`. @throws {AppError} if they do not fit. */
+  fitTo(app: DeclaredApp): Iterable<Uint8Array>;
+  close(): void;
 }

@@ -28,7 +28,7 @@ export function wrongCode(message: string): AppError {
   return new AppError('WRONG_CODE', message);
 }
 
-const RESET_HINT = 'During development, you may delete the data folder instead';
+const RESET_HINT = 'During development, pass dev: true to start instead';
 
 /**
  * The rules for a version that the log has put in force.

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
+import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
 import { RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -22,6 +22,11 @@ export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOp
    * The name of the cluster, the same on each node: 1 to 63 letters, digits, `-` or `_`. Default: the name of the app.
    */
   readonly cluster?: string;
+  /**
+   * Runs one node for development, in the folder `.lol/CLUSTER`. The app may change between starts without a new
+   * version: the node keeps the data that fits the code, and otherwise moves it aside. Default: false.
+   */
+  readonly dev?: boolean | undefined;
 }
 
 /** A running node of a declared app, and a client of its cluster. You can call any node. */
@@ -70,18 +75,29 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
   }
 }
 
+/** What the development mode replaces. */
+interface Development<A extends DeclaredApp> {
+  readonly app: HostedApp<A>;
+  /** Whether `restore` was made for this code. */
+  readonly isBackupChecked: boolean;
+  /** Called after the node has stopped. */
+  close(): Promise<void>;
+}
+
 /** `start` for a declared app. */
 export async function startDeclaredApp<A extends DeclaredApp>(
   options: DeclaredStartOptions<A> & NodeOptions,
+  development?: Development<A>,
 ): Promise<DeclaredNode<A>> {
   const isTemporary = options.storage === 'memory';
   const dataDirectory = dataDirectoryOf(options, idOf(options.id));
   const folder = isTemporary
     ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
     : path.join(dataDirectory, 'state', DEFAULT_GROUP);
-  const app = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
+  const app = development?.app ?? hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     checkBackup: async (backup) => {
+      if (development?.isBackupChecked === true) return;
       // This moves a database aside that has lost its log. The backup would replace it.
       await app.install(undefined);
       // The restore may still be refused, and must leave no database then.
@@ -96,9 +112,10 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     },
     close: async () => {
       await app.close();
+      await development?.close();
       if (isTemporary) await rm(folder, { recursive: true, force: true });
     },
-    wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0,
+    wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0 && development === undefined,
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     notes: appNotes(app),

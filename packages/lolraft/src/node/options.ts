@@ -154,11 +154,12 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?: unknown }> = {
+const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?: unknown; readonly dev?: unknown }> = {
   id: REQUIRED,
   cluster: REQUIRED,
   members: REQUIRED,
   app: REQUIRED,
+  dev: true,
   bootstrap: true,
   autoRenew: true,
   signal: true,

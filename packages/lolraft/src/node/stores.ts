@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -20,6 +21,9 @@ export interface Stores {
   readonly removeTemporary: () => Promise<void>;
 }
 
+/** The file that marks a folder of the development mode. */
+export const DEVELOPMENT_MARKER = 'lol-development';
+
 export function dataDirectoryOf({ folder, cluster }: NodeOptions, id: string): string {
   return folder ?? path.join('data', cluster, id);
 }
@@ -28,6 +32,8 @@ export function dataDirectoryOf({ folder, cluster }: NodeOptions, id: string): s
 export async function openStores(options: NodeOptions, id: string): Promise<Stores> {
   const { storage: choice } = options;
   const folder = dataDirectoryOf(options, id);
+  if (existsSync(path.join(folder, DEVELOPMENT_MARKER)))
+    throw new InvalidArgumentError(`${folder} is a development folder: pass dev: true, or use another folder`);
   const storage = await storageOf(choice, folder);
   const isTemporary = choice === 'memory' && options.snapshots === undefined;
   const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');

@@ -1,0 +1,103 @@
+// For the development mode: gives a copy of a database the schema that the code has now.
+import { randomUUID } from 'node:crypto';
+import { copyFileSync, existsSync } from 'node:fs';
+import path from 'node:path';
+import type { DeclaredApp } from '@lolraft/app';
+import type { DatabaseCopy, DatabaseDeclaration } from '@lolraft/app/internal';
+import { AppError } from '@lolraft/raft-core';
+import { Connection } from '../sql/binding.js';
+import { asAppError } from '../sql/errors.js';
+import { loadBinding } from '../sql/load-binding.js';
+import { createObject, declarationOf, hasTable, objectsOf, tablesOf } from '../sql/schema.js';
+import { quoteName, splitStatements } from '../sql/tokens.js';
+import { Writer } from '../sql/writer.js';
+import { dump } from './dump.js';
+import { readRecords } from './records.js';
+
+/** @param fingerprintsOf gives the fingerprint of a schema before its first part, and after each. */
+export function openCopy(
+  { file, scratch, sqlite }: Parameters<DatabaseDeclaration['openCopy']>[0],
+  fingerprintsOf: (parts: readonly string[][]) => string[],
+): DatabaseCopy {
+  const { module } = loadBinding(sqlite);
+  const copy = path.join(scratch, 'old.db');
+  for (const suffix of ['', '-wal']) if (existsSync(file + suffix)) copyFileSync(file + suffix, copy + suffix);
+  const old = new Connection(module, copy);
+  let fresh: Connection | undefined;
+  let lines: ReturnType<typeof dump> | undefined;
+  const close = (): void => {
+    lines?.return();
+    fresh?.close();
+    old.close();
+  };
+  try {
+    const { meta, tasks } = readRecords(old);
+    const [stored = ''] = meta.manifest?.fields ?? [];
+    const fitTo = (app: DeclaredApp): Iterable<Uint8Array> => {
+      const statements = splitStatements(declarationOf(app).schema);
+      const done = fingerprintsOf(statements.map((sql) => [sql])).findIndex((each) => stored.endsWith(each));
+      // Statements at the end of the schema, such as a new migration of drizzle-kit, may rename or compute data.
+      if (done >= 0) run(module, old, app, statements.slice(done).join(';\n'));
+      else copyRows(module, old, (fresh = new Connection(module, path.join(scratch, 'new.db'))), app, copy);
+      return (lines = dump(fresh ?? old, 'snapshot'));
+    };
+    return { meta, tasks, fitTo: (app) => withAppErrors(() => fitTo(app)), close };
+  } catch (error) {
+    close();
+    throw error;
+  }
+}
+
+function withAppErrors<T>(call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw asAppError(error) ?? error;
+  }
+}
+
+/** Runs `changes` with the checks of a migration. Without them, it creates the schema. */
+function run(module: string, connection: Connection, app: DeclaredApp, changes?: string): void {
+  const writer = new Writer(module, connection);
+  const environment = { now: Date.now(), seed: randomUUID() };
+  writer.migrate([{ app, changes, run: () => undefined }], environment, changes === undefined);
+  writer.commit();
+}
+
+/** Creates the schema in `fresh`, and copies the rows by the names of tables and columns. @throws {AppError} */
+function copyRows(module: string, old: Connection, fresh: Connection, app: DeclaredApp, oldFile: string): void {
+  run(module, fresh, app);
+  const triggers = objectsOf(fresh).filter(([type]) => type === 'trigger');
+  const targets = tablesOf(fresh);
+  const sources = tablesOf(old);
+  fresh.exec('PRAGMA foreign_keys = OFF');
+  fresh.run('ATTACH ? AS old', oldFile);
+  fresh.exec('BEGIN');
+  for (const [, name] of triggers) fresh.exec(`DROP TRIGGER main.${quoteName(name)}`);
+  for (const { name, columns, rowid } of sources) {
+    const table = quoteName(name);
+    const target = targets.find((each) => each.name === name);
+    const hasValues = (column: string): boolean =>
+      old.all(`SELECT 1 FROM ${table} WHERE ${column} IS NOT NULL LIMIT 1`).length > 0;
+    if (target === undefined) {
+      if (hasValues('1')) throw new AppError('INVALID_VALUE', `the table ${name} is gone`);
+      continue;
+    }
+    const lost = columns.find((column) => column !== rowid && !target.columns.includes(column) && hasValues(column));
+    if (lost !== undefined) throw new AppError('INVALID_VALUE', `the column ${lost} of ${name} is gone`);
+    const common = columns.filter((column) => target.columns.includes(column)).join();
+    // The schema may have inserted initial rows.
+    if (hasValues('1')) fresh.exec(`DELETE FROM main.${table}`);
+    if (common !== '') fresh.exec(`INSERT OR ABORT INTO main.${table} (${common}) SELECT ${common} FROM old.${table}`);
+  }
+  if (hasTable(old, 'sqlite_sequence') && hasTable(fresh, 'sqlite_sequence'))
+    fresh.exec(
+      `DELETE FROM main.sqlite_sequence WHERE name IN (SELECT name FROM old.sqlite_sequence);
+       INSERT INTO main.sqlite_sequence SELECT * FROM old.sqlite_sequence`,
+    );
+  for (const trigger of triggers) createObject(fresh, trigger);
+  fresh.exec('COMMIT; DETACH old');
+  const [orphan] = fresh.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
+  if (orphan !== undefined)
+    throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
+}

@@ -1,0 +1,87 @@
+// The development mode never replays a command. Each start turns the last state into a backup for the present code,
+// and restores that into a new cluster.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import type { DeclaredApp } from '../declaration.js';
+import { type Version, versionOf } from '../define-app.js';
+import { invalidValue } from '../errors.js';
+import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } from '../host/host-app.js';
+import type { DatabaseDeclaration } from '../machine/engine.js';
+import { type Contents, type Meta, writeSnapshot } from '../machine/snapshot.js';
+import { taskError } from '../machine/task-draft.js';
+import { historyOf } from '../machine/versions.js';
+import { hasDatabase } from '../state/database.js';
+import { NO_STATE } from '../state/stored-state.js';
+import { fitState } from './fit-state.js';
+import { readStateFile, StateFile } from './state-file.js';
+
+const STATE_FILE = 'state.jsonl';
+const DATABASE_FILE = 'app.db';
+
+type Options = HostAppOptions & SqliteOptions & { readonly folder: string };
+
+/** Like `hostApp`, but `folder` has the effect of each command before its caller has the result. */
+export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Options): HostedApp<A> {
+  const { hosted, machine } = hostedApp(app, options);
+  const file = new StateFile(path.join(options.folder, STATE_FILE));
+  const saved = <T>(result: T): T => {
+    file.save(machine);
+    return result;
+  };
+  const { applyInSteps: _, ...rest } = hosted;
+  return {
+    ...rest,
+    apply(commands) {
+      const responses = hosted.apply(commands);
+      return responses instanceof Promise ? responses.then(saved) : saved(responses);
+    },
+    install: async (snapshot) => saved(await hosted.install(snapshot)),
+  };
+}
+
+/** Whether `hostDevelopmentApp` has stored a state in this folder. Both files appear by a rename. */
+export function hasDevelopmentState(folder: string): boolean {
+  return [STATE_FILE, DATABASE_FILE].some((file) => existsSync(path.join(folder, file)));
+}
+
+/**
+ * Fits the state in `folder` to the code of `app`, and passes it to `write` as a snapshot. The folder does not change.
+ * @param options.scratch a folder for temporary files.
+ * @returns the number of timers and effects that the code cannot run, which are left out.
+ * @throws {AppError} with the reason, if the data does not fit.
+ */
+export async function carryOver(
+  app: DeclaredApp,
+  { folder, scratch, sqlite }: Options & { readonly scratch: string },
+  write: (snapshot: AsyncIterable<Uint8Array> | Iterable<Uint8Array>) => Promise<void>,
+): Promise<number> {
+  const latest = versionOf(app);
+  // If the code has the stored version as `previous`, the node then runs the app's own migration.
+  const rulesOf = ({ manifest }: Meta): Version =>
+    historyOf(latest).find((each) => each.app.version === manifest?.version) ?? latest;
+  const finish = async ({ meta, state, tasks }: Contents, database?: Iterable<Uint8Array>): Promise<number> => {
+    const rules = rulesOf(meta);
+    const unfit = tasks.byId
+      .valuesArray()
+      .filter((task) => ['timer', 'effect'].includes(task.kind) && taskError(rules.app, task) !== undefined);
+    for (const { key, id } of unfit) tasks.delete(key, id);
+    const { now, sequence, mayRaise } = meta;
+    const contents = { meta: { manifest: rules.manifest, now, sequence, mayRaise }, state, tasks };
+    await write(writeSnapshot(contents, undefined, database && { read: () => database }).read());
+    return unfit.length;
+  };
+  const file = path.join(folder, DATABASE_FILE);
+  if (!existsSync(file)) {
+    const { meta, state, tasks, shape } = readStateFile(path.join(folder, STATE_FILE));
+    if (hasDatabase(rulesOf(meta).app)) throw invalidValue('the state is now in SQLite');
+    return await finish({ meta, tasks, state: fitState(state, shape, rulesOf(meta).app) });
+  }
+  if (!hasDatabase(app)) throw invalidValue('the state is no longer in SQLite');
+  const copy = (app.state.database as DatabaseDeclaration).openCopy({ file, scratch, sqlite });
+  try {
+    const rules = rulesOf(copy.meta);
+    return await finish({ ...copy, state: NO_STATE }, copy.fitTo(hasDatabase(rules.app) ? rules.app : app));
+  } finally {
+    copy.close();
+  }
+}

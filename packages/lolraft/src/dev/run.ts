@@ -1,0 +1,83 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { DeclaredApp } from '@lolraft/app';
+import {
+  BACKUP_PLACEHOLDERS,
+  carryOver,
+  errorMessage,
+  hasDevelopmentState,
+  hostDevelopmentApp,
+} from '@lolraft/app/internal';
+import { openStorage } from '@lolraft/data-directory';
+import { AppError, CorruptionError, DEFAULT_GROUP, encodeResource } from '@lolraft/raft-core';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from '../declared-app/node.js';
+import { logOf, type NodeOptions } from '../node/options.js';
+import { moveAside, numbersOf, removeRuns, runFolder } from './folder.js';
+
+type Options<A extends DeclaredApp> = DeclaredStartOptions<A> & NodeOptions & { readonly folder: string };
+
+/**
+ * Starts a new cluster of one node in the next subfolder, with the state of the last one. That one is deleted only
+ * after this one has the state, so the process may be killed at any time.
+ */
+export async function startRun<A extends DeclaredApp>(options: Options<A>): Promise<DeclaredNode<A>> {
+  const { restore: backup, ...others } = options;
+  const { app, folder, sqlite } = options;
+  const log = logOf(options);
+  // An open storage locks its folder, and the lock ends with the process.
+  const lock = await openStorage(path.join(folder, 'lock'));
+  let node: DeclaredNode<A> | undefined;
+  try {
+    const runs = await numbersOf(folder, 'run');
+    const last = runs.find((each) => hasDevelopmentState(stateFolder(folder, each)));
+    const run = (runs[0] ?? 0) + 1;
+    await removeRuns(
+      folder,
+      runs.filter((each) => each !== last),
+    );
+    await mkdir(stateFolder(folder, run), { recursive: true });
+    // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
+    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) });
+    const scratch = path.join(runFolder(folder, run), 'scratch');
+    const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
+    const carried = last === undefined ? undefined : await writeBackup(options, last, scratch);
+    const restore = isNew ? backup : carried;
+    node = await startDeclaredApp(
+      { ...others, folder: runFolder(folder, run), storage: new MemoryStorage(), ...(restore && { restore }) },
+      { app: hosted, isBackupChecked: !isNew, close: () => lock.close() },
+    );
+    await removeRuns(folder, runs);
+    await rm(scratch, { recursive: true, force: true });
+    return node;
+  } catch (error) {
+    await node?.close();
+    await lock.close();
+    throw error;
+  }
+}
+
+function stateFolder(folder: string, run: number): string {
+  return path.join(runFolder(folder, run), 'state', DEFAULT_GROUP);
+}
+
+/** Returns a backup with the state of run `last`. Undefined if that does not fit the code, and was moved aside. */
+async function writeBackup(options: Options<DeclaredApp>, last: number, scratch: string): Promise<string | undefined> {
+  const { app, folder, sqlite } = options;
+  const log = logOf(options);
+  const file = path.join(scratch, 'backup');
+  await mkdir(scratch);
+  try {
+    // The term grows with each run, because it is the fencing token of `lead`.
+    const dropped = await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite }, (state) =>
+      writeFile(file, encodeResource({ ...BACKUP_PLACEHOLDERS, index: 1, term: last }, [], state)),
+    );
+    if (dropped > 0) log(`timers and effects that this code cannot run were dropped: ${dropped}`);
+    return file;
+  } catch (error) {
+    if (![AppError, CorruptionError, SyntaxError].some((type) => error instanceof type)) throw error;
+    const aside = await moveAside(folder, last);
+    log(`this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}`);
+    return undefined;
+  }
+}

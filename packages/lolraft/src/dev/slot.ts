@@ -1,0 +1,120 @@
+import { setTimeout } from 'node:timers/promises';
+import type { DeclaredApp } from '@lolraft/app';
+import { AppError } from '@lolraft/raft-core';
+import type { DeclaredNode } from '../declared-app/node.js';
+
+type Node = DeclaredNode<DeclaredApp>;
+type Method = (...parameters: unknown[]) => unknown;
+
+/** Milliseconds for which a takeover lets the calls of the old node finish. */
+const DRAIN_TIMEOUT = 1_000;
+/** Hot reloading may evaluate this module several times, so the slots are global. */
+const SLOTS = Symbol.for('lolraft.dev.slots');
+/** The methods of a node, beside commands and queries, that call the cluster. */
+const CALLS: readonly (string | symbol)[] = ['status', 'failures', 'tasks', 'retry', 'drop', 'dismiss'];
+/** These act on the node that `start` has returned. So no handler runs twice, and a late `close` ends no successor. */
+const OWN: readonly (string | symbol)[] = ['handle', 'cron', 'lead', 'close', Symbol.asyncDispose];
+
+/** The node that runs in one development folder of this process. */
+export class Slot {
+  #node: Node | undefined;
+  /** Settles after the last takeover that has begun. */
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Set while neither the old node nor the new one takes calls. */
+  #gap: Promise<unknown> | undefined;
+  readonly #calls = new Set<Promise<unknown>>();
+
+  static of(folder: string): Slot {
+    const slots = ((globalThis as { [SLOTS]?: Map<string, Slot> })[SLOTS] ??= new Map<string, Slot>());
+    const slot = slots.get(folder) ?? new Slot();
+    slots.set(folder, slot);
+    return slot;
+  }
+
+  /** Closes the present node, and starts the next. The result follows later takeovers. */
+  async takeOver<A extends DeclaredApp>(start: () => Promise<DeclaredNode<A>>): Promise<DeclaredNode<A>> {
+    const started = this.#queue.then(async () => {
+      // Running handlers may still need the old node.
+      await this.#node?.raft.host.handOverToStop();
+      const next = this.#replace(start as () => Promise<Node>);
+      this.#gap = Promise.allSettled([next]).then(() => (this.#gap = undefined));
+      return await next;
+    });
+    this.#queue = Promise.allSettled([started]).then(() => this.#gap);
+    return this.#follower(await started) as DeclaredNode<A>;
+  }
+
+  async #replace(start: () => Promise<Node>): Promise<Node> {
+    await Promise.race([Promise.allSettled(this.#calls), setTimeout(DRAIN_TIMEOUT, undefined, { ref: false })]);
+    await this.#node?.close();
+    return (this.#node = await start());
+  }
+
+  #follower(own: Node): Node {
+    const forEach = (methods: object, make: (name: string) => Method): object =>
+      Object.freeze(Object.fromEntries(Object.keys(methods).map((name) => [name, make(name)])));
+    const members: Record<string | symbol, unknown> = {
+      commands: forEach(own.commands, (name) => this.#call((node) => methodOf(node.commands, name))),
+      queries: forEach(own.queries, (name) => this.#call((node) => methodOf(node.queries, name))),
+      watch: forEach(own.watch, (name) => this.#watch(name)),
+    };
+    for (const name of CALLS) members[name] = this.#call((node) => methodOf(node, name));
+    for (const name of OWN) members[name] = methodOf(own, name);
+    return new Proxy(own, {
+      get: (_, name): unknown => {
+        if (Object.hasOwn(members, name)) return members[name];
+        const value: unknown = Reflect.get(this.#node ?? own, name);
+        return typeof value === 'function' && name !== 'constructor' ? value.bind(this.#node) : value;
+      },
+    });
+  }
+
+  #call(select: (node: Node) => Method): Method {
+    return async (...parameters) => {
+      while (this.#gap !== undefined) await this.#gap;
+      const call = Promise.resolve(select(this.#node as Node)(...parameters));
+      this.#calls.add(call);
+      try {
+        return await call;
+      } finally {
+        this.#calls.delete(call);
+      }
+    };
+  }
+
+  /** A watch that a takeover has ended continues on the next node. */
+  #watch(name: string): Method {
+    return (...parameters) => {
+      let node = this.#node as Node;
+      const open = (): AsyncGenerator => methodOf(node.watch, name)(...parameters) as AsyncGenerator;
+      let results = open();
+      let isEnded = false;
+      const advance = async (): Promise<boolean> => {
+        while (this.#gap !== undefined) await this.#gap;
+        if (isEnded || node === this.#node) return false;
+        node = this.#node as Node;
+        results = open();
+        return true;
+      };
+      const all = (async function* () {
+        do yield* results;
+        while (await advance());
+      })();
+      // `return` of a generator waits for a pending `next`, which waits for a change that may never come.
+      const end = all.return.bind(all);
+      all.return = async (value) => {
+        isEnded = true;
+        await results.return(undefined);
+        return await end(value);
+      };
+      return all;
+    };
+  }
+}
+
+/** @throws {AppError} */
+function methodOf(object: object, name: string | symbol): Method {
+  const method: unknown = Reflect.get(object, name);
+  if (typeof method === 'function') return method.bind(object) as Method;
+  throw new AppError('UNKNOWN_COMMAND', `the reloaded app has no command or query ${String(name)}`);
+}
