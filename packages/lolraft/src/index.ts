@@ -3,6 +3,7 @@ export { start } from './start.js';
 export type { NodeHealth } from './node/start-host.js';
 export type { NodeOptions } from './node/options.js';
 export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js';
+export type { DevStartOptions } from './dev/start.js';
 export type { ShardedNode, ShardedStartOptions } from './sharded-app/node.js';
 
 // Declares an app, and connects to its cluster.

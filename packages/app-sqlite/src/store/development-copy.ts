@@ -38,7 +38,7 @@ export function openCopy(
       const done = fingerprintsOf(statements.map((sql) => [sql])).findIndex((each) => stored.endsWith(each));
       // Statements at the end of the schema, such as a new migration of drizzle-kit, may rename or compute data.
       if (done >= 0) run(module, old, app, statements.slice(done).join(';\n'));
-      else copyRows(module, old, (fresh = new Connection(module, path.join(scratch, 'new.db'))), app, copy);
+      else copyRows(module, old, (fresh = new Connection(module, path.join(scratch, 'new.db'), 'load')), app, copy);
       return (lines = dump(fresh ?? old, 'snapshot'));
     };
     return { meta, tasks, fitTo: (app) => withAppErrors(() => fitTo(app)), close };

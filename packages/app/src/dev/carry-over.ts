@@ -1,7 +1,9 @@
 // The development mode never replays a command. Each start turns the last state into a backup for the present code,
 // and restores that into a new cluster.
 import { existsSync } from 'node:fs';
+import { mkdtemp } from 'node:fs/promises';
 import path from 'node:path';
+import { AppError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
@@ -19,6 +21,9 @@ const STATE_FILE = 'state.jsonl';
 const DATABASE_FILE = 'app.db';
 
 type Options = HostAppOptions & SqliteOptions & { readonly folder: string };
+/** `scratch` is a folder for temporary files. */
+type Source = Options & { readonly scratch: string };
+type Write = (snapshot: AsyncIterable<Uint8Array> | Iterable<Uint8Array>) => Promise<void>;
 
 /** Like `hostApp`, but `folder` has the effect of each command before its caller has the result. */
 export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Options): HostedApp<A> {
@@ -46,41 +51,55 @@ export function hasDevelopmentState(folder: string): boolean {
 
 /**
  * Fits the state in `folder` to the code of `app`, and passes it to `write` as a snapshot. The folder does not change.
- * @param options.scratch a folder for temporary files.
  * @returns the number of timers and effects that the code cannot run, which are left out.
  * @throws {AppError} with the reason, if the data does not fit.
  */
-export async function carryOver(
-  app: DeclaredApp,
-  { folder, scratch, sqlite }: Options & { readonly scratch: string },
-  write: (snapshot: AsyncIterable<Uint8Array> | Iterable<Uint8Array>) => Promise<void>,
-): Promise<number> {
+export async function carryOver(app: DeclaredApp, options: Source, write: Write): Promise<number> {
   const latest = versionOf(app);
-  // If the code has the stored version as `previous`, the node then runs the app's own migration.
-  const rulesOf = ({ manifest }: Meta): Version =>
-    historyOf(latest).find((each) => each.app.version === manifest?.version) ?? latest;
+  let target = latest;
+  try {
+    // If the code has the stored version as `previous`, the node then runs the app's own migration.
+    const choose = ({ manifest }: Meta): Version =>
+      (target = historyOf(latest).find((each) => each.app.version === manifest?.version) ?? latest);
+    return await carryTo(choose, app, options, write);
+  } catch (error) {
+    if (target === latest || !(error instanceof AppError)) throw error;
+    // The data may have got the changes of the latest version before that was declared.
+    return await carryTo(() => latest, app, options, write);
+  }
+}
+
+async function carryTo(
+  choose: (meta: Meta) => Version,
+  latest: DeclaredApp,
+  { folder, scratch, sqlite }: Source,
+  write: Write,
+): Promise<number> {
   const finish = async ({ meta, state, tasks }: Contents, database?: Iterable<Uint8Array>): Promise<number> => {
-    const rules = rulesOf(meta);
+    const { app, manifest } = choose(meta);
     const unfit = tasks.byId
       .valuesArray()
-      .filter((task) => ['timer', 'effect'].includes(task.kind) && taskError(rules.app, task) !== undefined);
+      .filter((task) => ['timer', 'effect'].includes(task.kind) && taskError(app, task) !== undefined);
     for (const { key, id } of unfit) tasks.delete(key, id);
     const { now, sequence, mayRaise } = meta;
-    const contents = { meta: { manifest: rules.manifest, now, sequence, mayRaise }, state, tasks };
+    const contents = { meta: { manifest, now, sequence, mayRaise }, state, tasks };
     await write(writeSnapshot(contents, undefined, database && { read: () => database }).read());
     return unfit.length;
   };
   const file = path.join(folder, DATABASE_FILE);
   if (!existsSync(file)) {
     const { meta, state, tasks, shape } = readStateFile(path.join(folder, STATE_FILE));
-    if (hasDatabase(rulesOf(meta).app)) throw invalidValue('the state is now in SQLite');
-    return await finish({ meta, tasks, state: fitState(state, shape, rulesOf(meta).app) });
+    const { app } = choose(meta);
+    if (hasDatabase(app)) throw invalidValue('the state is now in SQLite');
+    return await finish({ meta, tasks, state: fitState(state, shape, app) });
   }
-  if (!hasDatabase(app)) throw invalidValue('the state is no longer in SQLite');
-  const copy = (app.state.database as DatabaseDeclaration).openCopy({ file, scratch, sqlite });
+  if (!hasDatabase(latest)) throw invalidValue('the state is no longer in SQLite');
+  const declaration = latest.state.database as DatabaseDeclaration;
+  const copy = declaration.openCopy({ file, sqlite, scratch: await mkdtemp(path.join(scratch, 'copy-')) });
   try {
-    const rules = rulesOf(copy.meta);
-    return await finish({ ...copy, state: NO_STATE }, copy.fitTo(hasDatabase(rules.app) ? rules.app : app));
+    const { app } = choose(copy.meta);
+    if (!hasDatabase(app)) throw invalidValue(`version ${app.version} is not in SQLite`);
+    return await finish({ ...copy, state: NO_STATE }, copy.fitTo(app));
   } finally {
     copy.close();
   }

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { mkdir, readdir, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
@@ -38,7 +37,7 @@ export function runFolder(folder: string, run: number): string {
 }
 
 export async function removeRuns(folder: string, runs: readonly number[]): Promise<void> {
-  for (const run of runs) if (existsSync(runFolder(folder, run))) await rm(runFolder(folder, run), { recursive: true });
+  for (const run of runs) await rm(runFolder(folder, run), { recursive: true, force: true });
 }
 
 /** Moves a run into a development folder of its own, which the old code can open. Returns that folder. */

@@ -31,8 +31,14 @@ export class Slot {
     return slot;
   }
 
-  /** Closes the present node, and starts the next. The result follows later takeovers. */
-  async takeOver<A extends DeclaredApp>(start: () => Promise<DeclaredNode<A>>): Promise<DeclaredNode<A>> {
+  /**
+   * Closes the present node, and starts the next. The result follows later takeovers.
+   * @param OwnError the `AppError` of the caller's copy of lol. A later node may come from another copy.
+   */
+  async takeOver<A extends DeclaredApp>(
+    start: () => Promise<DeclaredNode<A>>,
+    OwnError: typeof AppError,
+  ): Promise<DeclaredNode<A>> {
     const started = this.#queue.then(async () => {
       // Running handlers may still need the old node.
       await this.#node?.raft.host.handOverToStop();
@@ -41,7 +47,7 @@ export class Slot {
       return await next;
     });
     this.#queue = Promise.allSettled([started]).then(() => this.#gap);
-    return this.#follower(await started) as DeclaredNode<A>;
+    return this.#follower(await started, OwnError) as DeclaredNode<A>;
   }
 
   async #replace(start: () => Promise<Node>): Promise<Node> {
@@ -50,15 +56,23 @@ export class Slot {
     return (this.#node = await start());
   }
 
-  #follower(own: Node): Node {
+  #follower(own: Node, OwnError: typeof AppError): Node {
+    const call =
+      (select: (node: Node) => Method): Method =>
+      (...parameters) =>
+        this.#call((node) => select(node)(...parameters)).catch((error: unknown) => {
+          const { code, appCode = '', message = '', details = new Uint8Array() } = Object(error) as Partial<AppError>;
+          if (code !== 'APP_ERROR' || error instanceof OwnError) throw error;
+          throw new OwnError(appCode, message, { details });
+        });
     const forEach = (methods: object, make: (name: string) => Method): object =>
       Object.freeze(Object.fromEntries(Object.keys(methods).map((name) => [name, make(name)])));
     const members: Record<string | symbol, unknown> = {
-      commands: forEach(own.commands, (name) => this.#call((node) => methodOf(node.commands, name))),
-      queries: forEach(own.queries, (name) => this.#call((node) => methodOf(node.queries, name))),
+      commands: forEach(own.commands, (name) => call((node) => methodOf(node.commands, name))),
+      queries: forEach(own.queries, (name) => call((node) => methodOf(node.queries, name))),
       watch: forEach(own.watch, (name) => this.#watch(name)),
     };
-    for (const name of CALLS) members[name] = this.#call((node) => methodOf(node, name));
+    for (const name of CALLS) members[name] = call((node) => methodOf(node, name));
     for (const name of OWN) members[name] = methodOf(own, name);
     return new Proxy(own, {
       get: (_, name): unknown => {
@@ -69,17 +83,15 @@ export class Slot {
     });
   }
 
-  #call(select: (node: Node) => Method): Method {
-    return async (...parameters) => {
-      while (this.#gap !== undefined) await this.#gap;
-      const call = Promise.resolve(select(this.#node as Node)(...parameters));
-      this.#calls.add(call);
-      try {
-        return await call;
-      } finally {
-        this.#calls.delete(call);
-      }
-    };
+  async #call(send: (node: Node) => unknown): Promise<unknown> {
+    while (this.#gap !== undefined) await this.#gap;
+    const call = Promise.resolve(send(this.#node as Node));
+    this.#calls.add(call);
+    try {
+      return await call;
+    } finally {
+      this.#calls.delete(call);
+    }
   }
 
   /** A watch that a takeover has ended continues on the next node. */

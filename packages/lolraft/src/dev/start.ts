@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
 import { errorMessage, isDeclaredApp } from '@lolraft/app/internal';
-import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import type { DeclaredNode, DeclaredStartOptions } from '../declared-app/node.js';
 import { checkStartOptions } from '../node/options.js';
 import { claimFolder } from './folder.js';
@@ -39,9 +39,10 @@ export async function startDevelopment<A extends DeclaredApp>(input: DevStartOpt
   if (conflict !== undefined)
     throw new InvalidArgumentError(`dev runs one node with a storage of its own, so leave out ${conflict}`);
   const wanted = options.folder ?? path.join('.lol', cluster);
+  if (typeof wanted !== 'string' || wanted === '') throw new InvalidArgumentError('folder must be a path');
   try {
     const folder = await claimFolder(wanted);
-    return await Slot.of(folder).takeOver(() => startRun({ ...options, folder }));
+    return await Slot.of(folder).takeOver(() => startRun({ ...options, folder }), AppError);
   } catch (cause) {
     if (!(cause instanceof Error && 'syscall' in cause)) throw cause;
     throw new RaftError('STORAGE_FAILED', `dev cannot use the folder ${wanted}: ${errorMessage(cause)}`, { cause });
