@@ -15,6 +15,7 @@ export const MANUAL: Parts = {
     'docs/background.md': 'Timers, effects and cron',
     'docs/sqlite.md': 'SQLite and Drizzle',
     'docs/testing.md': 'Testing',
+    'docs/frameworks.md': 'Frameworks and development',
     'docs/deploying.md': 'New versions and migrations',
     'docs/sharding.md': 'Shards',
   },

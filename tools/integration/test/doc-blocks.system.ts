@@ -29,6 +29,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   // apps/kvs/test/cli/client-readme.system.ts and apps/lock/test/client/readme.system.ts run them.
   'js kvs': ['packages/kvs-client/README.md', 1],
   'js lock': ['packages/lock-client/README.md', 1],
+  // tools/packaging/test/frameworks.release.ts compiles and runs them.
+  'ts recipe': ['docs/frameworks.md', 6],
   // Below.
   python: ['docs/other-languages.md', 1],
   'python readme': ['packages/app-bridge/README.md', 1],
@@ -82,7 +84,7 @@ const OTHERS = new Set([
   ...['bun', 'pnpm', 'yarn'],
 ]);
 /** Commands that `npx` downloads. */
-const FETCHED = new Set(['pino-pretty', 'tsx']);
+const FETCHED = new Set(['jest', 'pino-pretty', 'tsx']);
 
 /** runbooks.system.ts and runbooks.release.ts run every block of these pages. */
 const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|reference\/recovery)/.test(page);
