@@ -77,9 +77,7 @@ async function carryTo(
 ): Promise<number> {
   const finish = async ({ meta, state, tasks }: Contents, database?: Iterable<Uint8Array>): Promise<number> => {
     const { app, manifest } = choose(meta);
-    const unfit = tasks.byId
-      .valuesArray()
-      .filter((task) => ['timer', 'effect'].includes(task.kind) && taskError(app, task) !== undefined);
+    const unfit = [...tasks.values()].filter((task) => task.kind !== 'cron' && taskError(app, task) !== undefined);
     for (const { key, id } of unfit) tasks.delete(key, id);
     const { now, sequence, mayRaise } = meta;
     const contents = { meta: { manifest, now, sequence, mayRaise }, state, tasks };

@@ -5,7 +5,7 @@ import { interopDefault } from '@lolraft/raft-core/client/internal';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import type { Machine } from '../machine/machine.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
-import { type Task, Tasks } from '../machine/tasks.js';
+import { type TaskRecord, Tasks } from '../machine/tasks.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
 import { newRowTree, type Row, type Tree } from '../state/tree.js';
@@ -20,7 +20,7 @@ interface Line {
   readonly shape?: Shape | undefined;
   readonly fields?: EncodedFields | undefined;
   readonly tables: readonly [name: string, rows: Change<Row>[]][];
-  readonly tasks: readonly Change<Task>[];
+  readonly tasks: readonly Change<TaskRecord>[];
 }
 
 /** Characters that the file may grow by, beyond the length of its first line, before it is written anew. */
@@ -77,7 +77,7 @@ export function readStateFile(file: string): Contents & { readonly shape: Shape 
   const [first = '', ...others] = readFileSync(file, 'utf8').split('\n').slice(0, -1);
   const { shape = {} } = JSON.parse(first) as Line;
   let [meta, state] = [{ now: 0, sequence: 0 }, NO_STATE];
-  const byId = new Map<string, Task | undefined>();
+  const byId = new Map<string, TaskRecord | undefined>();
   for (const text of [first, ...others]) {
     const line = JSON.parse(text) as Line;
     const tables = new Map(line.tables.map(([name]) => [name, state.tables.get(name) ?? newRowTree()]));
