@@ -5,7 +5,7 @@ export type { LocalReport } from './host/call-counts.js';
 export { Workers } from './host/workers.js';
 export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
 export { BACKUP_PLACEHOLDERS } from './dev/backup-header.js';
-export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
+export { carryOver, emptySnapshot, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';

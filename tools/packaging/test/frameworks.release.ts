@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { freePort, until } from '@lolraft/tool-process-kit';
+import { freePort, isListening, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 import { root } from '../src/workspace.js';
@@ -170,8 +170,10 @@ describe('the recipes for frameworks', function () {
   it('Next.js checks the types of all recipes, and connects in production', async () => {
     await project.sh('npx next build');
     const address = `ws://127.0.0.1:${await freePort()}`;
-    write('server.ts', (files.get('server.ts') ?? '').replace('3000', '0'));
+    const nodePort = await freePort();
+    write('server.ts', (files.get('server.ts') ?? '').replace('3000', String(nodePort)));
     serve('npx tsx server.ts', { NODE_ENV: 'production', LOL_ID: 'n2', LOL_MEMBERS: JSON.stringify({ n2: address }) });
+    await until(() => isListening(nodePort), 'the node runs');
     serve(`npx next start --hostname 127.0.0.1 --port ${port}`, { LOL_ADDRESSES: address });
     expect([await request('likes', 'a'), await request('likes', 'a')]).to.deep.equal([1, 1]);
   });

@@ -11,6 +11,7 @@ import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } fr
 import type { DatabaseDeclaration } from '../machine/engine.js';
 import { type Contents, type Meta, writeSnapshot } from '../machine/snapshot.js';
 import { taskError } from '../machine/task-draft.js';
+import { Tasks } from '../machine/tasks.js';
 import { historyOf } from '../machine/versions.js';
 import { hasDatabase } from '../state/database.js';
 import { NO_STATE } from '../state/stored-state.js';
@@ -47,6 +48,11 @@ export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Optio
 /** Whether `hostDevelopmentApp` has stored a state in this folder. Both files appear by a rename. */
 export function hasDevelopmentState(folder: string): boolean {
   return [STATE_FILE, DATABASE_FILE].some((file) => existsSync(path.join(folder, file)));
+}
+
+/** The state before the first entry. */
+export function emptySnapshot(): Parameters<Write>[0] {
+  return writeSnapshot({ meta: { now: 0, sequence: 0 }, state: NO_STATE, tasks: new Tasks() }).read();
 }
 
 /**

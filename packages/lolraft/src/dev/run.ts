@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
 import {
   BACKUP_PLACEHOLDERS,
+  emptySnapshot,
   carryOver,
   errorMessage,
   hasDevelopmentState,
@@ -16,6 +17,9 @@ import { logOf, type NodeOptions } from '../node/options.js';
 import { moveAside, numbersOf, removeRuns, runFolder } from './folder.js';
 
 type Options<A extends DeclaredApp> = DeclaredStartOptions<A> & NodeOptions & { readonly folder: string };
+
+/** Each run has this many indexes. Clients remember indexes and terms, so both must grow from run to run. */
+const RUN_INDEXES = 2 ** 30;
 
 /**
  * Starts a new cluster of one node in the next subfolder, with the state of the last one. That one is deleted only
@@ -41,8 +45,7 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
     const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) });
     const scratch = path.join(runFolder(folder, run), 'scratch');
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
-    const carried = last === undefined ? undefined : await writeBackup(options, last, scratch);
-    const restore = isNew ? backup : carried;
+    const restore = isNew ? backup : await writeBackup(options, last, run, scratch);
     node = await startDeclaredApp(
       { ...others, folder: runFolder(folder, run), storage: new MemoryStorage(), ...(restore && { restore }) },
       { app: hosted, isBackupChecked: !isNew, close: () => lock.close() },
@@ -61,23 +64,29 @@ function stateFolder(folder: string, run: number): string {
   return path.join(runFolder(folder, run), 'state', DEFAULT_GROUP);
 }
 
-/** Returns a backup with the state of run `last`. Undefined if that does not fit the code, and was moved aside. */
-async function writeBackup(options: Options<DeclaredApp>, last: number, scratch: string): Promise<string | undefined> {
+/** Returns a backup with the state of run `last`. If that does not fit, it is moved aside, and the backup is empty. */
+async function writeBackup(
+  options: Options<DeclaredApp>,
+  last: number | undefined,
+  run: number,
+  scratch: string,
+): Promise<string> {
   const { app, folder, sqlite } = options;
   const log = logOf(options);
   const file = path.join(scratch, 'backup');
+  const header = { ...BACKUP_PLACEHOLDERS, index: run * RUN_INDEXES, term: run };
+  const write: Parameters<typeof carryOver>[2] = (state) => writeFile(file, encodeResource(header, [], state));
   await mkdir(scratch);
-  try {
-    // The term grows with each run, because it is the fencing token of `lead`.
-    const dropped = await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite }, (state) =>
-      writeFile(file, encodeResource({ ...BACKUP_PLACEHOLDERS, index: 1, term: last }, [], state)),
-    );
-    if (dropped > 0) log(`timers and effects that this code cannot run were dropped: ${dropped}`);
-    return file;
-  } catch (error) {
-    if (![AppError, CorruptionError, SyntaxError].some((type) => error instanceof type)) throw error;
-    const aside = await moveAside(folder, last);
-    log(`this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}`);
-    return undefined;
-  }
+  if (last !== undefined)
+    try {
+      const dropped = await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite }, write);
+      if (dropped > 0) log(`timers and effects that this code cannot run were dropped: ${dropped}`);
+      return file;
+    } catch (error) {
+      if (![AppError, CorruptionError, SyntaxError].some((type) => error instanceof type)) throw error;
+      const aside = await moveAside(folder, last);
+      log(`this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}`);
+    }
+  await write(emptySnapshot());
+  return file;
 }

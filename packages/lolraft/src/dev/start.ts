@@ -24,7 +24,7 @@ export async function startDevelopment<A extends DeclaredApp>(input: DevStartOpt
     throw new InvalidArgumentError('dev needs the result of defineApp as app: with shards, pass the app itself');
   const id = input.id ?? Object.keys(input.members ?? {})[0] ?? 'dev';
   const { cluster = app.name, members = { [id]: 'ws://127.0.0.1:0' } } = input;
-  const options = { ...input, id, cluster, members, dev: false };
+  const options = { ...input, id, cluster, members };
   checkStartOptions(options);
   const conflicts = {
     'several members': Object.keys(members).length > 1,

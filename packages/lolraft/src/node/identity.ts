@@ -68,6 +68,7 @@ export class ClusterIdentity implements ClusterRule {
    */
   async resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined> {
     const { join = false, bootstrap, restore, clusterId } = this.#options;
+    if ('dev' in this.#options && this.#options.dev === true) return this.#forDevelopment(stored);
     const { identity, groups } = stored;
     const isUsed = groups.length > 0 || hasJoinedShards(stored);
     if (isUsed) await checkFolderName(this.#stores, this.name);
@@ -217,6 +218,13 @@ export class ClusterIdentity implements ClusterRule {
   #asConfigured(): Membership {
     const { members } = this.#network;
     return { cluster: this.#named(members), initial: this.#options.join === true ? 'existing' : 'new', members };
+  }
+
+  /** Each start restores another state. The id must not depend on it, or clients would refuse the node. */
+  #forDevelopment({ store }: StoredState): Membership {
+    const members = this.members.map((member) => ({ ...member, initialStore: store }));
+    const id = clusterIdOf({ name: this.name, token: 'development' }, members);
+    return { cluster: { id, name: this.name }, initial: 'new', members };
   }
 
   #existing(id: string): Membership {

@@ -1,8 +1,8 @@
 import { AppError, RaftError } from '@lolraft/raft-core';
-import { until } from '@lolraft/tool-process-kit';
+import { freePort, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { defineApp, effect } from '../../src/index.js';
+import { connect, defineApp, effect } from '../../src/index.js';
 import { failure } from '../support/failure.js';
 import { Laptop } from './support.js';
 
@@ -52,6 +52,19 @@ describe('a second start in development', function () {
     expect(results.sort((a, b) => a - b)).to.deep.equal(results.map((_, i) => i + 1));
     expect(await node.queries.count()).to.equal(results.length);
     expect(laptop.lines).to.deep.equal([]);
+  });
+
+  it('keeps the clients of other processes, and their idempotency keys', async () => {
+    const members = { n1: `ws://127.0.0.1:${await freePort()}` };
+    await laptop.start(counter(1), { members });
+    await using client = connect(counter(1), members.n1);
+    expect(await client.commands.add(undefined, { idempotencyKey: 'a' })).to.equal(1);
+    await laptop.start(counter(10), { members });
+    expect(await client.commands.add(undefined, { idempotencyKey: 'a' })).to.equal(1);
+    expect(await client.commands.add()).to.equal(11);
+    const renamed = defineApp({ name: 'counter', state: () => ({ sum: 0 }), commands: { add: (s) => (s.sum += 5) } });
+    await laptop.start(renamed, { members });
+    expect(await client.commands.add()).to.equal(5);
   });
 
   it('lets a running handler finish, and then runs only the new one', async () => {
