@@ -34,15 +34,19 @@ export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Optio
     file.save(machine);
     return result;
   };
-  const { applyInSteps: _, ...rest } = hosted;
-  return {
-    ...rest,
+  const wrapped: HostedApp<A> = {
+    ...hosted,
     apply(commands) {
       const responses = hosted.apply(commands);
       return responses instanceof Promise ? responses.then(saved) : saved(responses);
     },
-    install: async (snapshot) => saved(await hosted.install(snapshot)),
+    async install(snapshot) {
+      await hosted.install(snapshot);
+      file.save(machine);
+    },
   };
+  delete wrapped.applyInSteps;
+  return wrapped;
 }
 
 /** Whether `hostDevelopmentApp` has stored a state in this folder. Both files appear by a rename. */

@@ -42,7 +42,7 @@ export class Slot {
     const started = this.#queue.then(async () => {
       // Running handlers may still need the old node.
       await this.#node?.raft.host.handOverToStop();
-      const next = this.#replace(start as () => Promise<Node>);
+      const next = this.#replace(start);
       this.#gap = Promise.allSettled([next]).then(() => (this.#gap = undefined));
       return await next;
     });

@@ -32,4 +32,18 @@ export const START: readonly Mutant[] = [
     'if (text.trim() !== name)',
     "if (text.trim() === '')",
   ),
+  node(
+    'a-normal-start-opens-a-development-folder',
+    'development data and the data of a cluster never share a folder',
+    'stores',
+    'if (existsSync(path.join(folder, DEVELOPMENT_MARKER)))',
+    "if (existsSync(path.join(folder, DEVELOPMENT_MARKER, 'x')))",
+  ),
+  mutantsOf('packages/lolraft/src/dev')(
+    'development-opens-any-folder',
+    'development data and the data of a cluster never share a folder',
+    'folder',
+    'if (names.length > 0)',
+    'if (names.length < 0)',
+  ),
 ];
