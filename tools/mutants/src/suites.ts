@@ -123,7 +123,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
-  'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
+  'packages/lolraft': [{ project: 'packages/lolraft', only: /^(manual-bootstrap|dev\/edits)\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
