@@ -182,7 +182,7 @@ describe('an idempotency key', () => {
     await cluster.client.commands.add();
     await cluster.makeLeader('n1');
     await cluster.stop('n3');
-    const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a' });
+    const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a', timeout: 500 });
     expect(await add()).to.equal(2);
     expect(cluster.node('n1').group.configuration.clusterVersion).to.equal(7);
     await cluster.start(['n3']);

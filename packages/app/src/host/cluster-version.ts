@@ -31,9 +31,12 @@ export class VersionRaise {
    */
   require(what: string, options?: RaiseOptions): void {
     if (!this.isNeeded) return;
-    const { error = 'it is being raised' } = this;
+    const { error } = this;
     void this.start(options);
-    throw versionPending(`${what} needs cluster version ${DERIVED_IDS_SINCE}: ${error}`);
+    // The Raft client retries until the first attempt has ended, however little time the call has left.
+    throw versionPending(`${what} needs cluster version ${DERIVED_IDS_SINCE}: ${error ?? 'it is being raised'}`, {
+      retryable: error === undefined,
+    });
   }
 
   /** Joins the attempt in progress, if there is one. */
