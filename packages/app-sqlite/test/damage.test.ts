@@ -66,8 +66,8 @@ describe('a damaged index', () => {
       await test.sql("INSERT INTO external (external) VALUES ('rebuild')");
       await test.replica.machine.engine?.close();
       const file = path.join(test.folder, 'app.db');
-      // The index is the third page.
-      writeFileSync(file, readFileSync(file).fill(0xff, 2 * 4096, 3 * 4096));
+      // The index is the fourth page, after the schema, the pointer map and the table.
+      writeFileSync(file, readFileSync(file).fill(0xff, 3 * 4096, 4 * 4096));
       await test.replica.app.durableState!.open(stored(new Uint8Array()));
       expect(await failure(test.sql(sql))).to.include('is damaged');
     });

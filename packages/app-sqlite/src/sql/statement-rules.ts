@@ -27,7 +27,7 @@ const REFUSED = new Map([
   ['detach', ONE_FILE],
   ['pragma', 'it concerns only one connection of one node. Foreign keys are on, and off during a migration'],
   ['analyze', 'statistics change the order of rows, and differ between builds. Use INDEXED BY to choose a plan'],
-  ['vacuum', 'it renumbers rows. SQLite reuses free pages without it'],
+  ['vacuum', 'it renumbers rows. Each node gives free space back without it'],
 ]);
 
 /** FTS3 and FTS4 can write from a query, and can fail a COMMIT after all statements have succeeded. */

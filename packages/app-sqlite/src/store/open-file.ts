@@ -4,6 +4,7 @@ import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { errorCode, retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage, isOpenError, storageFailed, WITHOUT_PEER } from '../sql/errors.js';
+import { bytesOf, FreePages } from './free-pages.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WAL_LIMITS, WalBound } from './wal-bound.js';
@@ -14,16 +15,19 @@ const CHECK_INTERVAL = 1_000;
 /** Milliseconds between two attempts to open a file. */
 export const OPEN_RETRY_INTERVAL = 200;
 
-/** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
+/** The open database file, with the work beside its writer: syncs, views, and the bounds on its WAL and free pages. */
 export class OpenFile {
   readonly connection: Connection;
   readonly reads: WorkerReads;
   /** See `ThreadData.applying`. */
   readonly applying = new Float64Array(new SharedArrayBuffer(8));
+  /** A file that may be damaged gets no optional writes. */
+  hasFailed = false;
   readonly #module: string;
   readonly #file: string;
   readonly #failed: (error: unknown) => void;
   readonly #wal: WalBound;
+  readonly #freePages: FreePages;
   readonly #views = new Set<View>();
   readonly #copier: Thread;
   readonly #checkTimer: NodeJS.Timeout;
@@ -68,6 +72,14 @@ export class OpenFile {
       },
       log,
     });
+    this.#freePages = new FreePages(file, {
+      connection: this.connection,
+      backpressure: () => (this.#isClosed ? undefined : this.backpressure()),
+      // The WAL cannot be reused while a view is open.
+      tryBegin: () =>
+        !(this.#isClosed || this.hasFailed || this.#views.size > 0 || this.connection.inTransaction) && this.tryBegin(),
+      log,
+    });
     const { ino } = statSync(file);
     this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
     this.reads = new WorkerReads(module, file, {
@@ -84,8 +96,8 @@ export class OpenFile {
   get size(): number {
     if (this.#isClosed) return 0;
     try {
-      const pragma = (name: string): number => Number(this.connection.all(`PRAGMA ${name}`)[0]?.[0]);
-      return (pragma('page_count') - pragma('freelist_count')) * pragma('page_size');
+      const { all, free } = bytesOf(this.connection);
+      return all - free;
     } catch (error) {
       // The caller may be within a step of consensus, which must end before the group stops.
       if (!isBusy(error)) queueMicrotask(() => this.#failed(error));
@@ -168,8 +180,15 @@ export class OpenFile {
 
   async #check(inode: number): Promise<void> {
     // The writer would continue with its descriptor, but no snapshot or worker query could read that file.
-    if (statSync(this.#file, { throwIfNoEntry: false })?.ino !== inode) throw this.#deleted();
-    await this.#wal.shrinkIfIdle();
+    const stats = statSync(this.#file, { throwIfNoEntry: false });
+    if (stats?.ino !== inode) throw this.#deleted();
+    try {
+      // Only a copy of the WAL cuts off the pages that the database has released.
+      const isTooLong = stats.size > bytesOf(this.connection).all;
+      await Promise.all([this.#wal.shrinkIfIdle(isTooLong), this.#freePages.releaseIfDue()]);
+    } catch (error) {
+      if (!isBusy(error)) throw error;
+    }
   }
 
   #deleted(): StorageFailedError {

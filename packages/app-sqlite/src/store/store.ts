@@ -8,6 +8,7 @@ import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../s
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
 import { Folder } from './folder.js';
+import { ALLOW_SHRINKING } from './free-pages.js';
 import { OpenFile } from './open-file.js';
 import { checkInternalTables, createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
 
@@ -47,6 +48,7 @@ export class Store {
   fail(error: unknown): Error {
     if (this.#failure !== undefined) return this.#failure;
     this.#failure = asStorageError(error);
+    if (this.file !== undefined) this.file.hasFailed = true;
     // Deferred, so that a failing batch names its entry first.
     setImmediate(() => this.#failure && this.stop?.(this.#failure));
     if (!isDamage(error) || this.#folder === undefined) return this.#failure;
@@ -101,6 +103,7 @@ export class Store {
     const folder = this.#folder;
     const connection = new Connection(this.#module, folder?.newDraft() ?? ':memory:');
     try {
+      connection.exec(ALLOW_SHRINKING);
       const writer = new Writer(this.#module, connection);
       fill(writer);
       if (isTrial) return;
@@ -148,6 +151,7 @@ export class Store {
     // A crash repeats the load, so a draft needs no journal.
     if (folder !== undefined)
       connection.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -32000');
+    connection.exec(ALLOW_SHRINKING);
     const reader = new DumpReader(connection);
     let isFinished = false;
     return {

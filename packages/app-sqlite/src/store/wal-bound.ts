@@ -76,13 +76,16 @@ export class WalBound {
     return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
   }
 
-  /** Otherwise only the next transaction shrinks the WAL, and a disk that the WAL has filled accepts no command. */
-  async shrinkIfIdle(): Promise<void> {
+  /**
+   * Otherwise only the next transaction shrinks the WAL, and a disk that the WAL has filled accepts no command.
+   * @param isUrgent also if the WAL is small or in use.
+   */
+  async shrinkIfIdle(isUrgent = false): Promise<void> {
     const wasIdle = this.#isIdle;
     this.#isIdle = true;
-    if (!wasIdle || this.#copying !== undefined || this.#deps.views.size > 0) return;
+    if (!(wasIdle || isUrgent) || this.#copying !== undefined || this.#deps.views.size > 0) return;
     const size = statSync(`${this.#file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
-    if (size <= this.#limits.copy) return;
+    if (size <= this.#limits.copy && !isUrgent) return;
     this.#copying = this.#copy(size > this.#limits.max, true);
     await this.#copying;
   }
