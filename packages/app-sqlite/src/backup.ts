@@ -1,14 +1,10 @@
 import { open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { errorMessage, NO_STATE, writeSnapshot } from '@lolraft/app/internal';
+import { BACKUP_PLACEHOLDERS, errorMessage, NO_STATE, writeSnapshot } from '@lolraft/app/internal';
 import {
-  BLANK_CONFIGURATION,
   checkOptionNames,
-  clusterId,
-  DEFAULT_GROUP,
   encodeResource,
   InvalidArgumentError,
-  nodeId,
   RaftError,
   REQUIRED,
 } from '@lolraft/raft-core';
@@ -17,7 +13,7 @@ import { Connection } from './sql/binding.js';
 import { loadBinding } from './sql/load-binding.js';
 import { isDamage } from './sql/errors.js';
 import { dump } from './store/dump.js';
-import { readRecords } from './store/records.js';
+import { readRecords, type Records } from './store/records.js';
 
 export interface BackupOptions {
   /** The path of a node's `app.db`. Its `app.db-wal`, if any, must be beside it. */
@@ -27,15 +23,6 @@ export interface BackupOptions {
   /** The module of the binding, as for `start`. */
   readonly sqlite: string;
 }
-
-/** A database does not name its cluster and members. A restore replaces them anyway. */
-const PLACEHOLDERS = {
-  cluster: clusterId('0'.repeat(32)),
-  group: DEFAULT_GROUP,
-  time: 0,
-  configurationIndex: 0,
-  configuration: { ...BLANK_CONFIGURATION, voters: [{ id: nodeId('unknown'), address: 'unknown' }] },
-};
 
 /**
  * Makes a backup for the option `restore` from a database whose log is lost. It does not change the database.
@@ -49,23 +36,34 @@ export async function backUpDatabase(options: BackupOptions): Promise<{ readonly
     throw new InvalidArgumentError('backUpDatabase needs two paths: database and to');
   const { module } = loadBinding(options.sqlite);
   let connection: Connection | undefined;
-  let lines: ReturnType<typeof dump> | undefined;
   try {
     connection = new Connection(module, database, 'read');
     connection.exec('BEGIN');
     const { position, installed, meta, tasks } = readRecords(connection);
     const { index, term } = installed ?? position;
-    const rows = (lines = dump(connection, 'snapshot'));
-    const state = writeSnapshot({ meta, tasks, state: NO_STATE }, undefined, { read: () => rows });
-    await writeNewFile(to, encodeResource({ ...PLACEHOLDERS, index, term }, [], state.read()));
+    await writeBackup(to, connection, { index, term, meta, tasks });
     return { index };
   } catch (cause) {
     const code = isDamage(cause) ? 'CORRUPTION' : 'INVALID_ARGUMENT';
     const message = `no backup of ${database} was made: ${errorMessage(cause)}`;
     throw new RaftError(cause instanceof RaftError ? cause.code : code, message, { cause });
   } finally {
-    lines?.return();
     connection?.close();
+  }
+}
+
+/** Writes the rows of `connection`, which must be in a transaction, to a new file. */
+export async function writeBackup(
+  file: string,
+  connection: Connection,
+  { index, term, meta, tasks }: Pick<Records, 'meta' | 'tasks'> & { readonly index: number; readonly term: number },
+): Promise<void> {
+  const lines = dump(connection, 'snapshot');
+  try {
+    const state = writeSnapshot({ meta, tasks, state: NO_STATE }, undefined, { read: () => lines });
+    await writeNewFile(file, encodeResource({ ...BACKUP_PLACEHOLDERS, index, term }, [], state.read()));
+  } finally {
+    lines.return();
   }
 }
 

@@ -3,6 +3,8 @@ import type { DatabaseState } from '@lolraft/app';
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Database } from './database.js';
 import type { Migrations } from './migrations.js';
+import { importFile } from './plain/import-file.js';
+import { withoutSystemTables } from './plain/shell-schema.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { checkStatement, isKeyPragma } from './sql/statement-rules.js';
 import { splitStatements, tokenize } from './sql/tokens.js';
@@ -32,7 +34,7 @@ function significantTokens(sql: string): string[] {
 function statementsOf(sql: string): string[] {
   // A checkout with CRLF must create the same schema.
   const statements = splitStatements(sql.replaceAll('\r\n', '\n')).filter((statement) => !isKeyPragma(statement));
-  for (const statement of statements) checkStatement(statement);
+  for (const statement of withoutSystemTables(statements)) checkStatement(statement);
   return statements;
 }
 
@@ -100,11 +102,12 @@ export function sqlite<T extends object = Database>(
     );
   const parts = typeof schema === 'string' ? [statementsOf(schema)] : schema.files.map(statementsOfFile);
   const database: SqliteDeclaration = {
-    schema: parts.flat().join(';\n'),
+    schema: withoutSystemTables(parts.flat()).join(';\n'),
     history,
     wrap: wrap as SqliteDeclaration['wrap'],
     fingerprint: fingerprintsOf(parts).at(-1) as string,
     changesSince: (previous) => changesSince(previous as SqliteDeclaration, history, parts),
+    importFile: (manifest, options) => importFile(database, manifest, options),
     createEngine: (machine, options) => new SqliteEngine(machine, options),
     openCopy: (options) => openCopy(options, fingerprintsOf),
   };

@@ -6,6 +6,7 @@ import { ROOT } from './support/binding.js';
 import { run } from './support/cluster.js';
 import { writeMigrations } from './support/migration-folder.js';
 import { pages, writePrograms } from './support/pages.js';
+import { createFile, schemaOf } from './support/plain.js';
 
 describe('docs/sqlite.md', function () {
   this.timeout(120_000);
@@ -26,6 +27,10 @@ describe('docs/sqlite.md', function () {
       expect(await outputOf('bank')).to.equal('bert has 30');
       expect(await outputOf('bank')).to.equal('bert has 60');
       expect(await outputOf('recover')).to.match(/^the backup ends at entry [1-9]/);
+      const shop = path.join(cwd, 'shop.db');
+      createFile(shop, 'CREATE TABLE orders (id INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO orders VALUES (41)');
+      writeFileSync(path.join(cwd, 'schema.sql'), schemaOf(shop));
+      expect(await outputOf('shop')).to.equal('{ changes: 1, lastInsertRowid: 42 }');
       expect(await outputOf('try')).to.equal(
         "{ id: 1, name: 'anna' }\n{ id: 2, name: null, email: 'bert@example.com' }",
       );

@@ -1,7 +1,10 @@
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { ROOT } from './support/binding.js';
 import { Cluster, run } from './support/cluster.js';
+import { createFile, SHOP, SHOP_ROWS } from './support/plain.js';
 
 /** Fetches another version of Node from npm. */
 async function nodeOf(major: number): Promise<string> {
@@ -21,9 +24,11 @@ describe('node:sqlite', function () {
         'declared.test',
         'dropped-promises.test',
         'dump.test',
+        'free-pages.test',
         'migration.test',
         'migration-folder.test',
         'query-state.test',
+        'plain-files.test',
         'statements.test',
         'time-functions.test',
         'wal.test',
@@ -34,6 +39,22 @@ describe('node:sqlite', function () {
         (error: unknown) => expect.fail(`${String(error)}${(error as { stdout: string }).stdout}`),
       );
     });
+
+  it('imports a file into the same cluster as better-sqlite3', async () => {
+    await using cluster = await Cluster.of(1);
+    const file = cluster.path('shop.db');
+    createFile(file, `${SHOP} ${SHOP_ROWS} INSERT INTO cells VALUES (-0.0, 'a' || char(0) || x'ff', 1e-7); ANALYZE`);
+    const program = `
+      const { importFile } = await import(${JSON.stringify(new URL('../src/plain/import-file.js', import.meta.url))});
+      const [schema, file, folder, sqlite] = process.argv.slice(1);
+      console.log(await importFile(schema, {}, { file, folder, sqlite }));`;
+    const backupOf = async (node: string, sqlite: string): Promise<Buffer> => {
+      const args = ['--input-type=module', '-e', program, SHOP, file, cluster.path(randomUUID()), sqlite];
+      return readFileSync((await run(node, args)).stdout.trim());
+    };
+    const expected = await backupOf(process.execPath, 'better-sqlite3');
+    for (const major of [22, 24]) expect(await backupOf(await nodeOf(major), 'node:sqlite')).to.deep.equal(expected);
+  });
 
   it('beside better-sqlite3 is reported as a mix', async () => {
     await using cluster = await Cluster.of(2);

@@ -16,7 +16,7 @@ export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { TaskDraft } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
-export { isSameVersion } from './manifest.js';
+export { hasSchema, isSameVersion, type Manifest } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
 export { digestOf } from './state/stored-state.js';
@@ -38,6 +38,7 @@ export type {
 export { NO_STATE } from './state/stored-state.js';
 export { DATABASE, type Meta, writeSnapshot } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
+export { type DatabaseImporter, importDatabase, type ImportOptions } from './import-database.js';
 export { hasDatabase } from './state/database.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';

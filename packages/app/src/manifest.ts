@@ -42,6 +42,11 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
   return fields.sort();
 }
 
+/** Whether the state of this version is a database. */
+export function hasSchema({ fields }: Manifest): boolean {
+  return fields[0]?.startsWith(SCHEMA_FIELD) === true;
+}
+
 export function isTablePath(path: string): boolean {
   return path.endsWith(' (Table)');
 }

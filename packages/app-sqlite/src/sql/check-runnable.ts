@@ -1,19 +1,16 @@
 import { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
-import { asAppError } from './errors.js';
+import { errorOf } from './errors.js';
 import { quoteName, tokenize, unquote } from './tokens.js';
 
-/**
- * SQLite resolves the names in a foreign key, view, trigger or full-text index only when a statement uses it.
- * @throws {AppError}
- */
-export function checkRunnable(connection: Connection): void {
-  const [key] = connection.all<[string, string]>(
+/** SQLite resolves the names in a foreign key, view, trigger or full-text index only when a statement uses it. */
+export function* checkRunnable(connection: Connection): Generator<AppError, void> {
+  const keys = connection.all<[string, string]>(
     `SELECT s.name, k."table" FROM sqlite_schema s, pragma_foreign_key_list(s.name) k WHERE s.type = 'table'
      AND lower(k."table") NOT IN (SELECT lower(name) FROM sqlite_schema WHERE type = 'table') ORDER BY 1, 2`,
   );
-  if (key !== undefined)
-    throw new AppError('SQLITE_ERROR', `a foreign key of ${key[0]} refers to the missing table ${key[1]}: correct it`);
+  for (const key of keys)
+    yield new AppError('SQLITE_ERROR', `a foreign key of ${key[0]} refers to the missing table ${key[1]}: correct it`);
   const objects = connection.all<[string, string, string]>(
     "SELECT type, tbl_name, sql FROM sqlite_schema WHERE type IN ('view', 'trigger') ORDER BY type DESC, name",
   );
@@ -21,12 +18,12 @@ export function checkRunnable(connection: Connection): void {
     // These words are reserved, so the first one is the event of a trigger.
     const event = tokenize(sql).find(({ text }) => ['insert', 'update', 'delete'].includes(text))?.text;
     const what = type === 'view' ? `the view ${table}` : `a trigger for each ${event} on ${table}`;
-    check(what, () => connection.prepare(statementFor(connection, table, event)));
+    yield* check(what, () => connection.prepare(statementFor(connection, table, event)));
   }
   const virtual = "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY name";
   for (const [name, sql] of connection.all<[string, string]>(virtual))
     if (hasExternalContent(sql))
-      check(`a search in ${name}`, () => connection.prepare(`SELECT * FROM ${quoteName(name)} LIMIT 1`).get());
+      yield* check(`a search in ${name}`, () => connection.prepare(`SELECT * FROM ${quoteName(name)} LIMIT 1`).get());
 }
 
 function hasExternalContent(sql: string): boolean {
@@ -37,14 +34,8 @@ function hasExternalContent(sql: string): boolean {
     );
 }
 
-function check(what: string, run: () => unknown): void {
-  try {
-    run();
-  } catch (thrown) {
-    const error = asAppError(thrown);
-    if (error === undefined) throw thrown;
-    throw new AppError(error.appCode, `${what} cannot run (${error.message}): drop it, or create a corrected one`);
-  }
+function check(what: string, run: () => unknown): Iterable<AppError> {
+  return errorOf(run, (message) => `${what} cannot run (${message}): drop it, or create a corrected one`);
 }
 
 function statementFor(connection: Connection, table: string, event: string | undefined): string {

@@ -65,6 +65,17 @@ export function asAppError(error: unknown, hasWriteLock = false): AppError | und
     : undefined;
 }
 
+/** Runs a statement of a check. Yields its error, if every node would get that, with the message of `describe`. */
+export function* errorOf(run: () => unknown, describe = (message: string) => message): Generator<AppError, void> {
+  try {
+    run();
+  } catch (thrown) {
+    const error = asAppError(thrown);
+    if (error === undefined) throw thrown;
+    yield new AppError(error.appCode, describe(error.message));
+  }
+}
+
 /** Whether another connection holds a lock. */
 export function isBusy(error: unknown): boolean {
   return resultCodeOf(error) === 'BUSY';

@@ -1,3 +1,4 @@
+import type { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
 import { refused } from './errors.js';
 import { shadowTablesOf } from './shadow-tables.js';
@@ -28,12 +29,12 @@ export function setsFullTextOption(connection: Connection, tokens: readonly Toke
   });
 }
 
-/** @throws {AppError} `SQL_REFUSED` for an option with which later commands would fail on all nodes. */
-export function checkFullTextOptions(connection: Connection): void {
+/** Finds the options with which later commands would fail on all nodes. */
+export function* checkFullTextOptions(connection: Connection): Generator<AppError, void> {
   for (const table of shadowTablesOf(connection)
     .filter((name) => name.endsWith('_config'))
     .sort())
     for (const [option, max] of Object.entries(MAX_OPTIONS))
       if (connection.all(`SELECT 1 FROM ${quoteName(table)} WHERE lower(k) = ? AND v + 0 > ?`, option, max).length > 0)
-        throw refused(`${option} above ${max} in ${table}`, 'the index would stop working. Set a lower value');
+        yield refused(`${option} above ${max} in ${table}`, 'the index would stop working. Set a lower value');
 }

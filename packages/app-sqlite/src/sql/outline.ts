@@ -1,13 +1,42 @@
-import type { Connection } from './binding.js';
-import { objectsOf } from './schema.js';
+import type { Environment } from '@lolraft/app/internal';
+import { Connection } from './binding.js';
+import { refused } from './errors.js';
+import { Functions } from './functions.js';
+import { runDeclared } from './run-migrations.js';
+import { objectsOf, type SqliteDeclaration } from './schema.js';
+import { changeSchema } from './shadow-tables.js';
 import { hasWord, nameOf, tokenize } from './tokens.js';
 
 /** The name of an object, column or key, and what is compared of it. */
 type Part = [name: string, definition: string];
 
+/** Drizzle's migrator has left this table in an imported file. It is kept, although no migration declares it. */
+const MIGRATOR_TABLE = '__drizzle_migrations';
+
+/** How the schema of `actual` differs from that of a new database. */
+export function differencesFrom(
+  declaration: SqliteDeclaration,
+  module: string,
+  actual: Connection,
+  environment: Environment,
+): string[] {
+  const fresh = new Connection(module, ':memory:');
+  try {
+    const functions = new Functions(module, fresh, refused);
+    functions.use(environment);
+    functions.addSchema(declaration.schema);
+    fresh.exec('PRAGMA foreign_keys = OFF');
+    runDeclared(fresh, declaration, declaration.schema, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
+    return schemaDifferences(actual, fresh);
+  } finally {
+    fresh.close();
+  }
+}
+
 /** How a schema differs from the declared one. Texts cannot be compared, because `ALTER TABLE` gives other ones. */
 export function schemaDifferences(actual: Connection, expected: Connection): string[] {
-  const [present, declared] = [outlineOf(actual), outlineOf(expected)];
+  const declared = outlineOf(expected);
+  const present = outlineOf(actual, declared.has(`table ${MIGRATOR_TABLE}`) ? undefined : MIGRATOR_TABLE);
   return [...new Set([...declared.keys(), ...present.keys()])].flatMap((name) => {
     const [has, wanted] = [present.get(name), declared.get(name)];
     if (has === undefined) return `the ${name} is missing`;
@@ -16,8 +45,9 @@ export function schemaDifferences(actual: Connection, expected: Connection): str
   });
 }
 
-function outlineOf(connection: Connection): Map<string, string> {
+function outlineOf(connection: Connection, ignored?: string): Map<string, string> {
   const parts = objectsOf(connection).flatMap(([type, name, sql]): Part[] => {
+    if (name === ignored) return [];
     if (type !== 'table') return [[`${type} ${name}`, type === 'index' ? indexDefinition(sql) : '']];
     return [
       [`table ${name}`, optionsOf(connection, name, sql)],

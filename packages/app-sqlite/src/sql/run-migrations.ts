@@ -1,17 +1,23 @@
 // drizzle-kit changes a table x in four statements: it creates __new_x, copies the rows, drops x, and renames __new_x.
 import { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
-import { hasTable } from './schema.js';
+import { hasTable, type SqliteDeclaration } from './schema.js';
 import { foldCase, nameOf, quoteName, splitStatements, tokenize } from './tokens.js';
 
 const NEW = '__new_';
 
 /**
- * Runs the statements of drizzle-kit's migrations, and corrects its rebuilds of tables.
+ * Runs all or a part of a declared schema.
  * @param run runs one statement on `connection`.
  * @throws {AppError}
  */
-export function runMigrations(connection: Connection, text: string, run: (sql: string) => void): void {
+export function runDeclared(connection: Connection, { history }: SqliteDeclaration, text: string, run: (sql: string) => void): void {
+  if (history !== undefined) runMigrations(connection, text, run);
+  else for (const sql of splitStatements(text)) run(sql);
+}
+
+/** Corrects drizzle-kit's rebuilds of tables. */
+function runMigrations(connection: Connection, text: string, run: (sql: string) => void): void {
   /** By name: the table of each trigger that a rebuild has dropped, until a later statement names it. */
   const lostTriggers = new Map<string, string>();
   for (const sql of splitStatements(text)) {

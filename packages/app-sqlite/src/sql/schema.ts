@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { DatabaseDeclaration } from '@lolraft/app/internal';
+import type { DatabaseDeclaration, DatabaseImporter } from '@lolraft/app/internal';
 import type { Database } from '../database.js';
 import type { Migrations } from '../migrations.js';
 import type { Connection } from './binding.js';
@@ -7,7 +7,7 @@ import { refused } from './errors.js';
 import { shadowTablesOf } from './shadow-tables.js';
 import { nameOf, quoteName, tokenize } from './tokens.js';
 
-export interface SqliteDeclaration extends DatabaseDeclaration {
+export interface SqliteDeclaration extends DatabaseDeclaration, DatabaseImporter {
   readonly schema: string;
   /** Set if the schema consists of migrations. */
   readonly history: Migrations | undefined;
@@ -20,18 +20,18 @@ export function declarationOf({ state }: DeclaredApp): SqliteDeclaration {
 
 export type SchemaObject = [type: string, name: string, sql: string];
 
-/** The app's objects: the oldest first, and triggers last. The order decides between indexes of equal cost. */
-export function allObjectsOf(connection: Connection): SchemaObject[] {
-  return connection.all(
-    `SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lol_*'
-     ORDER BY type = 'trigger', rowid`,
-  );
-}
-
-/** Like `allObjectsOf`, without shadow tables. Their SQL differs between nodes after a rename. */
+/**
+ * The app's objects: the oldest first, and triggers last. The order decides between indexes of equal cost. Shadow
+ * tables are left out, because their SQL differs between nodes after a rename.
+ */
 export function objectsOf(connection: Connection): SchemaObject[] {
   const shadows = shadowTablesOf(connection);
-  return allObjectsOf(connection).filter(([type, name]) => type !== 'table' || !shadows.includes(name));
+  return connection
+    .all<SchemaObject>(
+      `SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lol_*'
+       ORDER BY type = 'trigger', rowid`,
+    )
+    .filter(([type, name]) => type !== 'table' || !shadows.includes(name));
 }
 
 export function hasTable(connection: Connection, name: string): boolean {

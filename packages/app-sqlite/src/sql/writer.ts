@@ -2,13 +2,11 @@ import type { DeclaredApp } from '@lolraft/app';
 import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
-import { Connection } from './binding.js';
-import { checkCopyable } from './check-copyable.js';
-import { checkRunnable } from './check-runnable.js';
+import type { Connection } from './binding.js';
+import { checksOf } from './check-database.js';
 import { asAppError, refused } from './errors.js';
-import { checkFullTextOptions } from './full-text-options.js';
 import { Functions } from './functions.js';
-import { schemaDifferences } from './outline.js';
+import { differencesFrom } from './outline.js';
 import { defineDigest } from './row-digest.js';
 import {
   watchRows,
@@ -19,10 +17,9 @@ import {
   ROWID_ERROR,
   selectLargeRow,
 } from './row-limits.js';
-import { runMigrations } from './run-migrations.js';
+import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
-import { changeSchema } from './shadow-tables.js';
-import { hasWord, quoteName, splitStatements } from './tokens.js';
+import { hasWord, quoteName } from './tokens.js';
 
 /** A command has failed in a way that also undoes the earlier commands of its transaction. */
 export class TransactionLost extends Error {
@@ -45,12 +42,6 @@ interface SharedFile {
   readonly reads: { readonly add: WorkerRead };
   /** Begins a transaction with the write lock. */
   begin(): void;
-}
-
-/** Runs all or a part of the schema of `app`. */
-function runDeclared(connection: Connection, app: DeclaredApp, text: string, run: (sql: string) => void): void {
-  if (declarationOf(app).history !== undefined) runMigrations(connection, text, run);
-  else for (const sql of splitStatements(text)) run(sql);
 }
 
 /** Runs the app's functions on the connection that writes. Commands share a transaction. */
@@ -165,7 +156,7 @@ export class Writer {
     try {
       for (const [position, { app, changes, run }] of steps.entries()) {
         const text = isNew && position === 0 ? declarationOf(app).schema : changes;
-        runDeclared(connection, app, text ?? '', (sql) => this.#database.exec(sql));
+        runDeclared(connection, declarationOf(app), text ?? '', (sql) => this.#database.exec(sql));
         run(this.#stateOf(app));
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);
@@ -173,14 +164,8 @@ export class Writer {
       // These checks read whole tables.
       if (call.hasWritten !== true) return;
       this.#flush();
-      checkFullTextOptions(connection);
-      this.#checkRowids(tablesOf(connection));
-      checkRunnable(connection);
-      checkCopyable(this.#module, connection);
+      for (const check of checksOf(this.#module, connection)) for (const problem of check) throw problem;
       indexLargeRows(connection);
-      const [orphan] = connection.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
-      if (orphan !== undefined)
-        throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
     } catch (error) {
       // The app may have wrapped a failure of this node in its own error.
       throw call.failure ?? error;
@@ -238,21 +223,11 @@ export class Writer {
 
   /** A migrated cluster must have the schema of a new one, on which the app's tests run. */
   #checkOutline(app: DeclaredApp, environment: Environment): void {
-    const fresh = new Connection(this.#module, ':memory:');
-    try {
-      const functions = new Functions(this.#module, fresh, refused);
-      functions.use(environment);
-      functions.addSchema(declarationOf(app).schema);
-      fresh.exec('PRAGMA foreign_keys = OFF');
-      runDeclared(fresh, app, declarationOf(app).schema, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
-      const problems = schemaDifferences(this.connection, fresh);
-      if (problems.length > 0)
-        throw new AppError(
-          'INVALID_VALUE',
-          `migrate does not give the schema of version ${app.version}: ${problems.join(', ')}`,
-        );
-    } finally {
-      fresh.close();
-    }
+    const problems = differencesFrom(declarationOf(app), this.#module, this.connection, environment);
+    if (problems.length > 0)
+      throw new AppError(
+        'INVALID_VALUE',
+        `migrate does not give the schema of version ${app.version}: ${problems.join(', ')}`,
+      );
   }
 }

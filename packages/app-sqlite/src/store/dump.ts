@@ -2,7 +2,7 @@
 // so equal rows give equal bytes, and a damaged index does not reach another node.
 import { isUtf8 } from 'node:buffer';
 import { DATABASE } from '@lolraft/app/internal';
-import { CorruptionError } from '@lolraft/raft-core';
+import { CorruptionError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
 import { asAppError } from '../sql/errors.js';
@@ -80,10 +80,13 @@ function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Ar
   const statement = connection.prepare(
     `SELECT ${cells.join()} FROM ${quoteName(name)} ORDER BY ${orderOf(connection, table)}`,
   );
+  // Only an imported file can have another encoding.
+  const [[encoding] = []] = connection.all<[string]>('PRAGMA encoding');
+  const cellOf = encoding === 'UTF-8' ? toCell : fromUtf16(encoding, name);
   let rows: string[] = [];
   let length = 0;
   for (const row of statement.iterate()) {
-    const text = JSON.stringify(row.map(toCell));
+    const text = JSON.stringify(row.map(cellOf));
     rows.push(text);
     length += text.length;
     if (length < LINE_LENGTH) continue;
@@ -113,6 +116,18 @@ function toCell(value: SqlValue): Cell {
   return isUtf8(bytes) ? bytes.toString() : ['text', bytes.toString('base64')];
 }
 
+/** Like `toCell`, for a database whose texts are in UTF-16. */
+function fromUtf16(encoding: string | undefined, table: string): (value: SqlValue) => Cell {
+  const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
+  return (value) => {
+    try {
+      return value instanceof Uint8Array ? decoder.decode(value) : toCell(value);
+    } catch {
+      throw new InvalidArgumentError(`a text in ${table} is not valid ${encoding}, so it has no UTF-8: correct it`);
+    }
+  };
+}
+
 function fromCell(cell: Cell): SqlValue {
   if (!Array.isArray(cell)) return typeof cell === 'number' ? BigInt(cell) : cell;
   const [type, value] = cell;
@@ -123,12 +138,15 @@ function fromCell(cell: Cell): SqlValue {
 /** Fills an empty database from the lines of `dump`. Indexes grow with the rows, so that no step is long. */
 export class DumpReader {
   readonly #connection: Connection;
+  readonly #isPlain: boolean;
   #objects: readonly SchemaObject[] = [];
   #tables: readonly TableInfo[] = [];
   #current: TableInfo | undefined;
 
-  constructor(connection: Connection) {
+  /** @param target a plain file gets none of lol's own indexes. */
+  constructor(connection: Connection, target: 'replica' | 'plain' = 'replica') {
     this.#connection = connection;
+    this.#isPlain = target === 'plain';
     // The rows were checked when they were written, and a check may depend on that date.
     connection.exec('PRAGMA foreign_keys = OFF; PRAGMA ignore_check_constraints = ON; BEGIN');
   }
@@ -138,7 +156,7 @@ export class DumpReader {
     if (name === null) {
       this.#objects = rows as SchemaObject[];
       for (const object of this.#objects) if (object[0] !== 'trigger') createObject(connection, object);
-      indexLargeRows(connection);
+      if (!this.#isPlain) indexLargeRows(connection);
       this.#tables = [...tablesOf(connection), SEQUENCES];
       return;
     }

@@ -2,7 +2,7 @@
 /** @internal */
 export { freshSnapshot, Interruption, nodeOf, progress, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
 /** @internal */
-export { inspectFile, saveFile } from './snapshot-file.js';
+export { inspectFile, saveFile, writeAtomically } from './snapshot-file.js';
 /** @internal */
 export { readFile, withFileError } from './read-file.js';
 /** @internal */

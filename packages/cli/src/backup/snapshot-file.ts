@@ -39,19 +39,34 @@ export async function saveFile(
 ): Promise<SavedFile> {
   const stream = await streamTarget(file, replace);
   if (stream !== undefined) return { file, ...(await sendParts(stream, parts, readState, onProgress)) };
+  return writeAtomically(file, replace, async (temporary) => {
+    const context = `${file} cannot be written`;
+    const last = await writeParts(await withFileError(context, open(temporary, 'r+')), parts, context, onProgress);
+    // Reads the written file back, as a new cluster would.
+    checkIndex(await inspectFile(temporary, readState), last.index);
+    return { file, index: last.index, size: last.size };
+  });
+}
+
+/**
+ * Lets `write` fill and sync an empty temporary file, which then becomes `file`.
+ * @throws {InvalidArgumentError | LocalFileError} as `saveFile`.
+ */
+export async function writeAtomically<T>(
+  file: string,
+  replace: boolean,
+  write: (temporary: string) => Promise<T>,
+): Promise<T> {
   if (!replace && (await statIfExists(file)) !== undefined) throw fileExistsError(file);
   const target = await resolveLinks(file);
   const name = `.${path.basename(target)}.${randomBytes(6).toString('hex')}.partial`;
   const temporary = path.join(path.dirname(target), name);
-  const context = `${file} cannot be written`;
   // Owner-only, because the file contains all data of the store.
-  const handle = await withFileError(context, open(temporary, 'wx', 0o600));
+  await withFileError(`${file} cannot be written`, writeFile(temporary, '', { flag: 'wx', mode: 0o600 }));
   try {
-    const last = await writeParts(handle, parts, context, onProgress);
-    // Reads the written file back, as a new cluster would.
-    checkIndex(await inspectFile(temporary, readState), last.index);
+    const result = await write(temporary);
     await commitFile(temporary, target, replace);
-    return { file, index: last.index, size: last.size };
+    return result;
   } finally {
     await rm(temporary, { force: true });
   }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
+import { importDatabase } from '@lolraft/app/internal';
 import { RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -95,7 +96,16 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
     : path.join(dataDirectory, 'state', DEFAULT_GROUP);
   const app = development?.app ?? hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
+  let importFolder: string | undefined;
+  const removeImport = async (): Promise<void> => {
+    if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
+  };
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
+    importFile: async (file) => {
+      importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');
+      await removeImport();
+      return importDatabase(options.app, { file, folder: importFolder, sqlite: options.sqlite });
+    },
     checkBackup: async (backup) => {
       if (development?.isBackupChecked === true) return;
       // This moves a database aside that has lost its log. The backup would replace it.
@@ -119,7 +129,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     notes: appNotes(app),
-  });
+  }).finally(removeImport);
   try {
     const group = node.host.group(DEFAULT_GROUP);
     await loaded(node.host, group);

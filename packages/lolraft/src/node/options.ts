@@ -67,8 +67,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly services?: Mounting<RaftNode<unknown, unknown>>;
   /**
-   * A file from `raftctl snapshot save` to bootstrap a new cluster from. Pass the same file to each initial member. It
-   * is read only if the folder is new.
+   * A file to bootstrap a new cluster from: a backup of `raftctl snapshot save`, or for an app in SQLite a plain
+   * database. Pass the same file to each initial member. It is read only if the folder is new.
    */
   readonly restore?: string;
   /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
@@ -216,7 +216,9 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
     if (restore !== undefined) throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
   }
   if (restore !== undefined && (typeof restore !== 'string' || restore === ''))
-    throw new InvalidArgumentError('restore must be the path of a file from "raftctl snapshot save"');
+    throw new InvalidArgumentError(
+      'restore must be the path of a file from "raftctl snapshot save", or of a SQLite database',
+    );
   for (const [name, value] of Object.entries({ timeout, attemptTimeout: options.attemptTimeout }))
     if (value !== undefined && !(Number.isFinite(value) && value > 0))
       throw new InvalidArgumentError(`${name} must be a number of milliseconds above 0, not ${value}`);

@@ -27,6 +27,8 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 export interface AppLifecycle {
   /** Throws if the app must not start from this backup. By default the app's `install` decides. */
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
+  /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
+  readonly importFile?: (file: string) => Promise<string | undefined>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
   wantsSnapshotOnClose?(appliedIndex: number): boolean;
   /** Closes the files of the app, after the node has stopped or has failed to start. */
@@ -60,7 +62,8 @@ export async function startNode<C, R, Q, A>(
   const { services = [] } = options;
   const kind: AppKind = {
     group: DEFAULT_GROUP,
-    openBackup: (file) => openBackup(file, lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app)),
+    openBackup: (file) =>
+      openBackup(file, lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app), lifecycle.importFile),
     compose: () => ({
       group: () => ({ app }),
       barrier,

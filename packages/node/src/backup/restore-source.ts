@@ -1,7 +1,9 @@
 import { createReadStream } from 'node:fs';
 import { access, constants } from 'node:fs/promises';
+import { text } from 'node:stream/consumers';
 import {
   changeSnapshot,
+  InvalidArgumentError,
   openResource,
   RaftError,
   RESTORE_GAP,
@@ -20,8 +22,25 @@ const TERM_GAP = 2 ** 32;
 
 type StateCheck = (snapshot: StoredSnapshot) => MaybePromise<unknown>;
 
-/** Verifies a backup, and returns it as the first snapshot of a new cluster. @throws as `verifyBackup`. */
-export async function openBackup(file: string, checkState: StateCheck): Promise<RestoreSource> {
+const SQLITE_HEADER = 'SQLite format 3\0';
+
+/**
+ * Verifies a backup, and returns it as the first snapshot of a new cluster.
+ * @param importFile converts a plain SQLite file into a backup, and returns its path, if the app has a database.
+ * @throws as `verifyBackup`.
+ */
+export async function openBackup(
+  source: string,
+  checkState: StateCheck,
+  importFile?: (file: string) => MaybePromise<string | undefined>,
+): Promise<RestoreSource> {
+  const header = await step(`${source} cannot be read`, () =>
+    text(createReadStream(source, { end: SQLITE_HEADER.length - 1 })),
+  );
+  const file =
+    header === SQLITE_HEADER ? await step(`${source} cannot be imported`, () => importFile?.(source)) : source;
+  if (file === undefined)
+    throw new InvalidArgumentError(`restore: ${source} is a SQLite database, so the app needs state: sqlite(schema)`);
   await verifyBackup(file, checkState);
   return () =>
     changeSnapshot(createReadStream(file), {

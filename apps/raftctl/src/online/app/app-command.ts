@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import type { Calls, OnlineCall } from '../../command.js';
+import { type Calls, lazy, type OnlineCall } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
 
 const HELP = `
@@ -17,6 +17,7 @@ Examples:
   raftctl app tasks --failed
   raftctl app retry --failed --name sendMail
   raftctl app log --name cancel --limit 5
+  raftctl app export shop.db
 `;
 
 const STATUS_HELP = `
@@ -51,6 +52,15 @@ Examples:
   raftctl app log --name cancel --limit 100 --json
 `;
 
+const EXPORT_HELP = `
+It needs the packages @lolraft/app-sqlite and, before Node 22, better-sqlite3: run it in the folder of your app.
+The file has the schema and the rows, without timers and effects.
+
+Examples:
+  raftctl app export shop.db
+  raftctl app export shop.db --from backup.lol
+`;
+
 type Action<Options, Args extends readonly unknown[]> = (
   app: RemoteApp,
   call: OnlineCall<Options>,
@@ -64,6 +74,21 @@ function withFilter(command: Command): Command {
     .option('--ordering-key <key>', 'only the effects with this ordering key')
     .addOption(new Option('--failed', 'only those that have failed permanently').conflicts('pending'))
     .option('--pending', 'only those that wait or run');
+}
+
+function exportCommand(calls: Calls): Command {
+  const actions = () => import('./export.js');
+  const online = calls.online(lazy(async () => (await actions()).fromCluster));
+  const offline = calls.offline(lazy(async () => (await actions()).fromBackup));
+  return new Command('export')
+    .description('write the database of an app in SQLite to a plain SQLite file; needs the role admin')
+    .argument('<file>', 'the new file')
+    .option('--from <backup>', 'read a file of "raftctl snapshot save" instead of the cluster')
+    .option('--sqlite <binding>', 'the binding (default: better-sqlite3 if it is installed, or else node:sqlite)')
+    .addHelpText('after', EXPORT_HELP)
+    .action((file: string, options: { readonly from?: string }, command: Command) =>
+      (options.from === undefined ? online : offline)(file, options, command),
+    );
 }
 
 /** `app`: looks into a declared app. */
@@ -119,6 +144,7 @@ export function appCommand(calls: Calls): Command {
       .option('--name <name>', 'only calls of this command')
       .addHelpText('after', LOG_HELP)
       .action(action(async () => (await import('./log.js')).log)),
+    exportCommand(calls),
   ];
   const app = new Command('app').description('look into a declared app, and call it').addHelpText('after', HELP);
   for (const command of commands) app.addCommand(command);

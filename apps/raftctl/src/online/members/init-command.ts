@@ -1,7 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { EXIT } from '@lolraft/cli';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
+import { journalOf } from '../sqlite-journal.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
 
@@ -13,8 +15,9 @@ Start every initial member with an empty data directory, the same members, and t
 or the option bootstrap of an app). Then send this command to one of them. It waits for members that are still starting.
 If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
 
-With --from, the cluster begins with a backup of "raftctl snapshot save". The command sends the file, and ends once its
-data is served. It fails if a cluster exists. The default timeout does not limit the transfer.
+With --from, the cluster begins with a backup of "raftctl snapshot save", or an app in SQLite with a plain database. The
+command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
+limit the transfer.
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster.
 `;
@@ -34,6 +37,12 @@ function linesOf({ clusterId, created, restored, leader, members }: InitResult):
 async function openFile(file: string): Promise<BackupStream> {
   const { readFile, withFileError } = await import('@lolraft/cli/backup');
   const stats = await withFileError(`${file} cannot be read`, stat(file));
+  const journal = journalOf(file);
+  if (journal !== undefined)
+    throw new InvalidArgumentError(
+      `${journal} may have changes that ${file} lacks: stop the program that writes, ` +
+        `run sqlite3 ${file} ".backup copy.db", and send copy.db`,
+    );
   return { bytes: readFile(file), size: stats.isFile() ? stats.size : undefined };
 }
 

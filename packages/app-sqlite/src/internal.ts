@@ -1,0 +1,2 @@
+// For raftctl, which loads this module only for an export. This API is not stable.
+export { exportFile } from './plain/export-file.js';

@@ -1,0 +1,57 @@
+// Converts a plain SQLite file into a backup. Equal files give equal bytes, so the initial members form one cluster.
+import { constants, existsSync, statSync } from 'node:fs';
+import { chmod, copyFile, mkdir, realpath, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { errorMessage, type ImportOptions, type Manifest, Tasks } from '@lolraft/app/internal';
+import { CorruptionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { writeBackup } from '../backup.js';
+import { Connection } from '../sql/binding.js';
+import { isDamage, isDiskError } from '../sql/errors.js';
+import { loadBinding } from '../sql/load-binding.js';
+import type { SqliteDeclaration } from '../sql/schema.js';
+import { prepareImport } from './prepare-import.js';
+
+/** The WAL has the latest rows, and the journal undoes an interrupted transaction. */
+const SUFFIXES = ['', '-wal', '-journal'];
+
+/** See `DatabaseImporter.importFile`. */
+export async function importFile(schema: SqliteDeclaration, manifest: Manifest, options: ImportOptions): Promise<string> {
+  const { file, folder } = options;
+  const { module } = loadBinding(options.sqlite);
+  const [copy, backup] = [path.join(folder, 'copy.db'), path.join(folder, 'backup')];
+  let connection: Connection | undefined;
+  try {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await copyDatabase(await realpath(file), copy);
+    connection = new Connection(module, copy, 'load');
+    const problems = prepareImport(module, connection, schema);
+    if (problems.length > 0)
+      throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
+    connection.exec('BEGIN');
+    const meta = { manifest, now: 0, sequence: 0 };
+    await writeBackup(backup, connection, { index: 1, term: 1, meta, tasks: new Tasks() });
+    return backup;
+  } catch (cause) {
+    if (isDamage(cause)) throw new CorruptionError(`it is damaged (${errorMessage(cause)})`, cause);
+    if (!isDiskError(cause)) throw cause;
+    throw new RaftError('STORAGE_FAILED', `it cannot be copied to ${folder}: ${errorMessage(cause)}`, { cause });
+  } finally {
+    connection?.close();
+    for (const suffix of SUFFIXES) await rm(copy + suffix, { force: true });
+  }
+}
+
+/** Even to read a database, SQLite may have to write to it or beside it. So it opens only a copy. */
+async function copyDatabase(file: string, copy: string): Promise<void> {
+  const versions = (): string =>
+    SUFFIXES.map((suffix) => statSync(file + suffix, { throwIfNoEntry: false }))
+      .map((stats) => `${stats?.size} ${stats?.mtimeMs}`)
+      .join();
+  const before = versions();
+  for (const suffix of SUFFIXES.filter((each) => existsSync(file + each))) {
+    await copyFile(file + suffix, copy + suffix, constants.COPYFILE_FICLONE);
+    await chmod(copy + suffix, 0o600);
+  }
+  if (versions() !== before)
+    throw new InvalidArgumentError('it has changed while it was read: stop the program that writes to it');
+}

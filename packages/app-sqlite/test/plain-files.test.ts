@@ -1,0 +1,240 @@
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { importDatabase } from '@lolraft/app/internal';
+import { openResource } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { defineApp } from 'lolraft';
+import { type SqlValue, sqlite } from '../src/index.js';
+import { exportFile } from '../src/internal.js';
+import { Connection } from '../src/sql/binding.js';
+import { toBlob } from '../src/sql/values.js';
+import { numbers, ROWS, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { contentsOf, createFile, schemaOf, SHOP, SHOP_ROWS, withFile } from './support/plain.js';
+import { stored, TestReplica, textOf } from './support/test-replica.js';
+
+describe('a plain SQLite file', () => {
+  let folder: string;
+  let file: string;
+  let count = 0;
+  const newPath = (): string => path.join(folder, `file-${count++}`);
+
+  beforeEach(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
+    file = newPath();
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  async function backupOf(schema: string, source = file): Promise<Buffer> {
+    return readFileSync((await importDatabase(sqlApp(schema), { file: source, folder: newPath(), sqlite: BINDING }))!);
+  }
+
+  async function imported(schema: string, source = file): Promise<TestReplica> {
+    const { state } = await openResource(Readable.from([await backupOf(schema, source)]));
+    const test = new TestReplica(sqlApp(schema));
+    await test.replica.app.install(stored(await buffer(state)));
+    return test;
+  }
+
+  async function exported({ replica }: TestReplica): Promise<string> {
+    const target = newPath();
+    await exportFile(Readable.from([await textOf(replica.machine.snapshot())]), target, BINDING);
+    return target;
+  }
+
+  const refusal = (schema: string): Promise<string> => backupOf(schema).then(() => 'accepted', String);
+
+  it('is the same after an import and an export', async () => {
+    const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('a\r\nb', 'a\0b', '\ufeffa', '1e3', ''));
+    const bytes = fc.uint8Array().map(toBlob);
+    const value: fc.Arbitrary<SqlValue> = fc.oneof(
+      text,
+      bytes,
+      fc.double({ noNaN: true }),
+      fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n),
+      fc.constantFrom(null, -0, 1, Infinity),
+    );
+    const rows = fc.array(fc.tuple(fc.bigInt(-(2n ** 63n), 2n ** 63n - 2n), value, bytes, value), {
+      maxLength: 60,
+      size: 'max',
+    });
+    const ending = fc.constantFrom('', 'ANALYZE', 'VACUUM', 'PRAGMA journal_mode = WAL');
+    const property = fc.asyncProperty(rows, ending, async (cells, last) => {
+      const source = newPath();
+      withFile(source, (connection) => {
+        connection.exec(`BEGIN; ${SHOP} ${SHOP_ROWS}`);
+        for (const row of cells) {
+          connection.run('REPLACE INTO cells (rowid, v, t, r) VALUES (?, ?, CAST(? AS TEXT), ?)', ...row);
+          connection.run('INSERT OR IGNORE INTO keyed VALUES (?, ?)', row[1], row[0]);
+        }
+        connection.exec(`COMMIT; ${last}`);
+      });
+      await using test = await imported(schemaOf(source), source);
+      expect(contentsOf(await exported(test))).to.deep.equal(contentsOf(source));
+    });
+    await fc.assert(property, { numRuns: 12 });
+  });
+
+  it('keeps working: its triggers, sequences, keys and indexes', async () => {
+    createFile(file, SHOP + SHOP_ROWS);
+    await using test = await imported(SHOP);
+    expect(await test.sql("INSERT INTO staff (store, name) VALUES (1, 'cy') RETURNING id")).to.deep.equal([[91]]);
+    expect(await test.sql("SELECT rowid FROM search('bob OR cy')")).to.deep.equal([[7], [91]]);
+    expect(await test.sql('DELETE FROM stores')).to.equal('SQLITE_CONSTRAINT');
+  });
+
+  it('gives the rows of its WAL, and is not changed', async () => {
+    const writer = new Connection(BINDING, file);
+    writer.exec(`PRAGMA journal_mode = WAL; ${ROWS}; INSERT INTO t VALUES (1, 'late')`);
+    const killed = path.join(mkdtempSync(newPath()), 'shop.db');
+    for (const suffix of ['', '-wal']) copyFileSync(file + suffix, killed + suffix);
+    writer.close();
+    const files = (): Buffer[] =>
+      readdirSync(path.dirname(killed)).map((name) => readFileSync(path.resolve(killed, '..', name)));
+    const before = files();
+    await using test = await imported(ROWS, killed);
+    expect(await test.sql('SELECT v FROM t')).to.deep.equal([['late']]);
+    expect(files()).to.deep.equal(before);
+    expect(await backupOf(ROWS, killed)).to.deep.equal(await backupOf(ROWS));
+  });
+
+  it('is refused while a program writes to it', async () => {
+    const writer = new Connection(BINDING, file);
+    writer.exec(`PRAGMA journal_mode = WAL; ${ROWS}`);
+    let next: NodeJS.Immediate;
+    const write = (): void => {
+      writer.exec('INSERT INTO t (v) VALUES (1)');
+      next = setImmediate(write);
+    };
+    write();
+    const outcome = await refusal(ROWS);
+    clearImmediate(next!);
+    writer.close();
+    expect(outcome).to.include('stop the program that writes');
+  });
+
+  for (const encoding of ['UTF-16le', 'UTF-16be'])
+    it(`may be in ${encoding}`, async () => {
+      const schema = `${ROWS}; CREATE VIRTUAL TABLE f USING fts5(a);`;
+      const rows =
+        "INSERT INTO t (v) VALUES ('é😀'), (char(65279, 97, 0, 98)), (''), (x'00d8'); INSERT INTO f VALUES ('öl');";
+      const inUtf8 = newPath();
+      createFile(inUtf8, schema + rows);
+      createFile(file, `PRAGMA encoding = '${encoding}'; ${schema} ${rows}`);
+      expect(await backupOf(schema)).to.deep.equal(await backupOf(schema, inUtf8));
+      createFile(file, "INSERT INTO t (v) VALUES (CAST(x'd8d8' AS TEXT))");
+      expect(await refusal(schema)).to.include('a text in t is not valid UTF-16');
+    });
+
+  it('has the line ends of a declared schema, but keeps those of its values', async () => {
+    const schema = "CREATE TABLE t (\r\n v DEFAULT 'a\r\nb');";
+    createFile(file, `${schema} INSERT INTO t DEFAULT VALUES`);
+    await using test = await imported(schema);
+    await test.sql('INSERT INTO t DEFAULT VALUES');
+    expect(await test.sql('SELECT v FROM t')).to.deep.equal([['a\r\nb'], ['a\nb']]);
+  });
+
+  it("keeps the table of Drizzle's migrator, also through a migration", async () => {
+    const table = 'CREATE TABLE "__drizzle_migrations" (id SERIAL PRIMARY KEY, hash text NOT NULL, created_at numeric)';
+    createFile(file, `${ROWS}; ${table}; INSERT INTO __drizzle_migrations VALUES (NULL, 'ab', 5)`);
+    await backupOf(schemaOf(file));
+    const { state } = await openResource(Readable.from([await backupOf(ROWS)]));
+    const added = 'ALTER TABLE t ADD w';
+    await using test = new TestReplica(
+      defineApp({
+        name: 'sql',
+        version: 2,
+        previous: sqlApp(ROWS),
+        state: sqlite(`${ROWS}; ${added}`),
+        migrate: (db) => db.exec(added),
+        commands: { add: () => 1 },
+      }),
+    );
+    await test.replica.app.install(stored(await buffer(state)));
+    test.replica.machine.upgradeTo(test.replica.machine.latest.manifest, 1);
+    const rows = withFile(await exported(test), (each) => each.all('SELECT hash FROM __drizzle_migrations'));
+    expect(rows).to.deep.equal([['ab']]);
+  });
+
+  it('is refused with all its problems at once', async () => {
+    createFile(
+      file,
+      `${ROWS}; INSERT INTO t VALUES (9223372036854775807, 1);
+       CREATE TABLE a (p REFERENCES t, q UNIQUE ON CONFLICT REPLACE); INSERT INTO a VALUES (1, 1);
+       CREATE TABLE b (p REFERENCES t, at DEFAULT (datetime('now', 'localtime')), word DEFAULT bare); INSERT INTO b (p) VALUES (2);
+       CREATE TABLE c (v, w AS (v || '\r\n')); CREATE TABLE _LOL_mine (v); CREATE VIEW v AS SELECT * FROM gone;
+       CREATE TABLE big (v); INSERT INTO big VALUES (zeroblob(67108865))`,
+    );
+    if (BINDING === 'better-sqlite3') createFile(file, 'CREATE VIRTUAL TABLE old USING fts4(a)');
+    const text = await refusal('CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT); CREATE TABLE more (v)');
+    for (const part of [
+      'in t, the largest rowid',
+      'in the table a, ON CONFLICT REPLACE',
+      'a row of a refers to a missing row of t',
+      'a row of b refers to a missing row of t',
+      'in the table b, the modifier localtime',
+      'in the table c, CR LF',
+      'in the table _LOL_mine',
+      'the view v cannot run',
+      'the table big: a row may have 64 MiB',
+      'the column t.v has "v" instead of "v text"',
+      'the table more is missing',
+      'sqlite3 FILE .schema',
+      ...(BINDING === 'better-sqlite3' ? ['a virtual table of fts4'] : []),
+    ])
+      expect(text).to.include(part);
+    expect(text).to.not.include('bare)');
+  });
+
+  it('is refused if it needs a module or a collation of its program', async () => {
+    createFile(
+      file,
+      `${ROWS}; CREATE TABLE u (v COLLATE NOCASE UNIQUE); PRAGMA writable_schema = ON;
+       UPDATE sqlite_schema SET sql = replace(sql, 'NOCASE', 'german');
+       INSERT INTO sqlite_schema VALUES ('table', 'e', 'e', 0, 'CREATE VIRTUAL TABLE e USING vec0(a)')`,
+    );
+    expect(await refusal(ROWS))
+      .to.include('german')
+      .and.include('a virtual table of vec0');
+  });
+
+  it('is refused if it is damaged, or cut off', async () => {
+    createFile(file, `${ROWS}; ${numbers(2_000)} INSERT INTO t SELECT i, 'row ' || i FROM n`);
+    const bytes = readFileSync(file);
+    bytes.write('ROW', bytes.indexOf('row 1500'));
+    writeFileSync(file, bytes);
+    expect(await refusal(ROWS))
+      .to.include('it is damaged')
+      .and.include('by_v');
+    for (const length of [bytes.length / 2, 16]) {
+      truncateSync(file, length);
+      expect(await refusal(ROWS)).to.include('it is damaged');
+    }
+  });
+
+  it("is not a node's own database", async () => {
+    await using test = new TestReplica(sqlApp(ROWS));
+    await test.sql('SELECT 1');
+    await test.replica.machine.engine?.close();
+    file = path.join(test.folder, 'app.db');
+    expect(await refusal(ROWS)).to.include('backUpDatabase');
+  });
+
+  it('cannot be exported from another state', async () => {
+    await using test = new TestReplica(defineApp({ name: 'sql', state: () => ({}), commands: { add: () => 1 } }));
+    await test.batch(['add', 1]);
+    for (const pieces of [[await textOf(test.replica.machine.snapshot())], [Buffer.from('{}\n')], []])
+      expect(await exportFile(Readable.from(pieces), newPath(), BINDING).catch(String)).to.include(
+        'no SQLite database',
+      );
+  });
+
+  it('may have a table whose name only resembles that of a shadow table', async () => {
+    await using test = new TestReplica(sqlApp('CREATE VIRTUAL TABLE f USING fts5(a); CREATE TABLE "f_parent" (a)'));
+    expect(await test.sql('SELECT * FROM f_parent')).to.deep.equal([]);
+  });
+});
