@@ -25,7 +25,7 @@ describe('a cluster from a plain SQLite file', function () {
     expect(readdirSync(cluster.path('n1'))).to.not.include.oneOf(['state', 'restore.partial']);
 
     const [n1, n2] = await Promise.all([cluster.start('n1', { restore }, app), cluster.start('n2', { restore }, app)]);
-    await n1.commands.sql('SELECT 1');
+    await n1.commands.later({ then: 'SELECT 1' }, { idempotencyKey: 'once' });
     expect(await n2.queries.read('SELECT * FROM bosses')).to.deep.equal([['bob']]);
     expect(existsSync(path.join(cluster.path('n1'), 'restore.partial'))).to.equal(false);
 
@@ -35,7 +35,8 @@ describe('a cluster from a plain SQLite file', function () {
     await raftctl('snapshot', 'save', backup, ...online);
     await cluster.stop('n1');
     await cluster.stop('n2');
-    await raftctl('app', 'export', saved, '--from', backup);
+    const { stdout } = (await raftctl('app', 'export', saved, '--from', backup)) as { readonly stdout: string };
+    expect(stdout).to.match(/saved.db: index \d+; timers and effects that it lacks: 1/);
     for (const file of [live, saved]) expect(contentsOf(file)).to.deep.equal(contentsOf(restore));
 
     expect(await failure(exporting(live, '--from', backup))).to.include('live.db already exists');

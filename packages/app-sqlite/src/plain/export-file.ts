@@ -1,4 +1,4 @@
-import { errorMessage, hasSchema, isMessage, type Meta, readSnapshot } from '@lolraft/app/internal';
+import { errorMessage, hasSchema, isMessage, isTask, type Meta, readSnapshot } from '@lolraft/app/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
@@ -27,7 +27,7 @@ export async function exportFile(state: AsyncIterable<Uint8Array>, file: string,
     const { tasks } = await readSnapshot(ofDeclaredApp(state), check, (items) => reader.add(items));
     reader.finish();
     await syncFile(file);
-    return tasks.byId.size;
+    return [...tasks.byId.values()].filter(isTask).length;
   } catch (cause) {
     if (cause instanceof RaftError || (!isDiskError(cause) && asAppError(cause) === undefined)) throw cause;
     throw new RaftError('STORAGE_FAILED', `the database cannot be written: ${errorMessage(cause)}`, { cause });

@@ -73,7 +73,7 @@ async function write(
     }
   });
   call.show(
-    () => `${file}: index ${index}${tasks === 0 ? '' : `; ${tasks} timers and effects are not exported`}`,
+    () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}`}`,
     () => ({ file, index, omittedTasks: tasks }),
   );
   return EXIT.ok;
