@@ -1,13 +1,7 @@
 import { open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { BACKUP_PLACEHOLDERS, errorMessage, NO_STATE, writeSnapshot } from '@lolraft/app/internal';
-import {
-  checkOptionNames,
-  encodeResource,
-  InvalidArgumentError,
-  RaftError,
-  REQUIRED,
-} from '@lolraft/raft-core';
+import { checkOptionNames, encodeResource, InvalidArgumentError, RaftError, REQUIRED } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { Connection } from './sql/binding.js';
 import { loadBinding } from './sql/load-binding.js';

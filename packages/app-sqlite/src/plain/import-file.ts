@@ -15,7 +15,11 @@ import { prepareImport } from './prepare-import.js';
 const SUFFIXES = ['', '-wal', '-journal'];
 
 /** See `DatabaseImporter.importFile`. */
-export async function importFile(schema: SqliteDeclaration, manifest: Manifest, options: ImportOptions): Promise<string> {
+export async function importFile(
+  schema: SqliteDeclaration,
+  manifest: Manifest,
+  options: ImportOptions,
+): Promise<string> {
   const { file, folder } = options;
   const { module } = loadBinding(options.sqlite);
   const [copy, backup] = [path.join(folder, 'copy.db'), path.join(folder, 'backup')];

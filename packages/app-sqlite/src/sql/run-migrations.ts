@@ -11,7 +11,12 @@ const NEW = '__new_';
  * @param run runs one statement on `connection`.
  * @throws {AppError}
  */
-export function runDeclared(connection: Connection, { history }: SqliteDeclaration, text: string, run: (sql: string) => void): void {
+export function runDeclared(
+  connection: Connection,
+  { history }: SqliteDeclaration,
+  text: string,
+  run: (sql: string) => void,
+): void {
   if (history !== undefined) runMigrations(connection, text, run);
   else for (const sql of splitStatements(text)) run(sql);
 }
