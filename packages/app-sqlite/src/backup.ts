@@ -1,13 +1,13 @@
 import { open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { BACKUP_PLACEHOLDERS, errorMessage, NO_STATE, writeSnapshot } from '@lolraft/app/internal';
-import { checkOptionNames, encodeResource, InvalidArgumentError, RaftError, REQUIRED } from '@lolraft/raft-core';
+import { type BackupContents, encodeBackup, errorMessage } from '@lolraft/app/internal';
+import { checkOptionNames, InvalidArgumentError, RaftError, REQUIRED } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { Connection } from './sql/binding.js';
 import { loadBinding } from './sql/load-binding.js';
 import { isDamage } from './sql/errors.js';
 import { dump } from './store/dump.js';
-import { readRecords, type Records } from './store/records.js';
+import { readRecords } from './store/records.js';
 
 export interface BackupOptions {
   /** The path of a node's `app.db`. Its `app.db-wal`, if any, must be beside it. */
@@ -47,17 +47,12 @@ export async function backUpDatabase(options: BackupOptions): Promise<{ readonly
 }
 
 /** Writes the rows of `connection`, which must be in a transaction, to a new file. */
-export async function writeBackup(
-  file: string,
-  connection: Connection,
-  { index, term, meta, tasks }: Pick<Records, 'meta' | 'tasks'> & { readonly index: number; readonly term: number },
-): Promise<void> {
-  const lines = dump(connection, 'snapshot');
+export async function writeBackup(file: string, connection: Connection, contents: BackupContents): Promise<void> {
+  const database = dump(connection, 'snapshot');
   try {
-    const state = writeSnapshot({ meta, tasks, state: NO_STATE }, undefined, { read: () => lines });
-    await writeNewFile(file, encodeResource({ ...BACKUP_PLACEHOLDERS, index, term }, [], state.read()));
+    await writeNewFile(file, encodeBackup({ ...contents, database }));
   } finally {
-    lines.return();
+    database.return();
   }
 }
 

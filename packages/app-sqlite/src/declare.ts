@@ -47,38 +47,41 @@ function statementsOfFile({ name, sql }: Migrations['files'][number]): string[] 
   }
 }
 
-/** The fingerprint of the schema before the first part, and after each. Only the statements count. */
-function fingerprintsOf(parts: readonly string[][]): string[] {
+function textOf(statements: readonly string[]): string {
+  return withoutSystemTables(statements).join(';\n');
+}
+
+/** The fingerprint of the schema before its first statement, and after each. */
+function fingerprintsOf(statements: readonly string[]): string[] {
   const hash = createHash('sha256').update('[');
   const digest = (): string => hash.copy().update(']').digest('hex').slice(0, 12);
   const fingerprints = [digest()];
-  let count = 0;
-  for (const part of parts) {
-    for (const sql of part) hash.update((count++ > 0 ? ',' : '') + JSON.stringify(significantTokens(sql)));
+  for (const [position, sql] of statements.entries()) {
+    hash.update((position > 0 ? ',' : '') + JSON.stringify(significantTokens(sql)));
     fingerprints.push(digest());
   }
   return fingerprints;
 }
 
-/** See `DatabaseDeclaration.changesSince`. @param parts the statements of each file of `history`. */
-function changesSince(
-  { history: old, fingerprint }: SqliteDeclaration,
-  history: Migrations | undefined,
-  parts: readonly string[][],
-): string | undefined {
+/** See `DatabaseSchema.changesSince`. */
+function changesSince({ history: old, fingerprint }: SqliteDeclaration, next: SqliteDeclaration): string | undefined {
+  const { history } = next;
   if (old !== undefined && old.last === undefined)
     throw new InvalidArgumentError(
       'new migrations would change the schema of previous: ' +
         'name the last one that it was deployed with, as in migrations(folder, { last: NAME })',
     );
   if (history === undefined) return undefined;
-  const count = fingerprintsOf(parts).indexOf(fingerprint);
-  if (count >= 0) return parts.slice(count).flat().join(';\n');
+  const changes = next.statementsAfter(fingerprint);
   // Another first migration begins a new history, to which only `migrate` leads.
-  if (old === undefined || old.files[0]?.name !== history.files[0]?.name) return undefined;
-  const edited = old.files.find((file, i) => statementsOfFile(file).join() !== parts[i]?.join());
+  if (old === undefined || old.files[0]?.name !== history.files[0]?.name) return changes;
+  const [before = [], after = []] = [old, history].map(({ files }) =>
+    files.map((file) => fingerprintsOf(statementsOfFile(file)).at(-1)),
+  );
+  const edited = old.files.find((_, position) => before[position] !== after[position]);
+  if (edited === undefined) return changes;
   throw new InvalidArgumentError(
-    `the migration ${edited?.name} of previous is edited or missing in this version: ` +
+    `the migration ${edited.name} of previous is edited or missing in this version: ` +
       'restore it, check last, and put each change into a new migration',
   );
 }
@@ -100,16 +103,19 @@ export function sqlite<T extends object = Database>(
     throw new InvalidArgumentError(
       "sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)'), or the result of migrations",
     );
-  const parts = typeof schema === 'string' ? [statementsOf(schema)] : schema.files.map(statementsOfFile);
+  const statements = typeof schema === 'string' ? statementsOf(schema) : schema.files.flatMap(statementsOfFile);
+  const fingerprints = fingerprintsOf(statements);
   const database: SqliteDeclaration = {
-    schema: withoutSystemTables(parts.flat()).join(';\n'),
+    schema: textOf(statements),
     history,
     wrap: wrap as SqliteDeclaration['wrap'],
-    fingerprint: fingerprintsOf(parts).at(-1) as string,
-    changesSince: (previous) => changesSince(previous as SqliteDeclaration, history, parts),
-    importFile: (manifest, options) => importFile(database, manifest, options),
+    fingerprint: fingerprints.at(-1) as string,
+    statementsAfter: (fingerprint) =>
+      fingerprints.includes(fingerprint) ? textOf(statements.slice(fingerprints.indexOf(fingerprint))) : undefined,
+    changesSince: (previous) => changesSince(previous as SqliteDeclaration, database),
+    importFile,
     createEngine: (machine, options) => new SqliteEngine(machine, options),
-    openCopy: (options) => openCopy(options, fingerprintsOf),
+    openCopy,
   };
   const state = (): never => {
     throw new AppError(

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { importDatabase } from '@lolraft/app/internal';
 import { openResource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -12,6 +11,7 @@ import { type SqlValue, sqlite } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
 import { toBlob } from '../src/sql/values.js';
+import { importFile } from '../src/plain/import-file.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { contentsOf, createFile, schemaOf, SHOP, SHOP_ROWS, withFile } from './support/plain.js';
@@ -30,7 +30,7 @@ describe('a plain SQLite file', () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   async function backupOf(schema: string, source = file): Promise<Buffer> {
-    return readFileSync((await importDatabase(sqlApp(schema), { file: source, folder: newPath(), sqlite: BINDING }))!);
+    return readFileSync(await importFile(sqlApp(schema), { file: source, folder: newPath(), sqlite: BINDING }));
   }
 
   async function imported(schema: string, source = file): Promise<TestReplica> {

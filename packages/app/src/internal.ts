@@ -1,11 +1,11 @@
 // For other lol packages only. This API is not stable.
-export { isDeclaredApp } from './define-app.js';
+export { isDeclaredApp, versionOf } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export type { LocalReport } from './host/call-counts.js';
 export { Workers } from './host/workers.js';
 export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
-export { BACKUP_PLACEHOLDERS } from './dev/backup-header.js';
-export { carryOver, emptySnapshot, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
+export { type BackupContents, encodeBackup } from './machine/backup.js';
+export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';
@@ -24,7 +24,7 @@ export { Transaction } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/app-sqlite.
 export type {
-  DatabaseCopy,
+  CopyOptions,
   DatabaseDeclaration,
   DatabaseLoader,
   Engine,
@@ -34,12 +34,11 @@ export type {
   MigrationStep,
   RunningQuery,
   StateTransaction,
+  StoredCopy,
 } from './machine/engine.js';
-export { NO_STATE } from './state/stored-state.js';
-export { DATABASE, type Meta, writeSnapshot } from './machine/snapshot.js';
+export { DATABASE, type Meta } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
-export { type DatabaseImporter, importDatabase, type ImportOptions } from './import-database.js';
-export { hasDatabase } from './state/database.js';
+export { hasDatabase, SCHEMA_FIELD } from './state/database.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';

@@ -1,10 +1,10 @@
-import { errorMessage, hasSchema, isMessage, isTask, type Meta, readSnapshot } from '@lolraft/app/internal';
+import { errorMessage, hasSchema, isMessage, type Meta, readSnapshot } from '@lolraft/app/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
 import { asAppError, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
-import { DumpReader } from '../store/dump.js';
+import { DumpReader, WITHOUT_JOURNAL } from '../store/dump.js';
 
 function noDatabase(): InvalidArgumentError {
   return new InvalidArgumentError('there is no SQLite database to export: the app has another state, or no entry yet');
@@ -19,7 +19,7 @@ function noDatabase(): InvalidArgumentError {
 export async function exportFile(state: AsyncIterable<Uint8Array>, file: string, sqlite: string): Promise<number> {
   const connection = new Connection(loadBinding(sqlite).module, file, 'load');
   try {
-    connection.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -32000');
+    connection.exec(WITHOUT_JOURNAL);
     const reader = new DumpReader(connection, 'plain');
     const check = ({ manifest }: Meta): void => {
       if (manifest === undefined || !hasSchema(manifest)) throw noDatabase();
@@ -27,7 +27,7 @@ export async function exportFile(state: AsyncIterable<Uint8Array>, file: string,
     const { tasks } = await readSnapshot(ofDeclaredApp(state), check, (items) => reader.add(items));
     reader.finish();
     await syncFile(file);
-    return [...tasks.byId.values()].filter(isTask).length;
+    return [...tasks.values()].length;
   } catch (cause) {
     if (cause instanceof RaftError || (!isDiskError(cause) && asAppError(cause) === undefined)) throw cause;
     throw new RaftError('STORAGE_FAILED', `the database cannot be written: ${errorMessage(cause)}`, { cause });

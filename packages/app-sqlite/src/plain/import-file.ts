@@ -2,24 +2,21 @@
 import { constants, existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { errorMessage, type ImportOptions, type Manifest, Tasks } from '@lolraft/app/internal';
+import type { DeclaredApp } from '@lolraft/app';
+import { type CopyOptions, errorMessage, versionOf } from '@lolraft/app/internal';
 import { CorruptionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { writeBackup } from '../backup.js';
 import { Connection } from '../sql/binding.js';
 import { isDamage, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
-import type { SqliteDeclaration } from '../sql/schema.js';
+import { declarationOf } from '../sql/schema.js';
 import { prepareImport } from './prepare-import.js';
 
 /** The WAL has the latest rows, and the journal undoes an interrupted transaction. */
 const SUFFIXES = ['', '-wal', '-journal'];
 
-/** See `DatabaseImporter.importFile`. */
-export async function importFile(
-  schema: SqliteDeclaration,
-  manifest: Manifest,
-  options: ImportOptions,
-): Promise<string> {
+/** See `DatabaseDeclaration.importFile`. */
+export async function importFile(app: DeclaredApp, options: CopyOptions): Promise<string> {
   const { file, folder } = options;
   const { module } = loadBinding(options.sqlite);
   const [copy, backup] = [path.join(folder, 'copy.db'), path.join(folder, 'backup')];
@@ -28,12 +25,12 @@ export async function importFile(
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await copyDatabase(await realpath(file), copy);
     connection = new Connection(module, copy, 'load');
-    const problems = prepareImport(module, connection, schema);
+    const problems = prepareImport(module, connection, declarationOf(app));
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
-    const meta = { manifest, now: 0, sequence: 0 };
-    await writeBackup(backup, connection, { index: 1, term: 1, meta, tasks: new Tasks() });
+    const meta = { manifest: versionOf(app).manifest, now: 0, sequence: 0 };
+    await writeBackup(backup, connection, { index: 1, term: 1, meta });
     return backup;
   } catch (cause) {
     if (isDamage(cause)) throw new CorruptionError(`it is damaged (${errorMessage(cause)})`, cause);

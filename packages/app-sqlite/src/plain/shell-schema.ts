@@ -1,12 +1,6 @@
+import { SHADOW_SUFFIXES } from '../sql/shadow-tables.js';
 import { foldCase, tokenize, unquote } from '../sql/tokens.js';
 
-const R_TREE = ['node', 'parent', 'rowid'];
-/** By module: the ends of the names of its shadow tables. */
-const SUFFIXES = new Map([
-  ['fts5', ['config', 'content', 'data', 'docsize', 'idx']],
-  ['rtree', R_TREE],
-  ['rtree_i32', R_TREE],
-]);
 /** SQLite quotes the name of a shadow table, and not that of its own tables. */
 const CREATED = /^create table (?:if not exists )?(?:["'](.+?)["']|(sqlite_(?:sequence|stat\d))) \(/i;
 
@@ -17,7 +11,7 @@ export function withoutSystemTables(statements: readonly string[]): string[] {
     const words = tokens.map(unquote);
     const using = words.indexOf('using');
     if (words[1] !== 'virtual') return [];
-    return (SUFFIXES.get(words[using + 1] ?? '') ?? []).map((suffix) => `${words[using - 1]}_${suffix}`);
+    return (SHADOW_SUFFIXES.get(words[using + 1] ?? '') ?? []).map((suffix) => `${words[using - 1]}_${suffix}`);
   });
   return statements.filter((_, position) => {
     const [, quoted = '', own] = CREATED.exec(heads[position]?.map(({ text }) => text).join(' ') ?? '') ?? [];

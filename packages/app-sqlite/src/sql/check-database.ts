@@ -27,7 +27,7 @@ function* checkRowids(connection: Connection): Generator<AppError, void> {
       yield new AppError('SQLITE_CONSTRAINT', `in ${name}, ${ROWID_ERROR}`);
 }
 
-function* checkForeignKeys(connection: Connection): Generator<AppError, void> {
+export function* checkForeignKeys(connection: Connection): Generator<AppError, void> {
   const orphans = 'SELECT DISTINCT "table", parent FROM pragma_foreign_key_check ORDER BY 1, 2';
   for (const [table, parent] of connection.all<[string, string]>(orphans))
     yield new AppError('SQLITE_CONSTRAINT', `a row of ${table} refers to a missing row of ${parent}`);

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { DatabaseDeclaration, DatabaseImporter } from '@lolraft/app/internal';
+import type { DatabaseDeclaration } from '@lolraft/app/internal';
 import type { Database } from '../database.js';
 import type { Migrations } from '../migrations.js';
 import type { Connection } from './binding.js';
@@ -7,10 +7,12 @@ import { refused } from './errors.js';
 import { shadowTablesOf } from './shadow-tables.js';
 import { nameOf, quoteName, tokenize } from './tokens.js';
 
-export interface SqliteDeclaration extends DatabaseDeclaration, DatabaseImporter {
+export interface SqliteDeclaration extends DatabaseDeclaration {
   readonly schema: string;
   /** Set if the schema consists of migrations. */
   readonly history: Migrations | undefined;
+  /** The rest of `schema`, if a part at its start has this fingerprint. */
+  statementsAfter(fingerprint: string): string | undefined;
   readonly wrap: ((database: Database) => object) | undefined;
 }
 

@@ -3,7 +3,14 @@ import type { Connection } from './binding.js';
 import { refused } from './errors.js';
 import { foldCase, tableAt, type Token } from './tokens.js';
 
-const SHADOW_SUFFIX = /_(config|content|data|docsize|idx|node|parent|rowid)$/;
+const R_TREE = ['node', 'parent', 'rowid'];
+/** By module: the ends of the names of its shadow tables. */
+export const SHADOW_SUFFIXES = new Map([
+  ['fts5', ['config', 'content', 'data', 'docsize', 'idx']],
+  ['rtree', R_TREE],
+  ['rtree_i32', R_TREE],
+]);
+const SHADOW_SUFFIX = new RegExp(`_(${[...SHADOW_SUFFIXES.values()].flat().join('|')})$`);
 const COUNT_VIRTUAL = "SELECT count(*) FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
 
 export function shadowTablesOf(connection: Connection): string[] {

@@ -3,24 +3,22 @@ import { randomUUID } from 'node:crypto';
 import { copyFileSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import type { DatabaseCopy, DatabaseDeclaration } from '@lolraft/app/internal';
+import { type CopyOptions, hasDatabase, SCHEMA_FIELD, type StoredCopy } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from '../sql/binding.js';
+import { checkForeignKeys } from '../sql/check-database.js';
 import { asAppError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { createObject, declarationOf, hasTable, objectsOf, tablesOf } from '../sql/schema.js';
-import { quoteName, splitStatements } from '../sql/tokens.js';
+import { quoteName } from '../sql/tokens.js';
 import { Writer } from '../sql/writer.js';
 import { dump } from './dump.js';
 import { readRecords } from './records.js';
 
-/** @param fingerprintsOf gives the fingerprint of a schema before its first part, and after each. */
-export function openCopy(
-  { file, scratch, sqlite }: Parameters<DatabaseDeclaration['openCopy']>[0],
-  fingerprintsOf: (parts: readonly string[][]) => string[],
-): DatabaseCopy {
+/** See `DatabaseDeclaration.openCopy`. */
+export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
   const { module } = loadBinding(sqlite);
-  const copy = path.join(scratch, 'old.db');
+  const copy = path.join(folder, 'old.db');
   for (const suffix of ['', '-wal']) if (existsSync(file + suffix)) copyFileSync(file + suffix, copy + suffix);
   const old = new Connection(module, copy);
   let fresh: Connection | undefined;
@@ -32,27 +30,22 @@ export function openCopy(
   };
   try {
     const { meta, tasks } = readRecords(old);
-    const [stored = ''] = meta.manifest?.fields ?? [];
-    const fitTo = (app: DeclaredApp): Iterable<Uint8Array> => {
-      const statements = splitStatements(declarationOf(app).schema);
-      const done = fingerprintsOf(statements.map((sql) => [sql])).findIndex((each) => stored.endsWith(each));
+    const fitTo: StoredCopy['fitTo'] = (app) => {
+      if (!hasDatabase(app)) throw new AppError('INVALID_VALUE', `version ${app.version} is not in SQLite`);
       // Statements at the end of the schema, such as a new migration of drizzle-kit, may rename or compute data.
-      if (done >= 0) run(module, old, app, statements.slice(done).join(';\n'));
-      else copyRows(module, old, (fresh = new Connection(module, path.join(scratch, 'new.db'), 'load')), app, copy);
-      return (lines = dump(fresh ?? old, 'snapshot'));
+      const changes = declarationOf(app).statementsAfter(meta.manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
+      try {
+        if (changes !== undefined) run(module, old, app, changes);
+        else copyRows(module, old, (fresh = new Connection(module, path.join(folder, 'new.db'), 'load')), app, copy);
+      } catch (error) {
+        throw asAppError(error) ?? error;
+      }
+      return { database: (lines = dump(fresh ?? old, 'snapshot')) };
     };
-    return { meta, tasks, fitTo: (app) => withAppErrors(() => fitTo(app)), close };
+    return { meta, tasks, fitTo, [Symbol.dispose]: close };
   } catch (error) {
     close();
     throw error;
-  }
-}
-
-function withAppErrors<T>(call: () => T): T {
-  try {
-    return call();
-  } catch (error) {
-    throw asAppError(error) ?? error;
   }
 }
 
@@ -97,7 +90,5 @@ function copyRows(module: string, old: Connection, fresh: Connection, app: Decla
     );
   for (const trigger of triggers) createObject(fresh, trigger);
   fresh.exec('COMMIT; DETACH old');
-  const [orphan] = fresh.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
-  if (orphan !== undefined)
-    throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
+  for (const problem of checkForeignKeys(fresh)) throw problem;
 }

@@ -16,6 +16,8 @@ type Cell = null | number | string | [type: 'integer' | 'real' | 'blob' | 'text'
 
 /** Characters after which a line ends. A line is written and read in one step. */
 const LINE_LENGTH = 32 * 1024;
+/** For a file that is filled once, and is dropped after a crash. */
+export const WITHOUT_JOURNAL = 'PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -32000';
 const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: 'rowid', columns: ['name', 'seq'] };
 /** The layout of a full-text index depends on the borders of transactions. */
 const FULL_TEXT_INDEX = /_(data|idx)$/;

@@ -6,7 +6,7 @@ import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
 import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
-import { dump, DumpReader } from './dump.js';
+import { dump, DumpReader, WITHOUT_JOURNAL } from './dump.js';
 import { Folder } from './folder.js';
 import { ALLOW_SHRINKING } from './free-pages.js';
 import { OpenFile } from './open-file.js';
@@ -149,8 +149,7 @@ export class Store {
     const draft = folder?.newDraft() ?? ':memory:';
     const connection = new Connection(this.#module, draft, 'load');
     // A crash repeats the load, so a draft needs no journal.
-    if (folder !== undefined)
-      connection.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -32000');
+    if (folder !== undefined) connection.exec(WITHOUT_JOURNAL);
     connection.exec(ALLOW_SHRINKING);
     const reader = new DumpReader(connection);
     let isFinished = false;

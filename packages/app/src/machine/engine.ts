@@ -10,6 +10,7 @@ import type {
 import type { DeclaredApp } from '../declaration.js';
 import type { DatabaseSchema } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
+import type { BackupContents } from './backup.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
 
@@ -116,14 +117,23 @@ export interface EngineOptions {
 export interface DatabaseDeclaration extends DatabaseSchema {
   /** Touches no file. @throws {InvalidArgumentError} */
   createEngine(machine: EngineMachine, options: EngineOptions): Engine;
-  /** For the development mode: copies a closed database into the folder `scratch`. @throws {CorruptionError} */
-  openCopy(options: Pick<EngineOptions, 'sqlite'> & { readonly file: string; readonly scratch: string }): DatabaseCopy;
+  /** Converts a plain SQLite file into a backup, and returns its path. @throws {RaftError} that names all problems. */
+  importFile(app: DeclaredApp, options: CopyOptions): Promise<string>;
+  /** For the development mode: copies the closed database of a node. @throws {CorruptionError} */
+  openCopy(options: CopyOptions): StoredCopy;
 }
 
-export interface DatabaseCopy {
+export interface CopyOptions extends Pick<EngineOptions, 'sqlite'> {
+  /** A database, which does not change. */
+  readonly file: string;
+  /** For temporary files. The caller deletes it. */
+  readonly folder: string;
+}
+
+/** The state that other code has stored. */
+export interface StoredCopy extends Disposable {
   readonly meta: Meta;
   readonly tasks: Tasks;
-  /** The rows under the schema of `app`, as the lines of `Engine.view`. @throws {AppError} if they do not fit. */
-  fitTo(app: DeclaredApp): Iterable<Uint8Array>;
-  close(): void;
+  /** The state in the shape of `app`. Call it only once. @throws {AppError} if it does not fit. */
+  fitTo(app: DeclaredApp): Pick<BackupContents, 'state' | 'database'>;
 }

@@ -15,8 +15,8 @@ import { complete, encodeErrorWithData, type Stepwise } from '@lolraft/raft-core
 import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, VERSION_PENDING, versionPending } from '../errors.js';
-import { isSameVersion, isTablePath, type Manifest, missingFrom } from '../manifest.js';
-import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
+import { hasSchema, isSameVersion, isTablePath, type Manifest, missingFrom } from '../manifest.js';
+import { hasDatabase } from '../state/database.js';
 import { digestOf, NO_STATE, splitFields, type StoredState, storeState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';
 import type {
@@ -516,8 +516,8 @@ export class Machine implements Contents, EngineMachine {
   }
 }
 
-function newPause({ fields }: Manifest, { index, now, seed }: CommandInfo): Meta['pause'] {
-  return { index, trials: 0, ...(fields[0]?.startsWith(SCHEMA_FIELD) === true && { stamp: { now, seed } }) };
+function newPause(target: Manifest, { index, now, seed }: CommandInfo): Meta['pause'] {
+  return { index, trials: 0, ...(hasSchema(target) && { stamp: { now, seed } }) };
 }
 
 async function beginsWithMessage(snapshot: StoredSnapshot): Promise<boolean> {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { importDatabase } from '@lolraft/app/internal';
+import { type DatabaseDeclaration, hasDatabase } from '@lolraft/app/internal';
 import { RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -23,11 +23,6 @@ export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOp
    * The name of the cluster, the same on each node: 1 to 63 letters, digits, `-` or `_`. Default: the name of the app.
    */
   readonly cluster?: string;
-  /**
-   * Runs one node for development, in the folder `.lol/CLUSTER`. The app may change between starts without a new
-   * version: the node keeps the data that fits the code, and otherwise moves it aside. Default: false.
-   */
-  readonly dev?: boolean | undefined;
 }
 
 /** A running node of a declared app, and a client of its cluster. You can call any node. */
@@ -102,9 +97,14 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   };
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     importFile: async (file) => {
+      if (!hasDatabase(options.app)) return undefined;
       importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');
       await removeImport();
-      return importDatabase(options.app, { file, folder: importFolder, sqlite: options.sqlite });
+      return (options.app.state.database as DatabaseDeclaration).importFile(options.app, {
+        file,
+        folder: importFolder,
+        sqlite: options.sqlite,
+      });
     },
     checkBackup: async (backup) => {
       if (development?.isBackupChecked === true) return;

@@ -1,16 +1,9 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import {
-  BACKUP_PLACEHOLDERS,
-  emptySnapshot,
-  carryOver,
-  errorMessage,
-  hasDevelopmentState,
-  hostDevelopmentApp,
-} from '@lolraft/app/internal';
+import { carryOver, encodeBackup, errorMessage, hasDevelopmentState, hostDevelopmentApp } from '@lolraft/app/internal';
 import { openStorage } from '@lolraft/data-directory';
-import { AppError, CorruptionError, DEFAULT_GROUP, encodeResource } from '@lolraft/raft-core';
+import { AppError, CorruptionError, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from '../declared-app/node.js';
 import { logOf, type NodeOptions } from '../node/options.js';
@@ -74,8 +67,8 @@ async function writeBackup(
   const { app, folder, sqlite } = options;
   const log = logOf(options);
   const file = path.join(scratch, 'backup');
-  const header = { ...BACKUP_PLACEHOLDERS, index: run * RUN_INDEXES, term: run };
-  const write: Parameters<typeof carryOver>[2] = (state) => writeFile(file, encodeResource(header, [], state));
+  const write: Parameters<typeof carryOver>[2] = (contents) =>
+    writeFile(file, encodeBackup({ ...contents, index: run * RUN_INDEXES, term: run }));
   await mkdir(scratch);
   if (last !== undefined)
     try {
@@ -87,6 +80,6 @@ async function writeBackup(
       const aside = await moveAside(folder, last);
       log(`this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}`);
     }
-  await write(emptySnapshot());
+  await write({});
   return file;
 }

@@ -10,6 +10,10 @@ import { Slot } from './slot.js';
 
 /** The options of `start` with `dev`. Unless that is true, `id` and `members` are required. */
 export interface DevStartOptions<A extends DeclaredApp> extends Omit<DeclaredStartOptions<A>, 'id' | 'members'> {
+  /**
+   * Runs one node for development, in the folder `.lol/CLUSTER`. The app may change between starts without a new
+   * version: the node keeps the data that fits the code, and otherwise moves it aside. Default: false.
+   */
   readonly dev: boolean | undefined;
   /** Default: the name in `members`, or `dev`. */
   readonly id?: string | undefined;

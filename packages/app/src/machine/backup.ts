@@ -1,0 +1,28 @@
+import { BLANK_CONFIGURATION, clusterId, DEFAULT_GROUP, encodeResource, nodeId } from '@lolraft/raft-core';
+import { NO_STATE } from '../state/stored-state.js';
+import { type Contents, writeSnapshot } from './snapshot.js';
+import { Tasks } from './tasks.js';
+
+/** A state alone names no cluster and no members. A restore replaces them anyway. */
+const PLACEHOLDERS = {
+  cluster: clusterId('0'.repeat(32)),
+  group: DEFAULT_GROUP,
+  time: 0,
+  configurationIndex: 0,
+  configuration: { ...BLANK_CONFIGURATION, voters: [{ id: nodeId('unknown'), address: 'unknown' }] },
+};
+
+/** What is left out is empty. */
+export interface BackupContents extends Partial<Contents> {
+  readonly index: number;
+  readonly term: number;
+  /** The lines of `Engine.view`. */
+  readonly database?: Iterable<Uint8Array> | undefined;
+}
+
+/** Turns a state that no node runs into a backup for the option `restore`. */
+export function encodeBackup(contents: BackupContents): AsyncIterable<Uint8Array> {
+  const { index, term, meta = { now: 0, sequence: 0 }, state = NO_STATE, tasks = new Tasks(), database } = contents;
+  const snapshot = writeSnapshot({ meta, state, tasks }, undefined, database && { read: () => database });
+  return encodeResource({ ...PLACEHOLDERS, index, term }, [], snapshot.read());
+}
