@@ -70,7 +70,17 @@ describe('SQLite in the development mode', function () {
         'a!',
         'a!',
       ]);
+    // The version for a deploy is declared after its migration has run.
+    const previous = appOf({ files: [first], last: '0000' });
+    const app = defineApp({ ...appOf({ files: [first, second] }), version: 2, previous });
+    expect((await session('', ['SELECT body FROM notes'], { app })).flat()).to.deep.equal(['a!', 'a!']);
     expect(lines).to.deep.equal([]);
+  });
+
+  it('brings no initial row back', async () => {
+    const seed = "INSERT INTO notes (text) VALUES ('initial')";
+    await session(`${NOTES}; ${seed}`, ['DELETE FROM notes', 'SELECT 1']);
+    expect(await session(`${NOTES.replace('TEXT', 'TEXT, a')}; ${seed}`, ['SELECT * FROM notes'])).to.deep.equal([]);
   });
 
   for (const [schema, reason] of [

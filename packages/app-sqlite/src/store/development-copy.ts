@@ -30,7 +30,7 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
   };
   try {
     const { meta, tasks } = readRecords(old);
-    const fitTo: StoredCopy['fitTo'] = (app) => {
+    const fitTo: StoredCopy['fitTo'] = (app, log) => {
       if (!hasDatabase(app)) throw new AppError('INVALID_VALUE', `version ${app.version} is not in SQLite`);
       // Statements at the end of the schema, such as a new migration of drizzle-kit, may rename or compute data.
       const changes = declarationOf(app).statementsAfter(meta.manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
@@ -40,6 +40,8 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
       } catch (error) {
         throw asAppError(error) ?? error;
       }
+      if (changes === undefined && declarationOf(app).history !== undefined)
+        log('migrations that had run have changed, so the rows were copied to the new tables without running any');
       return { database: (lines = dump(fresh ?? old, 'snapshot')) };
     };
     return { meta, tasks, fitTo, [Symbol.dispose]: close };
@@ -80,7 +82,7 @@ function copyRows(module: string, old: Connection, fresh: Connection, app: Decla
     if (lost !== undefined) throw new AppError('INVALID_VALUE', `the column ${lost} of ${name} is gone`);
     const common = columns.filter((column) => target.columns.includes(column)).join();
     // The schema may have inserted initial rows.
-    if (hasValues('1')) fresh.exec(`DELETE FROM main.${table}`);
+    fresh.exec(`DELETE FROM main.${table}`);
     if (common !== '') fresh.exec(`INSERT OR ABORT INTO main.${table} (${common}) SELECT ${common} FROM old.${table}`);
   }
   if (hasTable(old, 'sqlite_sequence') && hasTable(fresh, 'sqlite_sequence'))

@@ -2,15 +2,16 @@
 // and restores that into a new cluster.
 import { existsSync, mkdtempSync } from 'node:fs';
 import path from 'node:path';
-import { AppError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
 import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } from '../host/host-app.js';
+import { readEntry } from '../inspect/logged-command.js';
 import type { BackupContents } from '../machine/backup.js';
 import type { DatabaseDeclaration, StoredCopy } from '../machine/engine.js';
 import { taskError } from '../machine/task-draft.js';
 import { historyOf } from '../machine/versions.js';
+import { changedFields } from '../manifest.js';
 import { hasDatabase } from '../state/database.js';
 import { fitState } from './fit-state.js';
 import { readStateFile, StateFile } from './state-file.js';
@@ -20,11 +21,18 @@ const DATABASE_FILE = 'app.db';
 
 type Options = HostAppOptions & SqliteOptions & { readonly folder: string };
 /** `scratch` is a folder for temporary files. */
-type Source = Options & { readonly scratch: string };
+type Source = Options & { readonly scratch: string; readonly log: (line: string) => void };
 type Write = (contents: Omit<BackupContents, 'index' | 'term'>) => Promise<void>;
 
-/** Like `hostApp`, but `folder` has the effect of each command before its caller has the result. */
-export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Options): HostedApp<A> {
+/**
+ * Like `hostApp`, but `folder` has the effect of each command before its caller has the result.
+ * @param onCommand is called before the commands of clients are applied.
+ */
+export function hostDevelopmentApp<A extends DeclaredApp>(
+  app: A,
+  options: Options,
+  onCommand: () => void,
+): HostedApp<A> {
   const { hosted, machine } = hostedApp(app, options);
   const file = new StateFile(path.join(options.folder, STATE_FILE));
   const saved = <T>(result: T): T => {
@@ -34,6 +42,7 @@ export function hostDevelopmentApp<A extends DeclaredApp>(app: A, options: Optio
   const wrapped: HostedApp<A> = {
     ...hosted,
     apply(commands) {
+      if (commands.some(({ payload }) => readEntry(payload)?.header.type === 'command')) onCommand();
       const responses = hosted.apply(commands);
       return responses instanceof Promise ? responses.then(saved) : saved(responses);
     },
@@ -53,31 +62,28 @@ export function hasDevelopmentState(folder: string): boolean {
 
 /**
  * Fits the state in `folder` to the code of `app`, and passes it to `write`. The folder does not change.
- * @returns the number of timers and effects that the code cannot run, which are left out.
  * @throws {AppError} with the reason, if the data does not fit.
  */
-export async function carryOver(app: DeclaredApp, source: Source, write: Write): Promise<number> {
-  const latest = versionOf(app);
-  using stored = openStored(app, source);
-  // If the code has the stored version as `previous`, the node then runs the app's own migration.
-  const version = historyOf(latest).find((each) => each.app.version === stored.meta.manifest?.version) ?? latest;
-  try {
-    return await carryTo(version, stored, write);
-  } catch (error) {
-    if (version === latest || !(error instanceof AppError)) throw error;
-    // The data may have got the changes of the latest version before that was declared.
-    using again = openStored(app, source);
-    return await carryTo(latest, again, write);
-  }
-}
-
-async function carryTo({ app, manifest }: Version, stored: StoredCopy, write: Write): Promise<number> {
+export async function carryOver(latest: DeclaredApp, source: Source, write: Write): Promise<void> {
+  using stored = openStored(latest, source);
   const { tasks, meta } = stored;
+  const { app, manifest } = targetOf(versionOf(latest), meta.manifest);
+  const fitted = stored.fitTo(app, source.log);
   const unfit = [...tasks.values()].filter((task) => task.kind !== 'cron' && taskError(app, task) !== undefined);
   for (const { key, id } of unfit) tasks.delete(key, id);
   const { now, sequence, mayRaise } = meta;
-  await write({ meta: { manifest, now, sequence, mayRaise }, tasks, ...stored.fitTo(app) });
-  return unfit.length;
+  await write({ meta: { manifest, now, sequence, mayRaise }, tasks, ...fitted });
+  if (unfit.length > 0) source.log(`timers and effects that this code cannot run were dropped: ${unfit.length}`);
+}
+
+/**
+ * If the code has the very version of the data as `previous`, the node then runs the app's own migration. Other data
+ * has been edited towards the latest version, and must not get a migration twice.
+ */
+function targetOf(latest: Version, stored = latest.manifest): Version {
+  if (stored.version > latest.app.version) throw invalidValue(`the data has the later version ${stored.version}`);
+  const same = historyOf(latest).find(({ app }) => app.version === stored.version);
+  return same !== undefined && changedFields(stored, same.manifest).length === 0 ? same : latest;
 }
 
 function openStored(latest: DeclaredApp, { folder, scratch, sqlite }: Source): StoredCopy {

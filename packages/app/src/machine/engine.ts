@@ -135,5 +135,5 @@ export interface StoredCopy extends Disposable {
   readonly meta: Meta;
   readonly tasks: Tasks;
   /** The state in the shape of `app`. Call it only once. @throws {AppError} if it does not fit. */
-  fitTo(app: DeclaredApp): Pick<BackupContents, 'state' | 'database'>;
+  fitTo(app: DeclaredApp, log: EngineOptions['log']): Pick<BackupContents, 'state' | 'database'>;
 }

@@ -102,7 +102,8 @@ export function writePiece(
   };
   const trees = [...tables.values()];
   const texts: string[] = [];
-  const encoded = (): Uint8Array => encodeMessage(header, texts.join(''), tasks.results.bytes > 0);
+  let hasResults = false;
+  const encoded = (): Uint8Array => encodeMessage(header, texts.join(''), hasResults);
   let bytes = 0;
   for (const key of shardKeysIn([...trees, tasks.byId], range)) {
     if (bytes > maxBytes) return { bytes: encoded(), next: key };
@@ -110,6 +111,7 @@ export function writePiece(
     for (const [table, tree] of trees.entries())
       for (const [row, value] of entriesOf(tree, key)) text += lines([table, row], value.text);
     texts.push(text);
+    hasResults ||= tasks.results.bytesOf(key) > 0;
     bytes += Math.max(MIN_KEY_BYTES, Buffer.byteLength(text));
   }
   return { bytes: encoded() };

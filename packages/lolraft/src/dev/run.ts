@@ -7,12 +7,13 @@ import { AppError, CorruptionError, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from '../declared-app/node.js';
 import { logOf, type NodeOptions } from '../node/options.js';
-import { moveAside, numbersOf, removeRuns, runFolder } from './folder.js';
+import { moveAside, moveBack, numbersOf, removeRuns, runFolder, supersede } from './folder.js';
 
 type Options<A extends DeclaredApp> = DeclaredStartOptions<A> & NodeOptions & { readonly folder: string };
 
 /** Each run has this many indexes. Clients remember indexes and terms, so both must grow from run to run. */
 const RUN_INDEXES = 2 ** 30;
+const BACKUP = 'backup';
 
 /**
  * Starts a new cluster of one node in the next subfolder, with the state of the last one. That one is deleted only
@@ -26,19 +27,26 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
   const lock = await openStorage(path.join(folder, 'lock'));
   let node: DeclaredNode<A> | undefined;
   try {
+    const run = ((await numbersOf(folder, 'run'))[0] ?? 0) + 1;
+    await moveBack(folder);
     const runs = await numbersOf(folder, 'run');
     const last = runs.find((each) => hasDevelopmentState(stateFolder(folder, each)));
-    const run = (runs[0] ?? 0) + 1;
     await removeRuns(
       folder,
       runs.filter((each) => each !== last),
     );
     await mkdir(stateFolder(folder, run), { recursive: true });
+    let aside: string | undefined;
+    const onCommand = (): void => {
+      if (aside !== undefined) supersede(aside);
+      aside = undefined;
+    };
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
-    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) });
+    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onCommand);
     const scratch = path.join(runFolder(folder, run), 'scratch');
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
-    const restore = isNew ? backup : await writeBackup(options, last, run, scratch);
+    if (!isNew) aside = await writeBackup(options, last, run, scratch);
+    const restore = isNew ? backup : path.join(scratch, BACKUP);
     node = await startDeclaredApp(
       { ...others, folder: runFolder(folder, run), storage: new MemoryStorage(), ...(restore && { restore }) },
       { app: hosted, isBackupChecked: !isNew, close: () => lock.close() },
@@ -57,29 +65,34 @@ function stateFolder(folder: string, run: number): string {
   return path.join(runFolder(folder, run), 'state', DEFAULT_GROUP);
 }
 
-/** Returns a backup with the state of run `last`. If that does not fit, it is moved aside, and the backup is empty. */
+/**
+ * Writes a backup with the state of run `last` into `scratch`. If that state does not fit, the backup is empty.
+ * @returns the folder to which such a state was moved.
+ */
 async function writeBackup(
   options: Options<DeclaredApp>,
   last: number | undefined,
   run: number,
   scratch: string,
-): Promise<string> {
+): Promise<string | undefined> {
   const { app, folder, sqlite } = options;
   const log = logOf(options);
-  const file = path.join(scratch, 'backup');
   const write: Parameters<typeof carryOver>[2] = (contents) =>
-    writeFile(file, encodeBackup({ ...contents, index: run * RUN_INDEXES, term: run }));
+    writeFile(path.join(scratch, BACKUP), encodeBackup({ ...contents, index: run * RUN_INDEXES, term: run }));
   await mkdir(scratch);
+  let aside: string | undefined;
   if (last !== undefined)
     try {
-      const dropped = await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite }, write);
-      if (dropped > 0) log(`timers and effects that this code cannot run were dropped: ${dropped}`);
-      return file;
+      await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite, log }, write);
+      return undefined;
     } catch (error) {
       if (![AppError, CorruptionError, SyntaxError].some((type) => error instanceof type)) throw error;
-      const aside = await moveAside(folder, last);
-      log(`this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}`);
+      aside = await moveAside(folder, last);
+      log(
+        `this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}, ` +
+          'and returns if the code fits it before the next command',
+      );
     }
   await write({});
-  return file;
+  return aside;
 }

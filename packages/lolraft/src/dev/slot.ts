@@ -12,12 +12,14 @@ const DRAIN_TIMEOUT = 1_000;
 const SLOTS = Symbol.for('lolraft.dev.slots');
 /** The methods of a node, beside commands and queries, that call the cluster. */
 const CALLS: readonly (string | symbol)[] = ['status', 'failures', 'tasks', 'retry', 'drop', 'dismiss'];
-/** These act on the node that `start` has returned. So no handler runs twice, and a late `close` ends no successor. */
-const OWN: readonly (string | symbol)[] = ['handle', 'cron', 'lead', 'close', Symbol.asyncDispose];
+/** These, and `close`, act on the node that `start` has returned. So no handler runs twice, and no successor ends. */
+const OWN: readonly (string | symbol)[] = ['handle', 'cron', 'lead'];
 
 /** The node that runs in one development folder of this process. */
 export class Slot {
   #node: Node | undefined;
+  /** Starts `#node` again. Undefined once the program has closed it. */
+  #restart: (() => Promise<Node>) | undefined;
   /** Settles after the last takeover that has begun. */
   #queue: Promise<unknown> = Promise.resolve();
   /** Set while neither the old node nor the new one takes calls. */
@@ -47,16 +49,24 @@ export class Slot {
       return await next;
     });
     this.#queue = Promise.allSettled([started]).then(() => this.#gap);
-    return this.#follower(await started, OwnError) as DeclaredNode<A>;
+    return this.#follower(await started, start, OwnError) as DeclaredNode<A>;
   }
 
   async #replace(start: () => Promise<Node>): Promise<Node> {
     await Promise.race([Promise.allSettled(this.#calls), setTimeout(DRAIN_TIMEOUT, undefined, { ref: false })]);
     await this.#node?.close();
-    return (this.#node = await start());
+    try {
+      this.#node = await start();
+    } catch (error) {
+      // A mistake in the new code must not end the watches of open pages.
+      if (this.#restart !== undefined) this.#node = await this.#restart();
+      throw error;
+    }
+    this.#restart = start;
+    return this.#node;
   }
 
-  #follower(own: Node, OwnError: typeof AppError): Node {
+  #follower(own: Node, start: () => Promise<Node>, OwnError: typeof AppError): Node {
     const call =
       (select: (node: Node) => Method): Method =>
       (...parameters) =>
@@ -74,6 +84,11 @@ export class Slot {
     };
     for (const name of CALLS) members[name] = call((node) => methodOf(node, name));
     for (const name of OWN) members[name] = methodOf(own, name);
+    members['close'] = members[Symbol.asyncDispose] = (): Promise<void> => {
+      if (this.#restart !== start) return own.close();
+      this.#restart = undefined;
+      return (this.#node as Node).close();
+    };
     return new Proxy(own, {
       get: (_, name): unknown => {
         if (Object.hasOwn(members, name)) return members[name];

@@ -53,12 +53,12 @@ describe('the development mode', function () {
     expect(laptop.lines).to.deep.equal([]);
   });
 
-  it('gives new fields their initial value, whichever way the version goes', async () => {
+  it('gives new fields their initial value, with or without a new version', async () => {
     const old = { users: { ada: 1 }, settings: { fee: 1 }, owner: null, unused: new Table() };
     const node = await laptop.start(appWith(() => ({ ...old, unused: new Table() }), 3));
     await node.commands.set({ users: { bob: 2 }, settings: { fee: 5 }, owner: 'bob' });
     const edited = () => ({ users: { ada: 1 }, settings: { fee: 1, tax: 2 }, owner: '', orders: new Table() });
-    for (const version of [2, 7])
+    for (const version of [3, 7])
       expect(await (await laptop.start(appWith(edited, version))).queries.all()).to.deep.equal({
         ...{ users: { bob: 2 }, settings: { fee: 5, tax: 2 }, owner: 'bob', orders: 'table' },
       });
@@ -75,9 +75,20 @@ describe('the development mode', function () {
       expect(await (await laptop.start(appWith(() => structuredClone(edit)))).queries.all()).to.deep.equal(edit);
       const [line = '', ...others] = laptop.lines;
       expect([line.split('. The')[0], ...others]).to.deep.equal([`this node starts empty, because ${reason}`]);
-      const reopened = await laptop.start(old, { folder: line.split('data is in ')[1] ?? '' });
+      const reopened = await laptop.start(old, { folder: /data is in (.*), and/.exec(line)?.[1] ?? '' });
       expect(await reopened.queries.all()).to.deep.equal({ a: { count: 5 } });
     });
+
+  it('takes the data back if an edit is corrected before the next command', async () => {
+    const [good, bad] = [appWith(() => ({ count: 0 })), appWith(() => ({ cuont: 0 }))];
+    await (await laptop.start(good)).commands.set({ count: 5 });
+    for (let i = 0; i < 2; i++) expect(await (await laptop.start(bad)).queries.all()).to.deep.equal({ cuont: 0 });
+    expect(await (await laptop.start(good)).queries.all()).to.deep.equal({ count: 5 });
+    expect(readdirSync(laptop.folder).join()).to.not.include('aside');
+    await (await laptop.start(bad)).commands.set({ cuont: 1 });
+    expect(await (await laptop.start(bad)).queries.all()).to.deep.equal({ cuont: 1 });
+    expect(readdirSync(laptop.folder)).to.include('aside-1');
+  });
 
   it('keeps five folders aside', async () => {
     for (let i = 0; i < 8; i++) await (await laptop.start(appWith(() => ({ [`f${i}`]: 0 })))).commands.set({});
@@ -91,6 +102,9 @@ describe('the development mode', function () {
     const next = defineApp({ ...appWith(() => ({ total: 0 })), version: 2, previous, migrate });
     await (await laptop.start(previous)).commands.set({ count: 4 });
     for (let i = 0; i < 2; i++) expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 8 });
+    // As after a switch to an older branch and back.
+    expect(await (await laptop.start(previous)).queries.all()).to.deep.equal({ count: 0 });
+    expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 8 });
     await (await laptop.start(appWith(() => ({ total: 0 })))).commands.set({ total: 3 });
     expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 3 });
   });

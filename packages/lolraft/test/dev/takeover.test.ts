@@ -35,6 +35,17 @@ describe('a second start in development', function () {
     expect((await pending).done).to.equal(true);
   });
 
+  it('goes on with the old code if the new one cannot start', async () => {
+    const node = await laptop.start(counter(1));
+    const watch = node.watch.count();
+    await watch.next();
+    await failure(laptop.start(counter(10), { consensus: { electionTimeoutMin: -1 } }), RaftError);
+    expect([await node.commands.add(), (await watch.next()).value]).to.deep.equal([1, 1]);
+    await node.close();
+    await failure(laptop.start(counter(10), { consensus: { electionTimeoutMin: -1 } }), RaftError);
+    expect((await failure(node.commands.add(), RaftError)).code).to.equal('CLOSED');
+  });
+
   it('loses and repeats no command of callers that never pause', async () => {
     const node = await laptop.start(counter(1));
     const results: number[] = [];

@@ -121,7 +121,7 @@ describe('a group of a declared app', () => {
     deposit(target, 'pear', 5, 'c');
     const range = { from: '', to: 'm' };
     // Older builds refuse this format.
-    expect(source.piece(range)[2]).to.equal(2);
+    expect([source.piece(range)[2], source.piece({ from: 'q' })[2]]).to.deep.equal([2, 1]);
     target.shard.importKeys(range, source.piece(range));
     source.shard.importKeys(range, undefined);
     expect([deposit(target, 'fig', 1, 'a'), deposit(target, 'fig', 1, 'd')]).to.deep.equal([1, 2]);
