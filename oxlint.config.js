@@ -82,7 +82,7 @@ export default {
   rules: { ...enable('', forAllCode), 'no-unused-vars': ['error', { vars: 'all' }] },
   overrides: [
     {
-      files: ['**/*.ts'],
+      files: ['**/*.{ts,tsx}'],
       rules: {
         ...enable('typescript/', forTypeScript),
         'typescript/ban-ts-comment': ['error', { minimumDescriptionLength: 10 }],

@@ -88,20 +88,6 @@ describe('the examples', function () {
     await config.prints(/size is not set/);
   });
 
-  it('chat shows in one tab what was said in another', async () => {
-    await using chat = await Example.prepare('chat', folder);
-    for (const id of NODES) chat.start(id);
-    for (const id of NODES) await chat.prints(new RegExp(`${id}: http`));
-    const url = (port: number): string => `http://127.0.0.1:${chat.port(port)}`;
-    expect(await (await fetch(url(8001))).text()).to.include('<form>');
-    expect((await fetch(`${url(8001)}/lines`, { method: 'POST', body: 'hello' })).status).to.equal(204);
-    let events = '';
-    const { body } = await fetch(`${url(8003)}/lines`);
-    for await (const piece of body?.pipeThrough(new TextDecoderStream()) ?? [])
-      if ((events += piece).endsWith('\n\n')) break;
-    expect(events).to.equal('data: ["hello"]\n\n');
-  });
-
   it('http-server counts, shuts down by itself, and keeps its count after a restart', async () => {
     await using server = await Example.prepare('http-server', folder);
     const url = `http://127.0.0.1:${server.port(8001)}/visits`;

@@ -9,7 +9,7 @@ import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
 
-const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'chat', 'notes']);
+const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'notes']);
 const folder = path.join(root, 'examples');
 
 const [name, ...exampleArgs] = process.argv.slice(2);

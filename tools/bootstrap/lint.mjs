@@ -15,6 +15,7 @@ const files = (ofRoot) =>
   all ? ['packages', 'apps', 'tools', 'examples', ...readdirSync(root).filter((name) => ofRoot.test(name))] : ['.'];
 const results = [
   run('oxlint', ['--deny-warnings', '--config', path.join(root, 'oxlint.config.js'), ...files(/\.(c|m)?js$/)]),
-  run('biome', ['check', '--error-on-warnings', ...files(/^(?!package-lock).*\.((c|m)?js|json)$/)]),
+  // oxlint needs the types of the starter's libraries, so the starter's system test runs it on an installed copy.
+  run('biome', ['check', '--error-on-warnings', ...files(/^starter$|^(?!package-lock).*\.((c|m)?js|json)$/)]),
 ];
 process.exit(results.some((status) => status !== 0) ? 1 : 0);

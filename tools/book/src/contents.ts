@@ -10,6 +10,7 @@ export const MANUAL: Parts = {
   },
   'Build an app': {
     'docs/guide.md': 'Your first app',
+    'docs/web-app.md': 'A web app',
     'docs/apps.md': 'Commands, queries, watches',
     'docs/clients.md': 'Clients, errors and retries',
     'docs/background.md': 'Timers, effects and cron',

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 
-const SOURCE_FOLDERS = new Set(['docs', 'packages', 'apps', 'tools', 'examples', 'deploy']);
+const SOURCE_FOLDERS = new Set(['docs', 'packages', 'apps', 'tools', 'examples', 'deploy', 'starter']);
 const IGNORED = /^(\..*|node_modules|dist|reports|coverage|__pycache__|.*\.log)$/;
 
 /** The source files of a checkout. All paths are relative to its root, with forward slashes. */

@@ -48,6 +48,9 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'hex reply': ['docs/reference/protocol.md', 1],
   // guide.system.ts runs the rest of the page, with these packages from the checkout.
   'sh packages': ['docs/guide.md', 1],
+  // tools/packaging/test/starter compares the excerpts with the starter, and applies the changes to it.
+  'ts starter': ['docs/web-app.md', 3],
+  diff: ['docs/web-app.md', 2],
   // nginx.system.ts takes it as it is.
   nginx: ['docs/reference/server.md', 1],
 };
@@ -86,6 +89,9 @@ const OTHERS = new Set([
 /** Commands that `npx` downloads. */
 const FETCHED = new Set(['jest', 'pino-pretty', 'tsx']);
 
+/** Pages whose reader works in a copy of the starter. */
+const STARTER_PAGES = new Set(['docs/web-app.md', 'starter/README.md']);
+
 /** runbooks.system.ts and runbooks.release.ts run every block of these pages. */
 const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|reference\/recovery)/.test(page);
 
@@ -115,9 +121,10 @@ function sourcesOf(folder: string, script: string): string {
 }
 
 /** The reason why `npm` would reject this command, if any. */
-function faultOfNpm([command = '', ...words]: readonly string[]): string | undefined {
+function faultOfNpm([command = '', ...words]: readonly string[], page: string): string | undefined {
   const workspace = words.indexOf('-w');
-  const folder = workspace < 0 ? '.' : (words[workspace + 1] ?? '');
+  const isInStarter = STARTER_PAGES.has(page) && !words.includes('--prefix');
+  const folder = workspace >= 0 ? (words[workspace + 1] ?? '') : isInStarter ? 'starter' : '.';
   if (!existsSync(path.join(root, folder, 'package.json'))) return `there is no ${folder}`;
   const { scripts } = manifestOf(folder);
   if (command === 'run') {
@@ -154,10 +161,11 @@ function faultOfCommand(
   declared: ReadonlyMap<string, CommandInfo>,
   known: ReadonlySet<string>,
   isComplete: boolean,
+  page = '',
 ): string | undefined {
   const ours = declared.get(program);
   if (ours !== undefined) return faultOf(ours, words, isComplete);
-  if (program === 'npm') return faultOfNpm(words);
+  if (program === 'npm') return faultOfNpm(words, page);
   const [file = ''] = words;
   if (program === 'npx') return faultOfNpx(words);
   if (program === 'node')
@@ -266,7 +274,7 @@ describe('code in the docs', function () {
             const [program = ''] = command;
             // A script beside the page.
             if (program.includes('/') && existsSync(path.join(root, path.dirname(page), program))) continue;
-            const fault = faultOfCommand(command, declared, known, true);
+            const fault = faultOfCommand(command, declared, known, true, page);
             if (fault !== undefined) faults.push(`${where(script)}: ${command.join(' ')}: ${fault}`);
           }
       }
@@ -281,7 +289,7 @@ describe('code in the docs', function () {
           // Brackets mark optional parts, and a bar separates alternatives.
           const words = span.replaceAll(/\.\.\.|[[\]|]/g, ' ').trim();
           for (const command of commandsIn(words)) {
-            const fault = faultOfCommand(command, declared, new Set(), false);
+            const fault = faultOfCommand(command, declared, new Set(), false, page);
             if (fault !== undefined) faults.push(`${page}: ${span}: ${fault}`);
           }
         }

@@ -1,0 +1,33 @@
+// All that a browser may call. The user comes from the login, never from the input.
+import { initTRPC } from '@trpc/server';
+import { AppError, RaftError } from 'lolraft';
+import { z } from 'zod';
+import { node } from './node.ts';
+
+/** Whether the error is meant for the user. Other errors, such as `COMMAND_FAILED`, go to the server's log. */
+export const isRefusal = (cause: unknown): cause is AppError =>
+  cause instanceof AppError && !cause.appCode.endsWith('_FAILED');
+
+const { router, procedure } = initTRPC.context<{ user: string }>().create({
+  errorFormatter: ({ shape, error: { cause } }) => ({
+    code: shape.code,
+    message: isRefusal(cause) ? cause.message : 'Something went wrong.',
+    // A refusal by a command is final. After lol's other errors, the page repeats the call.
+    data: { retry: cause instanceof AppError ? cause.retryable : cause instanceof RaftError },
+  }),
+});
+const click = procedure.input(z.object({ key: z.string().max(64) }));
+const seatClick = click.input(z.object({ seat: z.string().max(8) }));
+/** Each user has their own keys. Otherwise one could get the result of another. */
+const once = (user: string, key: string) => ({ idempotencyKey: `${user}/${key}` });
+
+export const api = router({
+  view: procedure.subscription(({ ctx: { user }, signal }) => node.watch.view({ user }, { signal })),
+  topUp: click.mutation(({ ctx: { user }, input: { key } }) => node.commands.topUp({ user }, once(user, key))),
+  book: seatClick.mutation(({ ctx: { user }, input: { key, seat } }) =>
+    node.commands.book({ user, seat }, once(user, key)),
+  ),
+  cancel: seatClick.mutation(({ ctx: { user }, input: { key, seat } }) =>
+    node.commands.cancel({ user, seat }, once(user, key)),
+  ),
+});

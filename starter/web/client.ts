@@ -1,0 +1,15 @@
+import { createTRPCClient, createWSClient, retryLink, wsLink } from '@trpc/client';
+import type { Login } from '../src/login.ts';
+import type { api } from '../src/router.ts';
+
+export const login = (await (await fetch('/login')).json()) as Login | null;
+const client = createWSClient({
+  url: `${location.origin.replace('http', 'ws')}/trpc/${login?.id}`,
+  lazy: { enabled: !login, closeMs: 0 }, // The login form needs no socket.
+  retryDelayMs: () => 1_000,
+  keepAlive: { enabled: true, pongTimeoutMs: 5_000 },
+  onClose: (close) => close?.code === 4401 && location.reload(),
+});
+// An error without data means that the connection broke. The repeated call has the same input, and so the same key.
+const retry = retryLink<typeof api>({ retry: ({ error }) => error.data?.retry ?? true, retryDelayMs: () => 500 });
+export const trpc = createTRPCClient<typeof api>({ links: [retry, wsLink({ client })] });
