@@ -77,6 +77,13 @@ describe('the Helm chart', function () {
     expect(await failureOf(plane.run('helm', 'template', 'db', CHART, '--is-upgrade'))).to.include('db-authority');
   });
 
+  it('is valid with the values of the starter', async () => {
+    const rendered = await plane.run('helm', 'template', 'seats', CHART, '--values', `${ROOT}starter/values.yaml`);
+    expect(rendered).to.include('containerPort: 3000').and.include('LOGIN_SECRET');
+    writeFileSync(`${plane.folder}/starter.yaml`, rendered);
+    await plane.run('kubectl', 'apply', '--dry-run=server', '--validate=strict', '-f', `${plane.folder}/starter.yaml`);
+  });
+
   it('is valid with the other choices of its values, and so are the plain manifests', async () => {
     const values = [
       'tls.ca=PEM,spread.machines=preferred,spread.zones=preferred,storage.className=fast,shards=8,replicas=64',

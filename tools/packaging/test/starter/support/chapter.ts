@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { prepareSqlite } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { root } from '../../../src/workspace.js';
+import { shellBlocks } from '../../support/pages.js';
+import { Project } from '../../support/project.js';
+
+export const CHAPTER = 'docs/web-app.md';
+const BINDING = 'node_modules/better-sqlite3/build';
+
+/** The chapter's blocks of one language. The first line of each is a comment that names a file of the starter. */
+export function fileBlocks(language: string): { readonly file: string; readonly text: string }[] {
+  const blocks = readFileSync(path.join(root, CHAPTER), 'utf8').matchAll(/^```(.+)\n\/\/ (\S+)\n([^]*?)^```$/gm);
+  return [...blocks].filter(([, each]) => each === language).map(([, , file = '', text = '']) => ({ file, text }));
+}
+
+/** An empty project in which npm runs no install scripts. That of better-sqlite3 would compile for minutes. */
+export const emptyProject = (): Project => new Project({ npm_config_ignore_scripts: 'true' });
+
+/** Stands in for the install script of better-sqlite3, with the binding that the checkout has compiled. */
+export async function addBinding(project: Project, folder = '.'): Promise<void> {
+  await prepareSqlite();
+  await project.sh(`cp -R ../lol/${BINDING} '${folder}/${path.dirname(BINDING)}'`);
+}
+
+/** Runs the chapter's first commands, except for the last, which keeps running. */
+export async function install(project: Project): Promise<void> {
+  const commands = shellBlocks('Run it', CHAPTER)[0].trimEnd().split('\n');
+  expect(commands).to.have.length.at.most(4);
+  expect(commands.pop()).to.equal('npm run dev');
+  await project.sh(commands.join('\n'));
+  await addBinding(project);
+}
+
+/** Replaces a text that the file must have exactly once. */
+export function edit(project: Project, file: string, before: string, after: string): void {
+  const parts = readFileSync(project.path(file), 'utf8').split(before);
+  expect(parts, `${before} in ${file}`).to.have.length(2);
+  project.write(file, parts.join(after));
+}
+
+/** Follows the chapter's steps to version 2, and builds it. */
+export async function addColumn(project: Project): Promise<void> {
+  const [freeze, ...rest] = shellBlocks('Add a column', CHAPTER);
+  await project.sh(freeze);
+  for (const { file, text } of fileBlocks('diff'))
+    for (const hunk of text.split('…\n')) {
+      const without = (lines: RegExp): string => hunk.replaceAll(lines, '').replaceAll(/^./gm, '');
+      edit(project, file, without(/^\+.*\n/gm), without(/^-.*\n/gm));
+    }
+  await project.sh(rest.join(''));
+}

@@ -1,0 +1,47 @@
+import { type Command, ProcessCluster, type ProcessNode, freePort, until } from '@lolraft/tool-process-kit';
+
+export const SECRET = 'a secret of the test, with over 32 characters';
+export const IDS = ['n1', 'n2', 'n3'];
+
+/** Processes of the built starter. The `httpPort` of each node serves the page. */
+export class Nodes extends ProcessCluster {
+  readonly #metricsPorts = new Map<string, number>();
+
+  constructor() {
+    super({ isReady: (_, output) => output.includes('Open http:') });
+  }
+
+  override async add(...ids: readonly string[]): Promise<this> {
+    for (const id of ids) this.#metricsPorts.set(id, await freePort());
+    return await super.add(...ids);
+  }
+
+  /** Runs `program` in the folder `cwd`, with the variables of production. */
+  command({ id, dataDir, httpPort }: ProcessNode, cwd: string, program: string): Command {
+    const members = Object.fromEntries(this.nodes.map((node) => [node.id, node.address]));
+    const options = JSON.stringify({ id, members, folder: dataDir, http: this.#metricsPorts.get(id) });
+    const variables = [`LOL_OPTIONS=${options}`, `LOGIN_SECRET=${SECRET}`, `PORT=${httpPort}`];
+    return ['env', ...variables, 'sh', '-c', `cd "$0" && exec ${program}`, cwd];
+  }
+
+  async #get(id: string, path: string): Promise<Response> {
+    return await fetch(`http://127.0.0.1:${this.#metricsPorts.get(id)}${path}`);
+  }
+
+  async metrics(id: string): Promise<string> {
+    return await (await this.#get(id, '/metrics')).text();
+  }
+
+  async ready(id: string): Promise<void> {
+    await until(async () => (await this.#get(id, '/readyz')).ok, `${id} is ready`);
+  }
+
+  /** All nodes must be running. */
+  leader(): Promise<string> {
+    return until<string>(async () => {
+      for (const { id } of this.nodes)
+        if (/^lol_raft_role\{.*role="leader".* 1$/m.test(await this.metrics(id))) return id;
+      return undefined;
+    }, 'a node leads');
+  }
+}
