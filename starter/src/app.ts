@@ -1,5 +1,5 @@
 // The rules. Each command is one transaction, and runs on every node.
-import { type Database, migrations, sqlite } from '@lolraft/app-sqlite';
+import { migrations, sqlite } from '@lolraft/app-sqlite';
 import { and, eq, sql } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { AppError, defineApp } from 'lolraft';
@@ -8,11 +8,10 @@ import { bookings, users } from './schema.ts';
 const SEATS = ['A', 'B', 'C', 'D', 'E'].flatMap((row) => [1, 2, 3, 4, 5, 6].map((number) => `${row}${number}`));
 const PRICE = 10;
 const folder = new URL('../drizzle', import.meta.url);
-// The cast is needed because db has only the methods that Drizzle calls.
-const wrap = (db: Database) => drizzle({ client: db as never });
+const state = sqlite(migrations(folder), (client) => drizzle({ client }));
 type Booking = { user: string; seat: string };
 
-function addToWallet(db: Pick<ReturnType<typeof wrap>, 'update'>, user: string, amount: number) {
+function addToWallet(db: ReturnType<typeof state>, user: string, amount: number) {
   const balance = sql`${users.balance} + ${amount}`;
   const row = db.update(users).set({ balance }).where(eq(users.name, user)).returning().get();
   if (row.balance < 0) throw new AppError('NO_MONEY', 'Your wallet is empty. Add money first.');
@@ -20,7 +19,7 @@ function addToWallet(db: Pick<ReturnType<typeof wrap>, 'update'>, user: string, 
 
 export const app = defineApp({
   name: 'seats',
-  state: sqlite(migrations(folder), wrap),
+  state,
   commands: {
     signUp(db, user: { name: string; passwordHash: string }) {
       db.insert(users).values(user).onConflictDoNothing().run();

@@ -6,7 +6,6 @@ import { buffer } from 'node:stream/consumers';
 import { openResource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { defineApp } from 'lolraft';
 import { type SqlValue, sqlite } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
@@ -138,26 +137,17 @@ describe('a plain SQLite file', () => {
     expect(await test.sql('SELECT v FROM t')).to.deep.equal([['a\r\nb'], ['a\nb']]);
   });
 
-  it("keeps the table of Drizzle's migrator, also through a migration", async () => {
+  it("must have had the app's migrations, and loses the table of Drizzle's migrator unless that is declared", async () => {
     const table = 'CREATE TABLE "__drizzle_migrations" (id SERIAL PRIMARY KEY, hash text NOT NULL, created_at numeric)';
     createFile(file, `${ROWS}; ${table}; INSERT INTO __drizzle_migrations VALUES (NULL, 'ab', 5)`);
-    await backupOf(schemaOf(file));
-    const { state } = await openResource(Readable.from([await backupOf(ROWS)]));
-    const added = 'ALTER TABLE t ADD w';
-    await using test = new TestReplica(
-      defineApp({
-        name: 'sql',
-        version: 2,
-        previous: sqlApp(ROWS),
-        state: sqlite(`${ROWS}; ${added}`),
-        migrate: (db) => db.exec(added),
-        commands: { add: () => 1 },
-      }),
-    );
-    await test.replica.app.install(stored(await buffer(state)));
-    test.replica.machine.upgradeTo(test.replica.machine.latest.manifest, 1);
-    const rows = withFile(await exported(test), (each) => each.all('SELECT hash FROM __drizzle_migrations'));
-    expect(rows).to.deep.equal([['ab']]);
+    const tables = "SELECT count(*) FROM sqlite_schema WHERE name GLOB '__drizzle*' AND type = 'table'";
+    const files = [{ name: '0000', sql: ROWS }];
+    for (const [schema, kept] of [[schemaOf(file), 1] as const, [{ files }, 0] as const]) {
+      await using test = await imported(schema as string);
+      expect(withFile(await exported(test), (each) => Number(each.all(tables)))).to.equal(kept);
+    }
+    files.push({ name: '0001', sql: 'UPDATE t SET v = 1' });
+    expect(await refusal({ files } as never)).to.include('the file has had 1 migrations, and the app has 2');
   });
 
   it('is refused with all its problems at once', async () => {

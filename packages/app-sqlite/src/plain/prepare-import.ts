@@ -13,7 +13,9 @@ type Problem = Pick<Error, 'message'>;
 
 const OBJECTS = "SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' ORDER BY rowid";
 const COLUMNS = 'SELECT name, dflt_value, hidden > 1 FROM pragma_table_xinfo(?)';
-const SCHEMA_ADVICE = 'the schema of the app must describe the file: "sqlite3 FILE .schema" prints a text that does';
+const MIGRATOR_TABLE = '__drizzle_migrations';
+const TEXT_ADVICE = '"sqlite3 FILE .schema" prints a text that does';
+const FOLDER_ADVICE = 'migrate the file first, or name its last migration with the option last';
 const OWN_FILE = 'it is the database of a node: make a backup of it with backUpDatabase, and restore that';
 
 /**
@@ -26,6 +28,7 @@ export function prepareImport(module: string, connection: Connection, schema: Sq
   // A check may depend on the date of its row.
   connection.exec('PRAGMA ignore_check_constraints = ON');
   const unreadable = [...errorOf(() => checkIntegrity(connection))];
+  const history = dropMigratorTable(connection, schema);
   const objects = connection.all<SchemaObject>(OBJECTS);
   connection.exec(
     `PRAGMA writable_schema = ON;
@@ -38,9 +41,22 @@ export function prepareImport(module: string, connection: Connection, schema: Sq
     unreadable,
     ...objects.map((object) => checkObject(connection, object)),
     ...checksOf(module, connection),
-    checkOutline(module, connection, schema),
+    history.length > 0 ? history : checkOutline(module, connection, schema),
   ];
   return [...new Set(messagesOf(checks))];
+}
+
+/**
+ * The versions of the app replace the records of Drizzle's migrator, which would become wrong. Only these records show
+ * whether a migration that changes nothing but rows has run.
+ */
+function dropMigratorTable(connection: Connection, { schema, history }: SqliteDeclaration): Problem[] {
+  if (!hasTable(connection, MIGRATOR_TABLE) || schema.includes(MIGRATOR_TABLE)) return [];
+  const count = connection.all(`SELECT 1 FROM ${MIGRATOR_TABLE}`).length;
+  connection.exec(`DROP TABLE ${MIGRATOR_TABLE}`);
+  if (history === undefined || count === history.files.length) return [];
+  const counts = `the file has had ${count} migrations, and the app has ${history.files.length}`;
+  return [{ message: `${counts}: ${FOLDER_ADVICE}. If its table ${MIGRATOR_TABLE} is wrong, drop that` }];
 }
 
 /** An error of one check, such as an unknown collation, is a problem too, and does not end the others. */
@@ -81,5 +97,9 @@ function* checkObject(connection: Connection, [type, name, sql]: SchemaObject): 
 
 function* checkOutline(module: string, connection: Connection, schema: SqliteDeclaration): Generator<Problem, void> {
   const differences = differencesFrom(schema, module, connection, { now: Date.now() });
-  if (differences.length > 0) yield { message: `${SCHEMA_ADVICE}. In the file, ${differences.join(', ')}` };
+  const advice = schema.history === undefined ? TEXT_ADVICE : FOLDER_ADVICE;
+  if (differences.length > 0)
+    yield {
+      message: `the schema of the app must describe the file: ${advice}. In the file, ${differences.join(', ')}`,
+    };
 }

@@ -10,9 +10,6 @@ import { hasWord, nameOf, tokenize } from './tokens.js';
 /** The name of an object, column or key, and what is compared of it. */
 type Part = [name: string, definition: string];
 
-/** Drizzle's migrator has left this table in an imported file. It is kept, although no migration declares it. */
-const MIGRATOR_TABLE = '__drizzle_migrations';
-
 /** How the schema of `actual` differs from that of a new database. */
 export function differencesFrom(
   declaration: SqliteDeclaration,
@@ -36,7 +33,7 @@ export function differencesFrom(
 /** How a schema differs from the declared one. Texts cannot be compared, because `ALTER TABLE` gives other ones. */
 export function schemaDifferences(actual: Connection, expected: Connection): string[] {
   const declared = outlineOf(expected);
-  const present = outlineOf(actual, declared.has(`table ${MIGRATOR_TABLE}`) ? undefined : MIGRATOR_TABLE);
+  const present = outlineOf(actual);
   return [...new Set([...declared.keys(), ...present.keys()])].flatMap((name) => {
     const [has, wanted] = [present.get(name), declared.get(name)];
     if (has === undefined) return `the ${name} is missing`;
@@ -45,9 +42,8 @@ export function schemaDifferences(actual: Connection, expected: Connection): str
   });
 }
 
-function outlineOf(connection: Connection, ignored?: string): Map<string, string> {
+function outlineOf(connection: Connection): Map<string, string> {
   const parts = objectsOf(connection).flatMap(([type, name, sql]): Part[] => {
-    if (name === ignored) return [];
     if (type !== 'table') return [[`${type} ${name}`, type === 'index' ? indexDefinition(sql) : '']];
     return [
       [`table ${name}`, optionsOf(connection, name, sql)],
