@@ -6,6 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { openResource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { defineApp } from 'lolraft';
 import { type SqlValue, sqlite } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
