@@ -16,7 +16,7 @@ export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { TaskDraft } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
-export { hasSchema, isSameVersion, type Manifest } from './manifest.js';
+export { hasSchema, isSameVersion } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
 export { digestOf } from './state/stored-state.js';
