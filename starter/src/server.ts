@@ -12,7 +12,9 @@ const web = express().set('env', dev ? 'development' : 'production');
 const server = createServer(web.use(login));
 if (dev) {
   const vite = await import('vite');
-  web.use((await vite.createServer({ root: 'web', server: { middlewareMode: true, ws: { server } } })).middlewares);
+  const watch = { awaitWriteFinish: { stabilityThreshold: 500 } }; // A restart of this server must come first.
+  const options = { root: 'web', server: { middlewareMode: true, ws: { server }, watch } };
+  web.use((await vite.createServer(options)).middlewares);
 } else web.use(express.static('dist/web'));
 
 const wss = new WebSocketServer({ noServer: true, maxPayload: 16_384 });

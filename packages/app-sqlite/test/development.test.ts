@@ -77,6 +77,13 @@ describe('SQLite in the development mode', function () {
     expect(lines).to.deep.equal([]);
   });
 
+  it('keeps new rows instead of those that it has moved aside', async () => {
+    await write(NOTES);
+    const renamed = NOTES.replace('text', 'body');
+    await session(renamed, ["INSERT INTO notes (body) VALUES ('new')", 'SELECT 1']);
+    expect(await session(renamed, ['SELECT body FROM notes'])).to.deep.equal([['new']]);
+  });
+
   it('brings no initial row back', async () => {
     const seed = "INSERT INTO notes (text) VALUES ('initial')";
     await session(`${NOTES}; ${seed}`, ['DELETE FROM notes', 'SELECT 1']);
@@ -95,6 +102,7 @@ describe('SQLite in the development mode', function () {
       expect(await session(schema, ['SELECT * FROM notes'])).to.deep.equal([]);
       expect(lines).to.have.length(1);
       expect(lines[0]).to.include(reason).and.include('aside-1');
+      expect(await session(NOTES, ['SELECT count(*) FROM notes'])).to.deep.equal([[2]]);
     });
 
   it('leaves the data in place if the schema or the binding is wrong', async () => {

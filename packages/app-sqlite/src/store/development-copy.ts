@@ -37,8 +37,10 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
       try {
         if (changes !== undefined) run(module, old, app, changes);
         else copyRows(module, old, (fresh = new Connection(module, path.join(folder, 'new.db'), 'load')), app, copy);
-      } catch (error) {
-        throw asAppError(error) ?? error;
+      } catch (thrown) {
+        const error = asAppError(thrown);
+        if (error === undefined || changes === undefined) throw error ?? thrown;
+        throw new AppError(error.appCode, `a new statement fails on the old rows (${error.message}): correct that one`);
       }
       if (changes === undefined && declarationOf(app).history !== undefined)
         log('migrations that had run have changed, so the rows were copied to the new tables without running any');

@@ -6,13 +6,13 @@ import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { invalidValue } from '../errors.js';
 import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } from '../host/host-app.js';
-import { readEntry } from '../inspect/logged-command.js';
 import type { BackupContents } from '../machine/backup.js';
 import type { DatabaseDeclaration, StoredCopy } from '../machine/engine.js';
 import { taskError } from '../machine/task-draft.js';
 import { historyOf } from '../machine/versions.js';
 import { changedFields } from '../manifest.js';
 import { hasDatabase } from '../state/database.js';
+import { digestOf, NO_STATE, storeState } from '../state/stored-state.js';
 import { fitState } from './fit-state.js';
 import { readStateFile, StateFile } from './state-file.js';
 
@@ -26,25 +26,27 @@ type Write = (contents: Omit<BackupContents, 'index' | 'term'>) => Promise<void>
 
 /**
  * Like `hostApp`, but `folder` has the effect of each command before its caller has the result.
- * @param onCommand is called before the commands of clients are applied.
+ * @param onChange is called after commands that leave another state than the initial one.
  */
 export function hostDevelopmentApp<A extends DeclaredApp>(
   app: A,
   options: Options,
-  onCommand: () => void,
+  onChange: () => void,
 ): HostedApp<A> {
   const { hosted, machine } = hostedApp(app, options);
   const file = new StateFile(path.join(options.folder, STATE_FILE));
-  const saved = <T>(result: T): T => {
-    file.save(machine);
-    return result;
-  };
+  const initial = digestOf(hasDatabase(app) ? NO_STATE : storeState(app.state()));
   const wrapped: HostedApp<A> = {
     ...hosted,
     apply(commands) {
-      if (commands.some(({ payload }) => readEntry(payload)?.header.type === 'command')) onCommand();
+      const save = (responses: readonly Uint8Array[]): readonly Uint8Array[] => {
+        file.save(machine);
+        const hasRows = commands.some(({ index }) => (machine.engine?.changesOf(index) ?? 0) !== 0);
+        if (hasRows || digestOf(machine.state) !== initial) onChange();
+        return responses;
+      };
       const responses = hosted.apply(commands);
-      return responses instanceof Promise ? responses.then(saved) : saved(responses);
+      return responses instanceof Promise ? responses.then(save) : save(responses);
     },
     async install(snapshot) {
       await hosted.install(snapshot);
@@ -67,12 +69,14 @@ export function hasDevelopmentState(folder: string): boolean {
 export async function carryOver(latest: DeclaredApp, source: Source, write: Write): Promise<void> {
   using stored = openStored(latest, source);
   const { tasks, meta } = stored;
-  const { app, manifest } = targetOf(versionOf(latest), meta.manifest);
+  const { app, manifest, migrate } = targetOf(versionOf(latest), meta.manifest);
   const fitted = stored.fitTo(app, source.log);
   const unfit = [...tasks.values()].filter((task) => task.kind !== 'cron' && taskError(app, task) !== undefined);
   for (const { key, id } of unfit) tasks.delete(key, id);
   const { now, sequence, mayRaise } = meta;
   await write({ meta: { manifest, now, sequence, mayRaise }, tasks, ...fitted });
+  if (migrate !== undefined && app.version !== (meta.manifest ?? app).version)
+    source.log(`migrate to version ${app.version} has not run, because the data is not that of a previous version`);
   if (unfit.length > 0) source.log(`timers and effects that this code cannot run were dropped: ${unfit.length}`);
 }
 

@@ -6,7 +6,7 @@ import { DEVELOPMENT_MARKER } from '../node/stores.js';
 
 /** @limit Folders with data that the development mode has moved aside. It deletes older ones. */
 const MAX_ASIDE = 5;
-/** Marks such a folder while no later command exists, so that its data is still the latest. */
+/** Marks such a folder while no later command has changed anything, so that its data is still the latest. */
 const LATEST_MARKER = 'latest';
 
 /**

@@ -37,12 +37,12 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
     );
     await mkdir(stateFolder(folder, run), { recursive: true });
     let aside: string | undefined;
-    const onCommand = (): void => {
+    const onChange = (): void => {
       if (aside !== undefined) supersede(aside);
       aside = undefined;
     };
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
-    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onCommand);
+    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onChange);
     const scratch = path.join(runFolder(folder, run), 'scratch');
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
     if (!isNew) aside = await writeBackup(options, last, run, scratch);
@@ -90,7 +90,7 @@ async function writeBackup(
       aside = await moveAside(folder, last);
       log(
         `this node starts empty, because ${errorMessage(error)}. The old data is in ${aside}, ` +
-          'and returns if the code fits it before the next command',
+          'and returns if the code fits it before a command changes the new data',
       );
     }
   await write({});

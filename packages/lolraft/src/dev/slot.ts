@@ -20,6 +20,8 @@ export class Slot {
   #node: Node | undefined;
   /** Starts `#node` again. Undefined once the program has closed it. */
   #restart: (() => Promise<Node>) | undefined;
+  /** Give a restarted node its handlers, cron jobs and work. */
+  #registrations: ((node: Node) => unknown)[] = [];
   /** Settles after the last takeover that has begun. */
   #queue: Promise<unknown> = Promise.resolve();
   /** Set while neither the old node nor the new one takes calls. */
@@ -59,9 +61,12 @@ export class Slot {
       this.#node = await start();
     } catch (error) {
       // A mistake in the new code must not end the watches of open pages.
-      if (this.#restart !== undefined) this.#node = await this.#restart();
+      if (this.#restart === undefined) throw error;
+      this.#node = await this.#restart();
+      for (const register of this.#registrations) register(this.#node);
       throw error;
     }
+    this.#registrations = [];
     this.#restart = start;
     return this.#node;
   }
@@ -83,7 +88,13 @@ export class Slot {
       watch: forEach(own.watch, (name) => this.#watch(name)),
     };
     for (const name of CALLS) members[name] = call((node) => methodOf(node, name));
-    for (const name of OWN) members[name] = methodOf(own, name);
+    for (const name of OWN)
+      members[name] = (...parameters: unknown[]): void => {
+        if (this.#restart !== start) return void methodOf(own, name)(...parameters);
+        const register = (node: Node): unknown => methodOf(node, name)(...parameters);
+        register(this.#node as Node);
+        this.#registrations.push(register);
+      };
     members['close'] = members[Symbol.asyncDispose] = (): Promise<void> => {
       if (this.#restart !== start) return own.close();
       this.#restart = undefined;

@@ -79,10 +79,10 @@ describe('the development mode', function () {
       expect(await reopened.queries.all()).to.deep.equal({ a: { count: 5 } });
     });
 
-  it('takes the data back if an edit is corrected before the next command', async () => {
+  it('takes the data back if an edit is corrected before a command changes the new data', async () => {
     const [good, bad] = [appWith(() => ({ count: 0 })), appWith(() => ({ cuont: 0 }))];
     await (await laptop.start(good)).commands.set({ count: 5 });
-    for (let i = 0; i < 2; i++) expect(await (await laptop.start(bad)).queries.all()).to.deep.equal({ cuont: 0 });
+    for (let i = 0; i < 2; i++) await (await laptop.start(bad)).commands.set({});
     expect(await (await laptop.start(good)).queries.all()).to.deep.equal({ count: 5 });
     expect(readdirSync(laptop.folder).join()).to.not.include('aside');
     await (await laptop.start(bad)).commands.set({ cuont: 1 });
@@ -91,7 +91,8 @@ describe('the development mode', function () {
   });
 
   it('keeps five folders aside', async () => {
-    for (let i = 0; i < 8; i++) await (await laptop.start(appWith(() => ({ [`f${i}`]: 0 })))).commands.set({});
+    for (let i = 0; i < 8; i++)
+      await (await laptop.start(appWith(() => ({ [`f${i}`]: 0 })))).commands.set({ [`f${i}`]: 1 });
     const aside = readdirSync(laptop.folder).filter((name) => name.startsWith('aside'));
     expect(aside).to.have.members([3, 4, 5, 6, 7].map((number) => `aside-${number}`));
   });
@@ -107,6 +108,7 @@ describe('the development mode', function () {
     expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 8 });
     await (await laptop.start(appWith(() => ({ total: 0 })))).commands.set({ total: 3 });
     expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 3 });
+    expect(laptop.lines.at(-1)).to.include('migrate to version 2 has not run');
   });
 
   it('keeps the timers and effects that the code can run', async () => {

@@ -39,7 +39,10 @@ describe('a second start in development', function () {
     const node = await laptop.start(counter(1));
     const watch = node.watch.count();
     await watch.next();
+    const mail = new Promise((resolve) => node.handle('mail', resolve));
     await failure(laptop.start(counter(10), { consensus: { electionTimeoutMin: -1 } }), RaftError);
+    await node.commands.send(7);
+    expect(await mail).to.equal(7);
     expect([await node.commands.add(), (await watch.next()).value]).to.deep.equal([1, 1]);
     await node.close();
     await failure(laptop.start(counter(10), { consensus: { electionTimeoutMin: -1 } }), RaftError);
