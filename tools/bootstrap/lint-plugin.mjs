@@ -38,7 +38,7 @@ export const layers = {
     'storage-rocksdb',
     'snapshot-fs',
   ],
-  node: ['raft-core', 'raft-client', 'raft-metrics', 'storage-kit', 'transport-kit'],
+  node: ['raft-core', 'raft-client', 'raft-metrics', 'snapshot-fs', 'storage-kit', 'transport-kit'],
   app: ['raft-core', 'raft-client'],
   'app-sqlite': ['raft-core', 'app', 'storage-kit'],
   sharding: ['raft-core', 'raft-client', 'raft-wire', 'app'],

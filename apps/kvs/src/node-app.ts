@@ -86,6 +86,13 @@ export const KVS_BACKUP: AppBackup = {
     const { restoredState } = await import('./machine/snapshot/restored-state.js');
     yield* restoredState(state, reopen);
   },
+  async openApp(folder) {
+    const { KvsApp: App } = await import('./machine/app.js');
+    // A replay applies what is in the log, whatever the quota is.
+    const ignore = (): void => undefined;
+    const app = new App({ onWarning: ignore, folder: { path: folder, onWarning: ignore, onDamage: ignore } });
+    return { app, close: () => app.durableState?.close() };
+  },
   import: importEtcd,
   importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {

@@ -18,6 +18,10 @@ export const LOCK_BACKUP: AppBackup = {
     const { restoredState } = await import('./machine/snapshot/restored-state.js');
     yield* restoredState(state);
   },
+  async openApp() {
+    const { LockApp } = await import('./machine/index.js');
+    return { app: new LockApp(), close: () => undefined };
+  },
 };
 
 /** The lock service as the app of a node. */

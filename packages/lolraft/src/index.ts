@@ -1,6 +1,7 @@
 // Starts a node.
 export { start } from './start.js';
 export type { NodeHealth } from './node/start-host.js';
+export type { BackupOptions, RestoreOptions } from '@lolraft/node';
 export type { NodeOptions } from './node/options.js';
 export type { DeclaredNode, DeclaredStartOptions } from './declared-app/node.js';
 export type { DevStartOptions } from './dev/start.js';

@@ -48,3 +48,4 @@ export { refuseAppCall } from './http/app-call.js';
 export { probeHealth, type HealthProbeOptions, type HealthProbeTls } from './health/probe.js';
 /** @internal */
 export { checkReport, isPassed } from './health/check.js';
+export type { BackupOptions, RestoreOptions } from './archive/options.js';

@@ -202,6 +202,7 @@ export { crc32c } from './model/crc32c.js';
 
 // For snapshot stores.
 export type * from './ports/snapshots.js';
+export type { Archive } from './ports/archive.js';
 export {
   parseSnapshotFileName,
   parseSnapshotTag,

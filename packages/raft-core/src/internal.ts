@@ -3,6 +3,7 @@ export { areComparable, checkAt, decodeCheck, type Digest, digestOf } from './no
 export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
+export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
 export { initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';

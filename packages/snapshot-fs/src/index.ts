@@ -1,1 +1,2 @@
 export { FsSnapshots, type FsSnapshotsOptions } from './fs-snapshots.js';
+export { FsArchive } from './fs-archive.js';

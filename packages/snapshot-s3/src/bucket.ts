@@ -279,17 +279,20 @@ export class S3Bucket {
     }
   }
 
-  async delete(key: string): Promise<void> {
+  async delete(key: string, context: RequestContext = {}): Promise<void> {
     const command = new DeleteObjectCommand({ Bucket: this.settings.bucket, Key: key });
     try {
-      await this.#send('DeleteObject', key, {}, (options) => this.#client.send(command, options));
+      await this.#send('DeleteObject', key, context, (options) => this.#client.send(command, options));
     } catch (error) {
       // Some servers report a missing object.
       if (!isNotFound(error)) throw this.#failure(error, 'DeleteObject', key);
     }
   }
 
-  async *objects(prefix: string): AsyncGenerator<{ readonly key: string; readonly size: number | undefined }> {
+  async *objects(
+    prefix: string,
+    context: RequestContext = {},
+  ): AsyncGenerator<{ readonly key: string; readonly size: number | undefined }> {
     let token: string | undefined;
     do {
       const command = new ListObjectsV2Command({
@@ -297,7 +300,9 @@ export class S3Bucket {
         Prefix: prefix,
         ContinuationToken: token,
       });
-      const page = await this.#request('ListObjectsV2', prefix, {}, (options) => this.#client.send(command, options));
+      const page = await this.#request('ListObjectsV2', prefix, context, (options) =>
+        this.#client.send(command, options),
+      );
       for (const { Key, Size } of page.Contents ?? []) if (Key !== undefined) yield { key: Key, size: Size };
       token = page.IsTruncated === true ? page.NextContinuationToken : undefined;
       if (page.IsTruncated === true && token === undefined)

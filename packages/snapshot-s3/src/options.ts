@@ -96,8 +96,8 @@ export interface Settings {
 }
 
 /** @throws {InvalidArgumentError} that names the option. */
-export function settingsOf(options: S3SnapshotsOptions): Settings {
-  checkOptionNames('S3Snapshots', options, NAMES);
+export function settingsOf(options: S3SnapshotsOptions, owner = 'S3Snapshots'): Settings {
+  checkOptionNames(owner, options, NAMES);
   warnOfUnknownOptions('encryption', options.encryption, { type: true, keyId: true });
   const { bucket } = options;
   if (typeof bucket !== 'string' || !/^[A-Za-z0-9._:-]{1,255}$/.test(bucket) || bucket.includes('..')) {

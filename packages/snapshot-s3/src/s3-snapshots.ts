@@ -1,4 +1,4 @@
-import { S3Client } from '@aws-sdk/client-s3';
+import type { S3Client } from '@aws-sdk/client-s3';
 import {
   AbortedError,
   ClosedError,
@@ -19,12 +19,12 @@ import {
   type SnapshotWriter,
 } from '@lolraft/raft-core';
 import { S3Bucket } from './bucket.js';
+import { clientOf } from './client.js';
 import { Interruptible, Interruptibles } from './interruptible.js';
 import { isClient, realmOf, settingsOf, type S3SnapshotsOptions } from './options.js';
 import { copyObject } from './s3-copy.js';
 import { readObject } from './s3-reader.js';
 import { S3Writer } from './s3-writer.js';
-import { SlicedSha256 } from './sliced-sha256.js';
 
 /**
  * Stores snapshots as objects in a bucket, under `prefix/cluster/group/node/store/index-term-nonce`. The tag is that
@@ -48,18 +48,7 @@ export class S3Snapshots implements SnapshotStore {
     this.realm = realmOf(options, settings);
     const { client } = options;
     this.#ownsClient = !isClient(client);
-    this.#client = isClient(client)
-      ? client
-      : // Servers other than AWS do not support the checksums that the SDK adds by default.
-        new S3Client({
-          requestChecksumCalculation: 'WHEN_REQUIRED',
-          responseChecksumValidation: 'WHEN_REQUIRED',
-          // Some servers and proxies never send 100 Continue, and the SDK would wait a second or more for each part.
-          expectContinueHeader: false,
-          sha256: SlicedSha256,
-          requestHandler: { connectionTimeout: Math.min(5_000, settings.timeoutMs) },
-          ...client,
-        });
+    this.#client = clientOf(client, settings);
     this.#bucket = new S3Bucket(this.#client, settings, this.#inFlight);
   }
 

@@ -12,7 +12,14 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { ShardRuntime } from '@lolraft/sharding';
-import { backupService, FailureReporter, PROBE_QUERY, shardComposition, tlsOnly } from '@lolraft/sharding/internal';
+import {
+  backupService,
+  SHARD_TIMEOUT,
+  FailureReporter,
+  PROBE_QUERY,
+  shardComposition,
+  tlsOnly,
+} from '@lolraft/sharding/internal';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
 import { OwnWrites } from '../api/http/own-writes.js';
@@ -192,10 +199,11 @@ export function composeSharded(
     log: warn,
     onTrouble: (what, error) => failures.add(what, error),
   });
-  const backups = backupService(async function* (options) {
+  const save: Parameters<typeof backupService>[0] = async function* (options) {
     const { saveOnNode } = await import('./backup/save-shards.js');
     yield* saveOnNode(ownClient(), { ...options, folder: settings.storage === 'memory' ? tmpdir() : settings.dataDir });
-  });
+  };
+  const backups = backupService(save);
   const quota = quotaReport(quotaUse);
   const common = shardComposition(runtime, 'bytes');
   return {
@@ -204,6 +212,7 @@ export function composeSharded(
     notes: [...(quota.notes ?? []), maintenance.note, ...common.notes],
     checkStored: (stored) => folders.removeOthersThan(stored),
     failed: folders.damaged,
+    saveShards: (signal) => save({ signal, timeout: SHARD_TIMEOUT }),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
     clientMemory,

@@ -14,6 +14,8 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   localStatus(): AppStatus;
   /** @internal */
   localReport(): LocalReport;
+  /** @internal See `Workers.isPaused`. */
+  pauseWork(): void;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
   close(): Promise<void>;
 }
@@ -55,6 +57,7 @@ export function hostedApp<A extends DeclaredApp>(
     ...replica.app,
     localStatus: () => replica.requests.status(),
     localReport: () => ({ ...replica.report(), calls: workers.calls.list() }),
+    pauseWork: () => void (workers.isPaused = true),
     close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

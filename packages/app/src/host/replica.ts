@@ -269,6 +269,7 @@ export class Replica {
     this.#upgrader
       .run(leader)
       .catch((error: unknown) => log(`the upgrade of the app has failed: ${errorStack(error)}`));
+    if (workers.isPaused) return;
     let started = 0;
     const startNewWork = (): void => {
       scheduler.wake();

@@ -94,7 +94,8 @@ export class Scheduler {
   }
 
   #startDueTasks(): void {
-    const { machine, requests, clock, signal } = this.#leader;
+    const { machine, requests, clock, signal, workers } = this.#leader;
+    if (workers.isPaused) return;
     this.#timer?.cancel();
     this.#runs.abortObsolete();
     // The end of a pause wakes the scheduler, and so does each comparison of the clocks.

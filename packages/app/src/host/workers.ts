@@ -135,6 +135,8 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   /** Called after each registration. */
   readonly listeners = new Set<() => void>();
   readonly calls: CallCounts;
+  /** For a drill: no timer, effect, cron job or `lead` work runs on this node. Set it before the start. */
+  isPaused = false;
   readonly #app: A;
 
   constructor(app: A) {

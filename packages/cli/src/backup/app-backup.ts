@@ -1,4 +1,5 @@
 import type { Connection } from '../client/connection.js';
+import type { ReplayApp } from '@lolraft/node/internal';
 import type { SnapshotPart } from '@lolraft/raft-core';
 
 /** A summary of a state's contents, such as `{ keys: 3 }`. */
@@ -29,6 +30,8 @@ export interface AppBackup {
    * @returns undefined if the app does not know the format either.
    */
   readonly import?: (file: string, hasShards?: boolean) => Promise<ImportedBackup | undefined>;
+  /** @internal An instance that replays the log of an archive. It may keep files in `folder`. */
+  readonly openApp?: (folder: string) => Promise<ReplayApp>;
   /** The files that `import` reads, for error messages: `a snapshot of etcd`. */
   readonly importedFiles?: string;
   /**

@@ -7,3 +7,5 @@ export { inspectFile, saveFile, writeAtomically } from './snapshot-file.js';
 export { readFile, withFileError } from './read-file.js';
 /** @internal */
 export { STANDARD_OUTPUT } from './stream-target.js';
+/** @internal */
+export { openBucket } from './open-bucket.js';

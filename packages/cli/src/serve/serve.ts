@@ -18,6 +18,7 @@ import {
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
+import { openBucket } from '../backup/open-bucket.js';
 import { ignoredRestore, restoreSource, verifiedSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
 import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-rule.js';
@@ -27,7 +28,7 @@ import { attachApp } from './attach-app.js';
 import { connectionLimits } from './descriptors.js';
 import type { Composition, NodeApp } from './node-app.js';
 import { readSecrets } from './security.js';
-import { openSnapshots } from './snapshots.js';
+import { openSnapshots, s3Client } from './snapshots.js';
 import { abortStartOn, openTransport, usesGrpc } from './transport.js';
 
 /** A running server. */
@@ -55,13 +56,15 @@ export async function serve<Own extends object>(
   usesGrpc(initialSettings);
   parseListen(initialSettings.listen);
   const { id, groups, restore: file, restoreIndex, drainDelay, drainTimeout } = initialSettings;
+  const { backupTo: to, backupEvery: every, backupKeep: keep } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
   const opened = await openResources(initialSettings, security, log);
   let settings = initialSettings;
   const hasShards = app.directory?.(settings) !== undefined;
-  let sentFile: string | undefined;
+  /** The backup as a file, if it comes from a client or an archive. */
+  let madeFile: string | undefined;
   let parts: Composition | undefined;
   const { host, close } = await runNode({
     id,
@@ -77,20 +80,27 @@ export async function serve<Own extends object>(
     backup: {
       file,
       dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,
+      openBucket: (options) => openBucket({ ...options, client: { ...s3Client(settings), ...options.client } }),
+      openApp: hasShards ? undefined : app.backup?.openApp,
       openSent(sent, warnClient) {
-        sentFile = sent;
+        madeFile = sent;
         return verifiedSource(sent, { backup: app.backup, restoreIndex, hasShards, warn: warnClient });
       },
-      open(stored) {
+      async open(stored, fetch) {
         const warning = ignoredRestore(settings, stored);
         if (warning !== undefined) warn(warning);
-        return restoreSource(settings, app.backup, warn, hasShards);
+        const { restoreAt: at, restoreBefore: before, restoreCluster: cluster, join } = settings;
+        const hasTarget = (at ?? before ?? cluster) !== undefined;
+        const isNew = stored.groups.length + (stored.removed?.length ?? 0) === 0 && join === undefined;
+        if (file !== undefined && isNew) madeFile = await fetch(hasTarget ? { from: file, at, before, cluster } : file);
+        return restoreSource({ ...settings, restore: madeFile ?? file }, app.backup, warn, hasShards);
       },
     },
+    archive: to === undefined ? undefined : { to, every, keep },
     async compose({ cluster, initial, members }, restore) {
       if (isManual(settings) && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
       // An app that places its groups opens the backup itself.
-      if (restore !== undefined) settings = { ...settings, restore: file ?? sentFile };
+      if (restore !== undefined) settings = { ...settings, restore: madeFile ?? file };
       const own = (parts = await app.compose(settings));
       const transport = abortStartOn(signal, await openTransport(settings, security, warn, own.clientMemory));
       return {

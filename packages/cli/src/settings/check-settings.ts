@@ -1,3 +1,4 @@
+import { backupSettings } from './backup-settings.js';
 import { MAX_RESTORE_INDEX } from '../backup/restore-source.js';
 import { commaList } from '../client/input/comma-list.js';
 import { STORAGE_NAMES } from '@lolraft/data-directory/names';
@@ -185,6 +186,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     s3Region: text(raw, 's3Region'),
     s3PathStyle: choice(raw, 's3PathStyle', 'false', ['true', 'false']) === 'true',
     restore,
+    ...backupSettings(raw),
     restoreIndex: raw['restoreIndex'] === undefined ? undefined : integer(raw, 'restoreIndex', 0, MAX_RESTORE_INDEX),
     leases: choice(raw, 'leases', 'false', ['true', 'false']) === 'true',
     forward: choice(raw, 'forward', 'false', ['true', 'false']) === 'true',

@@ -175,12 +175,32 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     description: 'forward writes to the leader, instead of only naming it (default: false)',
   },
   {
+    key: 'backupTo',
+    flag: '--backup-to <place>',
+    description:
+      'continuous backup to a folder that all members share, or to s3://BUCKET/PREFIX, ' +
+      'which may end with ?endpoint=URL&region=NAME&pathStyle=true (default: none)',
+  },
+  { key: 'backupEvery', flag: '--backup-every <time>', description: 'between two complete backups (default: 24h)' },
+  {
+    key: 'backupKeep',
+    flag: '--backup-keep <n>',
+    description: 'keep this many backups, and all that this many periods of --backup-every need (default: 7)',
+  },
+  {
     key: 'restore',
     flag: '--restore <file>',
     description:
-      'start a new cluster from this saved snapshot; same file on each member unless bootstrap is manual; ' +
+      'start a new cluster from this saved snapshot or archive; the same on each member unless bootstrap is manual; ' +
       'ignored later',
   },
+  {
+    key: 'restoreAt',
+    flag: '--restore-at <date>',
+    description: 'the state at this date, such as 2030-01-31T12:00:00Z (default: the latest)',
+  },
+  { key: 'restoreBefore', flag: '--restore-before <index>', description: 'or the state just before this entry' },
+  { key: 'restoreCluster', flag: '--restore-cluster <id>', description: 'which cluster, if the archive has several' },
   {
     key: 'restoreIndex',
     flag: '--restore-index <index>',

@@ -52,10 +52,18 @@ export interface Settings {
   readonly s3Endpoint: string | undefined;
   readonly s3Region: string | undefined;
   readonly s3PathStyle: boolean;
-  /** The snapshot file from which a new cluster bootstraps. */
+  /** The snapshot file or the archive from which a new cluster bootstraps. */
   readonly restore: string | undefined;
   /** The first log index of the restored cluster. Default: `RESTORE_GAP` above the snapshot's index. */
   readonly restoreIndex: number | undefined;
+  /** If `restore` is an archive: see `RestoreOptions`. */
+  readonly restoreAt?: string | undefined;
+  readonly restoreBefore?: number | undefined;
+  readonly restoreCluster?: string | undefined;
+  /** Continuous backup: see `BackupOptions`. */
+  readonly backupTo?: string | undefined;
+  readonly backupEvery?: number | undefined;
+  readonly backupKeep?: number | undefined;
   /** A new cluster's leader may answer reads from a lease. */
   readonly leases: boolean;
   /** Whether a follower forwards writes to the leader. */

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, hasDatabase } from '@lolraft/app/internal';
-import { RESTORE_FOLDER } from '@lolraft/node/internal';
+import { type DatabaseDeclaration, hasDatabase, readEntry } from '@lolraft/app/internal';
+import { type ReplayApp, RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
 import { idOf } from '../node/network.js';
@@ -91,11 +91,18 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
     : path.join(dataDirectory, 'state', DEFAULT_GROUP);
   const app = development?.app ?? hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
+  if (options.drill === true) app.pauseWork();
+  const openApp = (scratch: string): ReplayApp => {
+    const other = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder: scratch });
+    return { app: other, close: () => other.close() };
+  };
   let importFolder: string | undefined;
   const removeImport = async (): Promise<void> => {
     if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
   };
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
+    openApp,
+    dateOf: (payload) => readEntry(payload)?.header.now,
     importFile: async (file) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');
@@ -112,9 +119,9 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       await app.install(undefined);
       // The restore may still be refused, and must leave no database then.
       const scratch = isTemporary ? `${folder}-check` : path.join(dataDirectory, RESTORE_FOLDER, 'state');
-      const trial = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder: scratch });
+      const trial = openApp(scratch);
       try {
-        await trial.install(backup);
+        await trial.app.install(backup);
       } finally {
         await trial.close();
         await rm(scratch, { recursive: true, force: true });

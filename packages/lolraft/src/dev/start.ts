@@ -37,6 +37,7 @@ export async function startDevelopment<A extends DeclaredApp>(input: DevStartOpt
     clusterId: options.clusterId !== undefined,
     storage: options.storage !== undefined,
     snapshots: options.snapshots !== undefined,
+    backup: options.backup !== undefined,
     shards: 'shards' in options && options.shards !== undefined,
   };
   const [conflict] = Object.entries(conflicts).find(([, isPresent]) => isPresent) ?? [];

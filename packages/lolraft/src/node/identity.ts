@@ -18,7 +18,7 @@ import {
 import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
 import { checkFolderName } from './folder-name.js';
 import type { Network } from './network.js';
-import { logOf, type NodeOptions } from './options.js';
+import { logOf, type NodeOptions, restoreName } from './options.js';
 import { DIRECTORY, hasJoinedShards, hasShards } from './stored-shards.js';
 import type { Stores } from './stores.js';
 
@@ -85,7 +85,7 @@ export class ClusterIdentity implements ClusterRule {
       );
     }
     if (restore !== undefined && !join) {
-      if (isUsed) this.#checkRestoredBefore(restore, stored);
+      if (isUsed) this.#checkRestoredBefore(restoreName(this.#options) ?? '', stored);
       else if (bootstrap !== 'manual') return this.#asConfigured();
     }
     if (bootstrap === 'manual') return identity === undefined || !isUsed ? undefined : this.#existing(identity.cluster);

@@ -13,6 +13,8 @@ import {
   type SnapshotStore,
   type Transport,
 } from '@lolraft/raft-core';
+import type { BackupOptions, RestoreOptions } from '@lolraft/node';
+import { scheduleOf } from '@lolraft/node/internal';
 import { printableLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
@@ -67,10 +69,20 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly services?: Mounting<RaftNode<unknown, unknown>>;
   /**
-   * A file to bootstrap a new cluster from: a backup of `raftctl snapshot save`, or for an app in SQLite a plain
-   * database. Pass the same file to each initial member. It is read only if the folder is new.
+   * What to bootstrap a new cluster from: a file of `raftctl snapshot save`, an archive or a point in it, or for an app
+   * in SQLite a plain database. Pass the same to each initial member. It is read only if the folder is new.
    */
-  readonly restore?: string;
+  readonly restore?: string | RestoreOptions;
+  /**
+   * Continuous backup: the leader stores backups on a schedule, and the log every few seconds. Shards get only the
+   * backups. Default: none.
+   */
+  readonly backup?: BackupOptions | undefined;
+  /**
+   * For a test of a restore: this node runs no timer, effect, cron job or `lead` work, and ignores `backup`. Set it on
+   * all members. A restart without it resumes them. Default: false.
+   */
+  readonly drill?: boolean | undefined;
   /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
   /**
@@ -185,6 +197,8 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?
   clientTransport: true,
   services: true,
   restore: true,
+  backup: true,
+  drill: true,
   shards: true,
   sqlite: true,
   http: true,
@@ -215,10 +229,13 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
     clusterId(options.clusterId);
     if (restore !== undefined) throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
   }
-  if (restore !== undefined && (typeof restore !== 'string' || restore === ''))
+  if (restore !== undefined && (restore === '' || (typeof restore !== 'string' && Object(restore) !== restore)))
     throw new InvalidArgumentError(
-      'restore must be the path of a file from "raftctl snapshot save", or of a SQLite database',
+      'restore must be the path of a file from "raftctl snapshot save", of an archive, or of a SQLite database',
     );
+  if (options.backup !== undefined) scheduleOf(options.backup);
+  if (options.drill !== undefined && typeof options.drill !== 'boolean')
+    throw new InvalidArgumentError('drill must be true or false');
   for (const [name, value] of Object.entries({ timeout, attemptTimeout: options.attemptTimeout }))
     if (value !== undefined && !(Number.isFinite(value) && value > 0))
       throw new InvalidArgumentError(`${name} must be a number of milliseconds above 0, not ${value}`);
@@ -256,6 +273,11 @@ function checkFileOptions(options: NodeOptions): void {
 function isAddressMap(members: unknown): boolean {
   if (typeof members !== 'object' || members === null || Array.isArray(members)) return false;
   return Object.values(members).every((address) => typeof address === 'string');
+}
+
+/** Names the option `restore` in messages. */
+export function restoreName({ restore }: NodeOptions): string | undefined {
+  return typeof restore === 'object' ? 'the archive' : restore;
 }
 
 /** The logger of a node: that of the options, or standard error. */

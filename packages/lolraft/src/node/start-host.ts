@@ -8,6 +8,7 @@ import {
   Monitoring,
   runNode,
   type RunningNode,
+  type RunOptions,
   textLog,
 } from '@lolraft/node/internal';
 import type { RaftHost, RestoreSource } from '@lolraft/raft-core';
@@ -15,7 +16,8 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { recordFolderName } from './folder-name.js';
 import { ClusterIdentity } from './identity.js';
 import { type Network, networkOf } from './network.js';
-import { logOf, type NodeOptions } from './options.js';
+import { openBucket } from './open-bucket.js';
+import { logOf, type NodeOptions, restoreName } from './options.js';
 import { Shutdown } from './shutdown.js';
 import { hasJoinedShards } from './stored-shards.js';
 import { DIRECTORY } from './stored-shards.js';
@@ -23,6 +25,9 @@ import { openStores } from './stores.js';
 
 /** Milliseconds for which a shutdown lets pending calls finish. */
 const DRAIN_TIMEOUT = 1_000;
+
+const DRILL =
+  'this is a drill: timers, effects, cron jobs and backups are paused until a start without the option drill';
 
 /** The results of a node's `/livez` and `/readyz`. */
 export interface NodeHealth {
@@ -35,7 +40,7 @@ export interface NodeHealth {
 }
 
 /** What a kind of app supplies to its node. */
-export interface AppKind {
+export interface AppKind extends Pick<RunOptions['backup'], 'openApp' | 'dateOf'> {
   /** A group that all initial members run. */
   readonly group: string;
   /** Verifies a backup. @throws {RaftError} */
@@ -73,7 +78,7 @@ export interface StartedHost {
 export async function startHost(kind: AppKind, options: NodeOptions): Promise<StartedHost> {
   const {
     cluster: name,
-    restore: file,
+    restore: source,
     http,
     statusPage,
     credential,
@@ -95,6 +100,7 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
   // A user's transport may have restrictions of its own.
   const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
+  if (options.drill === true) monitoring.notes.push({ name: 'drill', problem: () => DRILL });
   let isNew = false;
   const run = async (signal: AbortSignal): Promise<RunningNode> => {
     if (http !== undefined) await monitoring.listen({ listen: String(http) }, log);
@@ -112,15 +118,21 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
       credential,
       waitingTransport: network.newTransport,
       backup: {
-        file,
+        file: restoreName(options),
         dataDirectory: stores.folder,
+        openBucket,
+        openApp: kind.openApp,
+        dateOf: kind.dateOf,
         openSent: (sent) => kind.openBackup(sent),
-        open(stored) {
+        async open(stored, fetch) {
           const { groups, removed = [] } = stored;
           isNew = groups.length + removed.length === 0 && !hasJoinedShards(stored);
-          return file !== undefined && isNew && options.join !== true ? kind.openBackup(file) : undefined;
+          return source !== undefined && isNew && options.join !== true
+            ? kind.openBackup(await fetch(source))
+            : undefined;
         },
       },
+      archive: options.drill === true ? undefined : options.backup,
       async compose(membership, restore) {
         if (isNew) await recordFolderName(stores, name);
         const app = kind.compose(membership, restore, network);

@@ -24,7 +24,7 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 }
 
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
-export interface AppLifecycle {
+export interface AppLifecycle extends Partial<Pick<AppKind, 'openApp' | 'dateOf'>> {
   /** Throws if the app must not start from this backup. By default the app's `install` decides. */
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
@@ -62,6 +62,9 @@ export async function startNode<C, R, Q, A>(
   const { services = [] } = options;
   const kind: AppKind = {
     group: DEFAULT_GROUP,
+    // A class app has only one instance. The restore installs its state again.
+    openApp: lifecycle.openApp ?? (() => ({ app, close: () => undefined })),
+    dateOf: lifecycle.dateOf,
     openBackup: (file) =>
       openBackup(file, lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app), lifecycle.importFile),
     compose: () => ({

@@ -34,6 +34,7 @@ interface NodeParts extends LocalApp {
       readonly usesTls: boolean;
     },
   ) => ReturnType<AppKind['compose']>;
+  readonly pauseWork: () => void;
   readonly knowsMap: () => boolean;
   readonly endpoints: () => readonly string[];
 }
@@ -75,6 +76,7 @@ export async function startShardedApp({
   checkStartOptions(options);
   checkForShards(options);
   const parts = app.createNodeParts(shards, logOf(options));
+  if (options.drill === true) parts.pauseWork();
   // Shards can be numerous and mostly idle, so they may become quiescent.
   const consensus = { ...options.consensus, rest: options.consensus?.rest ?? true };
   const started = await startHost(kindOf(app.app, parts, services, options), { ...options, consensus });
@@ -133,6 +135,7 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
   let saved: RestoreSource | undefined;
   return {
     group: DIRECTORY,
+    openApp: undefined,
     async openBackup(file) {
       saved = await openBackup(file, () => undefined);
       const converted = parts.convertBackup(saved);

@@ -68,7 +68,7 @@ export async function verifyBackup(file: string, checkState: StateCheck): Promis
   await step(`${file} is not a backup of this app`, () => checkState({ index, term, time, read }));
 }
 
-async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {
+export async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {
   try {
     return await run();
   } catch (cause) {

@@ -1,39 +1,26 @@
-import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { type RestoreSource, StorageFullError } from '@lolraft/raft-core';
 import type { BackupSpool } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
+import type { RestoreFiles } from './restore-files.js';
 
-/** The folder in a data directory for the temporary files of a restore. Every start deletes it. */
-export const RESTORE_FOLDER = 'restore.partial';
-
-export interface SpoolOptions {
-  /** Undefined if the node has no data directory. */
-  readonly dataDirectory: string | undefined;
-  /** Verifies a backup that a client has sent. @throws if the app cannot start from it. */
-  openSent(file: string, warn: (text: string) => void): Promise<RestoreSource>;
-}
+/** Verifies a backup that a client has sent. @throws if the app cannot start from it. */
+export type OpenSent = (file: string, warn: (text: string) => void) => Promise<RestoreSource>;
 
 /** Keeps a backup that a client sends in a file, from which the node restores as from any other. */
-export function fileSpool(options: SpoolOptions, store: string): BackupSpool {
-  const { dataDirectory } = options;
-  const folder =
-    dataDirectory === undefined ? path.join(tmpdir(), `lolraft-${store}`) : path.join(dataDirectory, RESTORE_FOLDER);
-  const file = path.join(folder, 'backup');
-  // The client knows the file by another name.
-  const renamed = (text: string): string => text.replace(/^restore: /, '').replaceAll(file, 'the file');
+export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool {
   return {
     async store(bytes, warn) {
+      let file = files.folder;
+      // The client knows the file by another name.
+      const renamed = (text: string): string => text.replace(/^restore: /, '').replaceAll(file, 'the file');
       try {
-        await mkdir(folder, { mode: 0o700 });
-        await writeFile(file, bytes);
-        return await options.openSent(file, (text) => warn(renamed(text)));
+        file = await files.store(bytes);
+        return await openSent(file, (text) => warn(renamed(text)));
       } catch (error) {
-        if (isDiskFull(error)) throw new StorageFullError(`the disk of ${folder} is full: free some space`);
+        if (isDiskFull(error)) throw new StorageFullError(`the disk of ${files.folder} is full: free some space`);
         throw error instanceof Error ? Object.assign(error, { message: renamed(error.message) }) : error;
       }
     },
-    clear: () => rm(folder, { recursive: true, force: true }),
+    clear: () => files.clear(),
   };
 }

@@ -5,6 +5,7 @@ import type {
   MaybePromise,
   MountedService,
   RaftHost,
+  SnapshotPart,
   StoredState,
 } from '@lolraft/raft-core';
 import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
@@ -40,6 +41,8 @@ export interface AppParts {
   readonly notes?: readonly Check[];
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
+  /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */
+  readonly saveShards?: ((signal: AbortSignal) => AsyncIterable<SnapshotPart>) | undefined;
   /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
   placement?(): Placement;
   /**

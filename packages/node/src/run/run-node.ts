@@ -13,8 +13,12 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { type BackupSpool, isBootstrapRecord } from '@lolraft/raft-core/internal';
-import { fileSpool, type SpoolOptions } from '../backup/spool.js';
+import { isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { Archiver } from '../archive/archiver.js';
+import { openArchive } from '../archive/location.js';
+import { type BackupOptions, type RestoreOptions, scheduleOf } from '../archive/options.js';
+import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.js';
+import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { groupRecoveryService } from '@lolraft/raft-client/internal';
@@ -48,10 +52,18 @@ export interface RunOptions {
   /** Creates the transport that listens during the manual bootstrap. */
   readonly waitingTransport: () => MaybePromise<Transport>;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
-  readonly backup: SpoolOptions & {
+  readonly backup: RestoreFilesOptions & {
+    /** Names it in messages. */
     readonly file: string | undefined;
-    open(stored: StoredState): MaybePromise<RestoreSource | undefined>;
+    readonly openSent: OpenSent;
+    /** @param fetch returns the path of a backup, which it makes if the source is an archive. */
+    open(
+      stored: StoredState,
+      fetch: (source: string | RestoreOptions) => Promise<string>,
+    ): MaybePromise<RestoreSource | undefined>;
   };
+  /** Continuous backup. */
+  readonly archive?: BackupOptions | undefined;
   readonly compose: (membership: Membership, restore: RestoreSource | undefined) => Promise<Composition>;
   /** Milliseconds that a shutdown waits before its handover, and at most for pending calls after it. */
   readonly drainDelay: number;
@@ -75,18 +87,25 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   const { id, cluster, storage, snapshots, monitoring, security, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
   let host: RaftHost | undefined;
-  let spool: BackupSpool | undefined;
+  let files: RestoreFiles | undefined;
+  let opened: Awaited<ReturnType<typeof openArchive>> | undefined;
   try {
+    const schedule = options.archive && scheduleOf(options.archive);
+    if (schedule !== undefined && (snapshots === undefined || options.groups.length > 1))
+      throw new InvalidArgumentError('continuous backup needs a snapshot store, and one group or shards');
+    opened = options.archive && (await openArchive(options.archive.to, backup.openBucket));
     security.watch(id, log);
     const expiry = expiryReport(id, security);
     monitoring.notes.push(...security.notes(credential), ...expiry.notes);
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
-    spool = fileSpool(backup, stored.store);
-    await spool.clear();
+    files = new RestoreFiles(backup, stored.store, log, signal);
+    const spool = fileSpool(files, backup.openSent);
+    await files.clear();
     let membership = await cluster.resolve(stored, signal);
-    let restore = await backup.open(stored);
+    let restore = await backup.open(stored, files.fetch.bind(files));
+    files.pause();
     if (membership === undefined) {
       const wait = { id, group, storage, clients, credential, restore, signal, transport: options.waitingTransport };
       const canRestore = snapshots !== undefined && options.groups.length === 1;
@@ -104,6 +123,11 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const placed = app.placedGroup?.bind(app);
     const autoRenew = autoRenewOf(options, app);
     app.checkStored?.(stored);
+    const archiver =
+      opened && schedule && new Archiver({ archive: opened.archive, schedule, group, app, store: stored.store, log });
+    const archiveMetrics = archiver === undefined ? [] : [archiver.report.metrics];
+    if (archiver !== undefined) monitoring.notes.push(archiver.report.note);
+    if (restore !== undefined) files.progress('storing the backup');
     host = await RaftHost.start({
       id,
       ...membership,
@@ -122,22 +146,30 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         monitoring.notes.push(...(app.notes ?? []));
         return [
           ...(app.services?.(starting) ?? []),
-          monitoring.countMetrics(starting, [...expiry.metrics, ...(app.metrics?.() ?? [])]),
+          monitoring.countMetrics(starting, [...expiry.metrics, ...archiveMetrics, ...(app.metrics?.() ?? [])]),
           placed ? identityService(starting) : groupRecoveryService(starting),
         ];
       },
     });
     if (security.tls !== undefined) monitoring.notes.push(dialCheck(host, composition.host.transport));
     const detach = await composition.attach(host);
-    await spool.clear();
+    await files.clear();
+    archiver?.start(host);
     monitoring.attach(host, app, { transport: clients, credential });
     logWaiting(host, membership, cluster, autoRenew === true, log);
-    return running(host, group, detach, options);
+    const closeArchive = opened?.[Symbol.dispose];
+    const stop = async (): Promise<void> => {
+      await archiver?.close();
+      closeArchive?.();
+      await detach();
+    };
+    return running(host, group, stop, options);
   } catch (error) {
     await Promise.all(
       [monitoring, security, ...(host ? [host] : [storage, snapshots])].map(async (each) => each?.close()),
     );
-    await spool?.clear();
+    opened?.[Symbol.dispose]();
+    await files?.clear();
     throw error;
   }
 }

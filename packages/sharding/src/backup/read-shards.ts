@@ -139,3 +139,6 @@ function rangeAround(held: readonly KeyRange[], key: Key): KeyRange {
 async function* bytesOf(parts: AsyncIterable<SnapshotPart>): AsyncGenerator<Uint8Array, void, undefined> {
   for await (const { bytes } of parts) yield bytes;
 }
+
+/** Milliseconds for each shard of a scheduled backup. */
+export const SHARD_TIMEOUT = 600_000;

@@ -28,6 +28,8 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
     readonly localStatus: () => AppStatus;
     /** @internal */
     readonly localReport: () => LocalReport;
+    /** @internal See `Workers.isPaused`. */
+    readonly pauseWork: () => void;
     /** @internal The groups on this host whose last migration has failed. */
     readonly failedMigrations: () => string[];
   };
@@ -69,6 +71,7 @@ export function hostShardedApp<A extends DeclaredApp>(
       ]),
       calls: workers.calls.list(),
     }),
+    pauseWork: () => void (workers.isPaused = true),
     failedMigrations: () =>
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,

@@ -1,7 +1,10 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
 import type { LocalReport } from '@lolraft/app/internal';
-import type { ClientTransport, RaftHost, RestoreSource } from '@lolraft/raft-core';
+import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
+import { SHARD_TIMEOUT } from '../backup/read-shards.js';
+import { saveBackup } from '../backup/save-backup.js';
+import { ShardClient } from '../client/shard-client.js';
 import { FailureReporter } from '../host/failure-reporter.js';
 import { type ShardComposition, shardComposition } from '../host/shard-composition.js';
 import { ShardRuntime } from '../host/shard-runtime.js';
@@ -23,9 +26,11 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly localReport: () => LocalReport;
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
+  readonly pauseWork: () => void;
   /** Turns a backup into the snapshot of the first group. */
   readonly convertBackup: (backup: RestoreSource) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
+    readonly saveShards: (signal: AbortSignal) => AsyncIterable<SnapshotPart>;
     readonly attach: (host: RaftHost) => Promise<() => Promise<void>>;
   };
   /** Whether the node has read the map of shards since its start. */
@@ -50,6 +55,7 @@ export function nodeParts<A extends DeclaredApp>(
     handle: app.handle,
     cron: app.cron,
     localReport: app.localReport,
+    pauseWork: app.pauseWork,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup) => joinShards(backup, app),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
@@ -68,10 +74,15 @@ export function nodeParts<A extends DeclaredApp>(
         onTrouble: (what, error) => failures.add(what, error),
       });
       composed = runtime;
+      const transport = usesTls ? tlsOnly(clients) : clients;
       return {
         ...shardComposition(runtime, 'text'),
+        async *saveShards(signal) {
+          await using shards = new ShardClient({ transport, credential, endpoints: runtime.endpoints });
+          yield* saveBackup(shards, { signal, timeout: SHARD_TIMEOUT });
+        },
         async attach(host) {
-          await runtime.begin(host, { clients: usesTls ? tlsOnly(clients) : clients, credential });
+          await runtime.begin(host, { clients: transport, credential });
           return () => runtime.close();
         },
       };

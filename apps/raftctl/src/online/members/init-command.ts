@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { EXIT } from '@lolraft/cli';
+import { EXIT, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
@@ -17,7 +17,7 @@ If the cluster exists already, it changes nothing. For this command, --timeout i
 
 With --from, the cluster begins with a backup of "raftctl snapshot save", or an app in SQLite with a plain database. The
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
-limit the transfer.
+limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster.
 `;
@@ -46,12 +46,44 @@ async function openFile(file: string): Promise<BackupStream> {
   return { bytes: readFile(file), size: stats.isFile() ? stats.size : undefined };
 }
 
-async function init(call: OnlineCall<{ readonly from?: string }>): Promise<number> {
-  const { from } = call.options;
-  const result = await (from === undefined
-    ? new ClusterInit(call)
-    : new ClusterRestore(call, await openFile(from))
-  ).run();
+interface Flags {
+  readonly from?: string;
+  readonly at?: string;
+  readonly before?: string;
+  readonly cluster?: string;
+}
+
+async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
+  const { at, before, cluster } = call.options;
+  const { findRestorePoint, isArchive, openArchive } = await import('@lolraft/node/internal');
+  if (!isArchive(from)) {
+    if ((at ?? before ?? cluster) === undefined) return new ClusterRestore(call, await openFile(from)).run();
+    throw new InvalidArgumentError(`${from} is no archive, so it has only one state`);
+  }
+  const [{ openBucket }, { readEntry }] = await Promise.all([
+    import('@lolraft/cli/backup'),
+    import('@lolraft/app/internal'),
+  ]);
+  const { terminal } = call;
+  using opened = await openArchive(from, openBucket);
+  const point = await findRestorePoint(
+    opened.archive,
+    { at, before: before === undefined ? undefined : wholeNumber(before, '--before'), cluster },
+    {
+      dateOf: (payload) => readEntry(payload)?.header.now,
+      onProgress: (text) => terminal.progress(text),
+      warn: (text) => terminal.note(`raftctl: warning: ${text}`),
+    },
+  ).finally(() => terminal.progress(undefined));
+  if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
+  return await new ClusterRestore(call, { bytes: point.read(), size: point.size }).run();
+}
+
+async function init(call: OnlineCall<Flags>): Promise<number> {
+  const { from, at, before, cluster } = call.options;
+  if (from === undefined && (at ?? before ?? cluster) !== undefined)
+    throw new InvalidArgumentError('--at, --before and --cluster need --from, which names the archive');
+  const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
   call.show(
     () => linesOf(result),
     () => result,
@@ -60,11 +92,14 @@ async function init(call: OnlineCall<{ readonly from?: string }>): Promise<numbe
 }
 
 export function initCommand(calls: Calls): Command {
-  const from = new Option('--from <file>', 'begin with this backup: a file or a pipe');
+  const from = new Option('--from <file>', 'begin with this backup: a file, a pipe, or an archive');
   from.implies({ keepAliveTimeout: BLOCKED_TIMEOUT });
   return new Command('init')
     .description('create the cluster of nodes that wait for it, once')
     .addOption(from)
+    .option('--at <date>', 'the state of the archive at this date, such as 2030-01-31T12:00:00Z (default: the latest)')
+    .option('--before <index>', 'or its state just before this entry')
+    .option('--cluster <id>', 'which cluster, if the archive has several')
     .addHelpText('after', HELP)
     .action(calls.online(init, { showsNodes: true }));
 }

@@ -29,7 +29,7 @@ export interface AttachmentDeps {
   readonly failure: RaftError | undefined;
   /** The app's own description: see `describeApp`. */
   describe(): Uint8Array | undefined;
-  entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
+  readApplied(from: number, to: number, maxBytes: number): Promise<EntryBatch | undefined>;
   failCalls(message: string): void;
   stop(error: RaftError): void;
   wake(): void;
@@ -192,14 +192,11 @@ export class Attachment {
   }
 
   async #readLog(before: number, count: number, maxBytes: number): ReturnType<NonNullable<AppHost['readLog']>> {
-    const { consensus, applier, failure } = this.#deps;
-    const { role, lacksState, leaderElsewhere, log } = consensus.state;
-    if (failure !== undefined) throw failure;
-    // Any other node may be about to replace its log by a snapshot, and then no read may start.
-    if (role !== 'leader' || lacksState) throw new NotLeaderError(leaderElsewhere);
+    const { consensus, applier } = this.#deps;
     const lastIndex = Math.min(before - 1, applier.applied);
-    const from = Math.max(lastIndex - count, log.baseIndex) + 1;
-    return from > lastIndex ? undefined : { batch: await this.#deps.entries(from, lastIndex, maxBytes), lastIndex };
+    const from = Math.max(lastIndex - count, consensus.state.log.baseIndex) + 1;
+    const batch = await this.#deps.readApplied(from, lastIndex, maxBytes);
+    return batch && { batch, lastIndex };
   }
 
   #readState(options: ReadOptions, read: (index: number) => void): Promise<void> {

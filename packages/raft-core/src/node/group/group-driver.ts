@@ -182,6 +182,19 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     );
   }
 
+  /**
+   * Applied entries from `from` to at most `to`. Undefined if the log does not have the first.
+   * @throws {RaftError} such as `NotLeaderError`.
+   */
+  async readApplied(from: number, to: number, maxBytes: number): Promise<EntryBatch | undefined> {
+    const { role, lacksState, leaderElsewhere, log } = this.consensus.state;
+    if (this.failure !== undefined) throw this.failure;
+    // Any other node may be about to replace its log by a snapshot, and then no read may start.
+    if (role !== 'leader' || lacksState) throw new NotLeaderError(leaderElsewhere);
+    const last = Math.min(to, this.applier.applied);
+    return from <= log.baseIndex || from > last ? undefined : await this.entries(from, last, maxBytes);
+  }
+
   onApplied(firstIndex: number, results: readonly (Applied | undefined)[]): void {
     this.#writes?.applied(firstIndex, results);
   }

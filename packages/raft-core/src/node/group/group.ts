@@ -2,6 +2,7 @@ import type { RaftLog } from '../../consensus/log/log.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
 import { findMember, isJoint, membersOf, type Configuration } from '../../model/configuration.js';
+import type { EntryBatch } from '../../model/entry-batch.js';
 import { InvalidArgumentError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { copyChanges, type ConfigurationChange, type MemberChange } from '../../model/membership.js';
@@ -348,6 +349,11 @@ export class RaftGroup {
   /** @internal */
   get log(): Readonly<Pick<RaftLog, 'baseIndex' | 'lastIndex' | 'lastTerm' | 'cached'>> {
     return this.consensusState.log;
+  }
+
+  /** @internal See `GroupDriver.readApplied`. */
+  readApplied(from: number, maxBytes: number): Promise<EntryBatch | undefined> {
+    return this.#driver.readApplied(from, Infinity, maxBytes);
   }
 
   /** @internal */

@@ -1,0 +1,131 @@
+import { rejects } from 'node:assert/strict';
+import { cpSync, rmSync } from 'node:fs';
+import { periodsOf } from '@lolraft/node/internal';
+import { nodeId } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { ArchivedCluster, type Notes, problemOf } from './support.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+const compact = (node: Notes): Promise<unknown> => node.raft.host.groups.values().next().value!.compact();
+const reports = (node: Notes, text: string): Promise<unknown> =>
+  until(
+    () => problemOf(node).includes(text),
+    () => `"${text}" is in "${problemOf(node)}"`,
+  );
+
+describe('continuous backup', function () {
+  this.timeout(60_000);
+
+  it('has no gap after compactions on all nodes and a new leader, while the archive hangs', async () => {
+    await using cluster = await new ArchivedCluster().useMembers(...IDS);
+    const nodes = await Promise.all(IDS.map((id) => cluster.start(id)));
+    await nodes[0]!.commands.add('first');
+    const leader = nodes.find(({ raft }) => raft.status().role === 'leader')!;
+    const next = nodes.find((node) => node !== leader)!;
+    await cluster.archived(leader);
+    cluster.archive.fault = () => 'hang';
+    for (let i = 0; i < 20; i++) await leader.commands.add(`row ${i}`);
+    const rows = await next.queries.all();
+    await Promise.all(nodes.map(compact));
+    await leader.raft.transferLeadership(nodeId(next.id));
+    cluster.archive.fault = undefined;
+    await cluster.archived(next);
+    expect(periodsOf(await cluster.backups(), await cluster.segments(next))).to.have.length(1);
+    expect(await cluster.backups()).to.have.length(1);
+    expect(nodes.map(problemOf)).to.deep.equal(['', '', '']);
+    expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
+  it('reports an outage with the age of the newest entry, and a gap, which a new backup ends', async () => {
+    await using cluster = new ArchivedCluster();
+    let node = await cluster.start();
+    await cluster.add(node, 'a');
+    await cluster.archived(node);
+    expect(node.metrics()).to.match(/^lol_archive_problem 0$/m);
+    cluster.archive.fault = () => 'fail';
+    const lost = await cluster.add(node, 'b');
+    await reports(node, 'access is denied. Its newest entry is ');
+    expect(node.metrics())
+      .to.match(/^lol_archive_problem 1$/m)
+      .and.match(/^lol_archive_entry_timestamp_seconds \d/m);
+    await compact(node);
+    await cluster.stop('n1');
+    cluster.archive.fault = undefined;
+    node = await cluster.start();
+    await reports(node, 'has a gap');
+    await until(async () => (await cluster.backups()).length === 2, 'a backup after the gap');
+    await cluster.add(node, 'c');
+    await cluster.archived(node);
+    expect(problemOf(node)).to.include('has a gap');
+    expect(await cluster.restored()).to.deep.equal(await node.queries.all());
+    await rejects(cluster.restored({ before: lost + 1 }), /is missing\. The last point before .* The next one is /);
+  });
+
+  it('deletes old backups with their log, and only after it has verified a new one', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start('n1', { backup: { ...cluster.backup, every: 50, keep: 2 } });
+    const first = await cluster.add(node, 'a');
+    await until(async () => {
+      await cluster.add(node, 'b');
+      return (await cluster.segments(node))[0]!.first > first;
+    }, 'the first segments are deleted');
+    // From now on, each backup is cut off.
+    const { archive } = cluster;
+    const put = archive.put.bind(archive);
+    let attempts = 0;
+    archive.put = (name, bytes, signal) =>
+      put(name, name.startsWith('backups/') && ++attempts > 0 ? [Buffer.from('cut')] : bytes, signal);
+    await until(() => attempts > 3, 'several attempts');
+    await reports(node, 'gets no backup');
+    await cluster.add(node, 'c');
+    const rows = await node.queries.all();
+    await cluster.loseDisks();
+    expect((await cluster.backups()).length).to.be.within(2, 4);
+    expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
+  it('refuses the archive of a lost cluster with the same id, and of a log that has gone another way', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1');
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.stop('n1');
+    cpSync(cluster.path('n1'), cluster.path('copy'), { recursive: true });
+    let node = await cluster.start();
+    await cluster.add(node, 'b');
+    const [rows, names] = [
+      await node.queries.all(),
+      async () => (await cluster.segments(node)).map(({ name }) => name),
+    ];
+    await cluster.loseDisks();
+    const before = await names();
+    for (const folder of ['n1', 'copy'].map((name) => cluster.path(name))) {
+      // Without the archive, it gets ahead of the old log.
+      node = await cluster.start('n1', { folder, backup: undefined });
+      for (let i = 0; i < 20; i++) await node.commands.add('other');
+      if (folder.endsWith('n1')) await compact(node);
+      await cluster.stop('n1');
+      node = await cluster.start('n1', { folder });
+      await reports(node, 'has another history');
+      await cluster.stop('n1');
+    }
+    expect(await names()).to.deep.equal(before);
+    expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
+  it('refuses wrong options before it starts', async () => {
+    await using cluster = new ArchivedCluster();
+    for (const [backup, message] of [
+      ['/backups', /must be an object/],
+      [{}, /needs to/],
+      [{ to: 5 }, /an archive is a folder/],
+      [{ to: 'x', every: '1h' }, /every must be an integer/],
+      [{ to: 'x', keep: 0 }, /keep must be an integer/],
+      [{ to: 's3://key:secret@bucket' }, /^(?!.*secret).*s3:\/\/BUCKET/],
+      [{ to: 'https://bucket' }, /s3:\/\/BUCKET/],
+    ] as const) {
+      await rejects(cluster.start('n1', { backup: backup as never }), { code: 'INVALID_ARGUMENT', message });
+      rmSync(cluster.path('n1'), { recursive: true, force: true });
+    }
+  });
+});

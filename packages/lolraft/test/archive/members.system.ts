@@ -1,0 +1,21 @@
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { ArchivedCluster, problemOf } from './support.js';
+
+describe('the folder of an archive', function () {
+  this.timeout(120_000);
+
+  it('is reported until all members share it', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1', 'n2', 'n3');
+    const own = { backup: { ...cluster.backup, to: cluster.path('other') } };
+    const nodes = await Promise.all([cluster.start('n1'), cluster.start('n2'), cluster.start('n3', own)]);
+    await until(() => nodes.some((node) => /not been reached by n\d.*all of them share/.test(problemOf(node))), 'it');
+    await cluster.stop('n3');
+    nodes[2] = await cluster.start('n3');
+    await nodes[2].commands.add('a');
+    await cluster.archived(nodes[2]);
+    await until(() => nodes.every((node) => problemOf(node) === ''), 'no problem');
+    expect(await cluster.restored()).to.have.length(1);
+  });
+});

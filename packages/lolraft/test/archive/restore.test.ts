@@ -1,0 +1,157 @@
+import { rejects } from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { defineApp, start } from '../../src/index.js';
+import { ArchivedCluster, notes, notesWith } from './support.js';
+
+function damage(file: string): void {
+  const bytes = readFileSync(file);
+  bytes[bytes.length - 20]! ^= 1;
+  writeFileSync(file, bytes);
+}
+
+describe('a restore from an archive', function () {
+  this.timeout(60_000);
+
+  it('gives the exact state at the latest entry, before an entry, and at a date', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    await cluster.add(node, 'a');
+    const at = new Date();
+    await until(() => Date.now() > at.getTime(), 'a later date');
+    await cluster.add(node, 'b');
+    const before = await cluster.add(node, 'c');
+    const rows = await node.queries.all();
+    // A shutdown stores the last entries.
+    await cluster.loseDisks();
+    expect(await cluster.restored()).to.deep.equal(rows);
+    expect(await cluster.restored({ before })).to.deep.equal(rows.slice(0, 2));
+    expect(await cluster.restored({ before: before + 1 })).to.deep.equal(rows);
+    expect(await cluster.restored({ at })).to.deep.equal(rows.slice(0, 1));
+    for (const [target, message] of [
+      [{ at: '2001-01-01T00:00:00Z' }, /begins later, at entry/],
+      [{ at: '2001-01-01T00:00:00' }, /not a date with a time zone/],
+      [{ at: new Date(Date.now() + 3_600_000) }, /in the future/],
+      [{ before: before + 1_000 }, /ends earlier, at entry/],
+      [{ before, at }, /either at or before/],
+      [{ cluster: 'x' }, /no backup of the cluster x/],
+      [{ from: cluster.path('typo') }, /has no backup: check the folder/],
+      [{ index: 5 }, /has no option "index"/],
+    ] as const)
+      await rejects(cluster.restored(target), { code: 'INVALID_ARGUMENT', message });
+  });
+
+  it('refuses code that gives other results than the log records', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    const index = await cluster.add(node, 'a');
+    await until(() => node.raft.status().appliedIndex >= index + 2, 'a mark and its report');
+    await cluster.loseDisks();
+    await rejects(cluster.restored({}, notesWith('!')), new RegExp(`other results .* or to before ${index}$`));
+    expect(await cluster.restored({ before: index }, notesWith('!'))).to.deep.equal([]);
+  });
+
+  it('names the last point before a damaged or missing segment, and uses an older backup for a damaged one', async () => {
+    await using cluster = new ArchivedCluster();
+    let node = await cluster.start();
+    const indexes: number[] = [];
+    for (const text of ['a', 'b', 'c']) {
+      indexes.push(await cluster.add(node, text));
+      await cluster.archived(node);
+    }
+    await cluster.stop('n1');
+    node = await cluster.start('n1', { backup: { ...cluster.backup, every: 1, keep: 1_000 } });
+    await until(async () => (await cluster.backups()).length > 1, 'another backup');
+    const rows = await node.queries.all();
+    const segment = (await cluster.segments(node)).find(({ index }) => index >= indexes[1]!)!;
+    await cluster.loseDisks();
+    for (const { name } of (await cluster.backups()).slice(0, -1)) damage(cluster.path('archive', name));
+    expect(await cluster.restored()).to.deep.equal(rows);
+    expect(cluster.output).to.include('is damaged, so an older backup is needed');
+    for (const harm of [damage, rmSync]) {
+      harm(cluster.path('archive', segment.name));
+      const message = new RegExp(`(damaged|missing).*last point before it is entry ${segment.first - 1} of `);
+      await rejects(cluster.restored(), { code: 'CORRUPTION', message });
+    }
+    expect(await cluster.restored({ before: segment.first })).to.deep.equal(rows.slice(0, 1));
+  });
+
+  it('runs no background work in a drill, until a start without it', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    await cluster.add(node, 'a');
+    await node.commands.later(500);
+    await cluster.loseDisks();
+    const runs = new Set<string>();
+    const begin = async (drill: boolean) => {
+      const each = await cluster.start('n1', { restore: cluster.archive.location, drill });
+      each.handle('mail', () => void runs.add('effect'));
+      each.cron('tick', '* * * * * *', () => void runs.add('cron'));
+      each.lead(() => void runs.add('lead'));
+      return each;
+    };
+    const drill = await begin(true);
+    const { tasks } = await drill.tasks();
+    await until(() => tasks.every(({ due }) => Date.now() > Number(due) + 200), 'the timer is overdue');
+    await drill.commands.add('b');
+    expect(await drill.status()).to.include({ timers: 1, effects: 1 });
+    expect([...runs]).to.deep.equal([]);
+    expect(drill.health().problems.join()).to.include('this is a drill');
+    expect(new Set((await cluster.backups()).map(({ history }) => history)).size).to.equal(1);
+    await cluster.stop('n1');
+    const resumed = await begin(false);
+    await until(async () => runs.size === 3 && (await resumed.status()).timers === 0, 'all work has run');
+  });
+
+  it('begins a history of its own, and never guesses between two', async () => {
+    await using cluster = new ArchivedCluster();
+    const old = await cluster.start();
+    const before = await cluster.add(old, 'a');
+    await cluster.add(old, 'mistake');
+    await cluster.loseDisks();
+    const oldBackups = await cluster.backups();
+    const backup = { ...cluster.backup, every: 1, keep: 1 };
+    const node = await cluster.start('n1', { restore: { from: cluster.archive, before: before + 1 }, backup });
+    await cluster.add(node, 'b');
+    await cluster.archived(node);
+    const [rows, { clusterId }] = [await node.queries.all(), node.raft.status()];
+    await cluster.loseDisks();
+    expect(await cluster.backups()).to.include.deep.members(oldBackups);
+    await rejects(cluster.restored(), new RegExp(`several clusters.*${clusterId}`));
+    expect(await cluster.restored({ cluster: clusterId.slice(0, 8) })).to.deep.equal(rows);
+    expect(await cluster.restored({ before })).to.deep.equal([]);
+  });
+
+  it('needs no older version of the app after a deploy', async () => {
+    await using cluster = new ArchivedCluster();
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.stop('n1');
+    const node = await cluster.start('n1', {}, defineApp({ ...notes, version: 2, previous: notes }));
+    await until(async () => (await cluster.backups())[0]?.version === '2', 'a backup of version 2');
+    await cluster.add(node, 'b');
+    const rows = await node.queries.all();
+    await cluster.loseDisks();
+    expect(await cluster.restored({}, defineApp({ ...notes, version: 2 }))).to.deep.equal(rows);
+  });
+
+  it('works for a class app', async () => {
+    class Counter {
+      state = { count: 0 };
+      apply(step: number): number {
+        return (this.state.count += step);
+      }
+    }
+    await using cluster = new ArchivedCluster();
+    const options = { ...cluster.options('n1'), cluster: 'counter' };
+    {
+      await using node = await start({ ...options, app: new Counter(), backup: cluster.backup });
+      await until(async () => (await cluster.backups()).length > 0, 'the first backup');
+      await node.write(3);
+    }
+    await cluster.loseDisks();
+    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive } });
+    expect(await node.write(1)).to.equal(4);
+  });
+});

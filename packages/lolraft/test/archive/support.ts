@@ -1,0 +1,103 @@
+import { rmSync } from 'node:fs';
+import { listBackups, newestSegments, type Segment } from '@lolraft/node/internal';
+import { type Archive, SnapshotStoreError } from '@lolraft/raft-core';
+import { FsArchive } from '@lolraft/snapshot-fs';
+import { freePort, LocalCluster, until } from '@lolraft/tool-process-kit';
+import { type DeclaredNode, defineApp, effect, type NodeOptions, start, Table } from '../../src/index.js';
+
+/** Each row has a random id, so a replay at other indexes would differ. */
+export const notesWith = (suffix = '') =>
+  defineApp({
+    name: 'notes',
+    state: () => ({ rows: new Table<number, string>() }),
+    effects: { mail: effect<string>() },
+    commands: {
+      add: ({ rows }, text: string, { uuid }) => void rows.set(rows.size, `${text}${suffix} ${uuid()}`),
+      later(_, delay: number, { after, emit }) {
+        after(delay, 'add', 'timer');
+        emit('mail', 'hello');
+      },
+    },
+    queries: { all: ({ rows }) => [...rows.values()] },
+  });
+export const notes = notesWith();
+export type Notes = DeclaredNode<typeof notes>;
+
+/** A folder whose writes can fail, or hang. */
+export class FaultyArchive extends FsArchive {
+  fault: ((name: string) => 'fail' | 'hang' | undefined) | undefined;
+
+  override async put(...[name, bytes, signal]: Parameters<Archive['put']>): Promise<void> {
+    if (this.fault?.(name) === 'fail') throw new SnapshotStoreError('access is denied', { retryable: false });
+    await until(() => this.fault?.(name) !== 'hang' || signal?.aborted, 'the archive responds');
+    return super.put(name, bytes, signal);
+  }
+}
+
+/** Nodes with an archive. */
+export class ArchivedCluster extends LocalCluster<Notes> {
+  readonly archive = new FaultyArchive(this.path('archive'));
+  readonly backup = { to: this.archive, logInterval: 20 };
+
+  async useMembers(...ids: string[]): Promise<this> {
+    this.members = {};
+    for (const id of ids) this.members[id] = `ws://127.0.0.1:${await freePort()}`;
+    return this;
+  }
+
+  async start(id = 'n1', options: Partial<NodeOptions> = {}, app = notes): Promise<Notes> {
+    const consensus = { checkInterval: 20 };
+    return this.adopt(await start({ ...this.options(id), consensus, backup: this.backup, app, ...options }));
+  }
+
+  async loseDisks(): Promise<void> {
+    for (const id of Object.keys(this.members)) {
+      await this.stop(id);
+      rmSync(this.path(id), { recursive: true, force: true });
+    }
+  }
+
+  /** The rows of a new cluster of one node. */
+  async restored(target: object = {}, app = notes): Promise<string[]> {
+    const options = { ...this.options('restored'), members: { restored: 'ws://127.0.0.1:0' } };
+    try {
+      await using node = await start({ ...options, app, drill: true, restore: { from: this.archive, ...target } });
+      return await node.queries.all();
+    } finally {
+      rmSync(options.folder, { recursive: true, force: true });
+    }
+  }
+
+  backups(): ReturnType<typeof listBackups> {
+    return listBackups(this.archive);
+  }
+
+  /** The oldest first. */
+  async segments(node: Notes): Promise<Segment[]> {
+    const segments: Segment[] = [];
+    for await (const segment of newestSegments(this.archive, node.raft.status().clusterId)) segments.unshift(segment);
+    return segments;
+  }
+
+  /** Waits until the archive has all that the node has applied. */
+  async archived(node: Notes): Promise<void> {
+    const { appliedIndex, clusterId } = node.raft.status();
+    await until(async () => {
+      const [backup] = await listBackups(this.archive, clusterId);
+      return backup && Math.max(backup.index, (await this.segments(node)).at(-1)?.index ?? 0) >= appliedIndex;
+    }, `entry ${appliedIndex} is archived`);
+  }
+
+  /** Adds a row after a first backup, and returns the index of its entry. */
+  async add(node: Notes, text: string): Promise<number> {
+    await until(async () => (await this.backups()).length > 0, 'the first backup');
+    const indexes: number[] = [];
+    const stop = node.raft.events.on('writesProposed', ({ firstIndex }) => indexes.push(firstIndex));
+    await node.commands.add(text);
+    stop();
+    return indexes.at(-1)!;
+  }
+}
+
+export const problemOf = (node: Notes): string =>
+  node.health().problems.find((text) => text.startsWith('archive')) ?? '';

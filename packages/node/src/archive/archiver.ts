@@ -1,0 +1,150 @@
+import { type Archive, type RaftGroup, type RaftHost, systemClock } from '@lolraft/raft-core';
+import { durationText, waitAtMost } from '@lolraft/raft-core/internal';
+import type { Log } from '../log/log.js';
+import type { AppParts } from '../run/composition.js';
+import { type BackupSource, Backups } from './backups.js';
+import { type ArchiveDeps, repeat } from './deps.js';
+import { LogTail } from './log-tail.js';
+import { LogUpload } from './log-upload.js';
+import { MemberCheck } from './member-check.js';
+import type { BackupSchedule } from './options.js';
+import { historyOf, SHARDS } from './parts.js';
+import { ArchiveReport } from './report.js';
+
+/** Milliseconds between two looks at the group's role. */
+const POLL_INTERVAL = 100;
+/** Milliseconds that a shutdown waits for the last upload of the log. */
+const FLUSH_TIMEOUT = 3_000;
+/** Milliseconds after which an upload of the log that has not ended is a problem. */
+const SLOW_UPLOAD = 7_000;
+const BARRIER_TIMEOUT = 10_000;
+/** The longest pause after a failed backup, in milliseconds. Each attempt takes a snapshot. */
+const MAX_BACKUP_RETRY = 300_000;
+
+export interface ArchiverOptions {
+  readonly archive: Archive;
+  readonly schedule: BackupSchedule;
+  /** The only group, or the directory of shards. Its leader does the work. */
+  readonly group: string;
+  readonly app: AppParts;
+  /** The id of this node's data directory. */
+  readonly store: string;
+  readonly log: Log;
+}
+
+/** Background work that lasts while its key stays the same. */
+interface Work {
+  readonly key: string;
+  readonly group: RaftGroup;
+  readonly stop: AbortController;
+}
+
+/** Continuous backup on one node. It only reads from the group, which never waits for it. */
+export class Archiver {
+  readonly report: ArchiveReport;
+  readonly #options: ArchiverOptions;
+  readonly #tail = new LogTail();
+  #member: (Work & { readonly check: MemberCheck }) | undefined;
+  #term: (Work & { readonly upload: LogUpload | undefined }) | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  /** A time of `performance.now`, while the log is being uploaded. */
+  #uploadingSince: number | undefined;
+
+  constructor(options: ArchiverOptions) {
+    this.#options = options;
+    this.report = new ArchiveReport(options.archive.location, options.log);
+  }
+
+  start(host: RaftHost): void {
+    const { group: id, app } = this.#options;
+    if (app.saveShards === undefined)
+      host.events.on('batchApplied', ({ index, entries }) => {
+        const batch = host.groups.get(id as RaftGroup['id'])?.log.cached(index - entries + 1, index, Infinity);
+        if (batch !== undefined) this.#tail.add(batch, Date.now());
+      });
+    this.#timer = setInterval(() => this.#update(host), POLL_INTERVAL).unref();
+  }
+
+  /** A leader first stores its last entries, unless that takes long. */
+  async close(): Promise<void> {
+    clearInterval(this.#timer);
+    const { upload, group } = this.#term ?? {};
+    if (group?.isLeader === true)
+      await waitAtMost(systemClock(), upload?.upload(), FLUSH_TIMEOUT).catch((err: unknown) =>
+        this.#options.log.warn({ err }, 'the last entries are not in the archive'),
+      );
+    for (const work of [this.#term, this.#member]) work?.stop.abort();
+  }
+
+  #update(host: RaftHost): void {
+    const running = host.groups.get(this.#options.group as RaftGroup['id']);
+    const group = running?.failure === undefined ? running : undefined;
+    const history = historyOf(host.clusterId, group?.log.lastTerm ?? 0);
+    if (this.#member?.group !== group || this.#member?.key !== history) {
+      this.#member?.stop.abort();
+      this.#member = group && this.#checkMember(group, history);
+    }
+    const leads = group?.isLeader === true && this.#member?.check.isAccepted === true;
+    const term = leads ? `${history} ${group.log.lastTerm}` : undefined;
+    if (this.#term?.key !== term) {
+      this.#term?.stop.abort();
+      this.report.endTerm();
+      this.#uploadingSince = undefined;
+      this.#term = leads ? this.#lead(group, history, term as string) : undefined;
+    }
+    const elapsed = performance.now() - (this.#uploadingSince ?? Infinity);
+    if (elapsed > SLOW_UPLOAD) this.report.set('log', `has not taken the log for ${durationText(elapsed)}`);
+    this.report.logNew();
+  }
+
+  #depsOf(group: RaftGroup, history: string, { signal }: AbortController): ArchiveDeps {
+    const { archive, schedule } = this.#options;
+    return { archive, schedule, report: this.report, group, history, signal };
+  }
+
+  #checkMember(group: RaftGroup, history: string): Work & { readonly check: MemberCheck } {
+    const stop = new AbortController();
+    const check = new MemberCheck(this.#depsOf(group, history, stop), this.#options.store);
+    void check.run();
+    return { key: history, group, stop, check };
+  }
+
+  #lead(group: RaftGroup, history: string, key: string): Work & { readonly upload: LogUpload | undefined } {
+    const { app, schedule } = this.#options;
+    const stop = new AbortController();
+    const deps = this.#depsOf(group, history, stop);
+    const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
+    const backups = new Backups(deps, sourceOf(group, app), upload);
+    void repeat(deps, 'backup', MAX_BACKUP_RETRY, async () => {
+      // While the log cannot be stored, neither can a backup.
+      if (upload === undefined || upload.end !== undefined) await backups.step();
+      return POLL_INTERVAL;
+    });
+    if (upload !== undefined)
+      void repeat(deps, 'log', schedule.logInterval, async () => {
+        const startedAt = (this.#uploadingSince = performance.now());
+        try {
+          if (upload.end === undefined)
+            await upload.open(() => app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT }));
+          await upload.upload();
+        } finally {
+          if (!stop.signal.aborted) this.#uploadingSince = undefined;
+        }
+        return Math.max(0, startedAt + schedule.logInterval - performance.now());
+      });
+    return { key, group, stop, upload };
+  }
+}
+
+function sourceOf(group: RaftGroup, app: AppParts): BackupSource {
+  const { saveShards } = app;
+  if (saveShards !== undefined) return { save: saveShards, version: () => SHARDS };
+  const { comparison } = app.group(group.id).app;
+  return {
+    version: () => String(comparison?.version?.() ?? 0),
+    async *save(signal) {
+      await group.takeSnapshot();
+      yield* group.readSnapshot(signal);
+    },
+  };
+}

@@ -1,0 +1,141 @@
+import { type Archive, openResource, type SnapshotPart } from '@lolraft/raft-core';
+import { type ArchiveDeps, sleep } from './deps.js';
+import type { LogUpload } from './log-upload.js';
+import { type Backup, listBackups, newBackup, newestSegments, SHARDS, segmentsAfter, unbroken } from './parts.js';
+import { isDamage, PARALLEL_REQUESTS } from './segment.js';
+
+/** @limit Bytes of log after which a backup is due early, unless the last backup was more than half as large. */
+const MAX_LOG_BYTES = 256 * 1024 * 1024;
+/** @limit Bytes per second at which a leader writes a backup, and reads it back. */
+const BACKUP_RATE = 50 * 1024 * 1024;
+/** Milliseconds between two checks that the archive still has the last backup and the log since. */
+const AUDIT_INTERVAL = 600_000;
+/** Milliseconds for which a gap is reported, although a backup has ended it. */
+const GAP_NOTICE = 900_000;
+
+export interface BackupSource {
+  /** A backup of the present state. */
+  save(signal: AbortSignal): AsyncIterable<SnapshotPart>;
+  /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
+  version(): string;
+}
+
+/** Reads a backup completely, which checks its checksums. Returns its bytes. @throws {CorruptionError} */
+export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<number> {
+  let size = 0;
+  async function* counted(): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of source) {
+      size += chunk.length;
+      yield chunk;
+    }
+  }
+  for await (const _ of (await openResource(counted())).state);
+  return size;
+}
+
+/** Takes the backups that are due, and deletes old ones, during one term of the leader. */
+export class Backups {
+  readonly #deps: ArchiveDeps;
+  readonly #source: BackupSource;
+  /** Undefined with shards. */
+  readonly #log: LogUpload | undefined;
+  #newest: Backup | undefined;
+  /** The result of the last audit, with the counts of `LogUpload` at that time. */
+  #audit: { at: number; isBroken: boolean; logBytes: number; gaps: number } | undefined;
+  #gapAt = -Infinity;
+
+  constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined) {
+    this.#deps = deps;
+    this.#source = source;
+    this.#log = log;
+  }
+
+  async step(): Promise<void> {
+    const { gaps = 0, bytes = 0 } = this.#log ?? {};
+    if (this.#audit?.gaps !== gaps || performance.now() - this.#audit.at > AUDIT_INTERVAL) await this.#runAudit();
+    const { isBroken = false, logBytes = 0 } = this.#audit ?? {};
+    if (!isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
+    const newest = this.#newest;
+    const isDue =
+      newest?.version !== this.#source.version() ||
+      isBroken ||
+      // A wrong clock may have dated it in the future.
+      Math.abs(Date.now() - newest.date) >= this.#deps.schedule.every ||
+      logBytes + bytes > Math.max(MAX_LOG_BYTES, 2 * newest.size);
+    if (!isDue) return;
+    const backup = await this.#take();
+    this.#audit = undefined;
+    await this.#prune(backup);
+  }
+
+  async #runAudit(): Promise<void> {
+    const { archive, history, report, signal } = this.#deps;
+    const { end = 0, gaps = 0, bytes = 0 } = this.#log ?? {};
+    const [backup] = await listBackups(archive, history, signal);
+    const segments = backup && this.#log ? await segmentsAfter(archive, history, backup.index, signal) : [];
+    const chain = unbroken(segments, backup?.index ?? 0);
+    const reached = (chain.at(-1) ?? backup)?.index ?? end;
+    const logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
+    const hasNewGap = reached < end || gaps > (this.#audit?.gaps ?? gaps);
+    this.#audit = { at: performance.now(), isBroken: hasNewGap, logBytes, gaps };
+    report.newestBackup = this.#newest = backup;
+    if (!hasNewGap) return;
+    this.#gapAt = performance.now();
+    report.set('gap', 'has a gap in its log, which ends with the next backup: see "raftctl archive ls"');
+  }
+
+  async #take(): Promise<Backup> {
+    const { archive, history, signal } = this.#deps;
+    const version = this.#source.version();
+    const parts = this.#source.save(signal)[Symbol.asyncIterator]();
+    let backup: Backup;
+    try {
+      const first = await parts.next();
+      const { index, size } =
+        version === SHARDS ? { index: (this.#newest?.index ?? 0) + 1, size: 0 } : (first.value as SnapshotPart);
+      backup = newBackup({ history, index, date: Date.now(), size, version });
+      async function* bytes(): AsyncGenerator<Uint8Array, void> {
+        for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
+      }
+      await archive.put(backup.name, throttled(bytes(), signal), signal);
+    } finally {
+      await parts.return?.();
+    }
+    await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
+      if (isDamage(error)) await archive.delete(backup.name, signal);
+      throw error;
+    });
+    return backup;
+  }
+
+  /** It deletes the oldest first, so an interruption leaves no gap. It runs only with a verified backup, which stays. */
+  async #prune(verified: Backup): Promise<void> {
+    const { archive, history, schedule, signal } = this.#deps;
+    const backups = await listBackups(archive, history, signal);
+    const since = Date.now() - schedule.keep * schedule.every;
+    const last = backups.findIndex(
+      ({ index, date }, position) => position + 1 >= schedule.keep && date <= since && index <= verified.index,
+    );
+    const oldest = backups.at(last) ?? verified;
+    for (const { name } of backups.slice(backups.indexOf(oldest) + 1).reverse())
+      if (name !== verified.name) await archive.delete(name, signal);
+    const names: string[] = [];
+    for await (const { name, index } of newestSegments(archive, history, signal))
+      if (index <= oldest.index) names.push(name);
+    await deleteFromEnd(archive, names, signal);
+  }
+}
+
+async function deleteFromEnd(archive: Archive, names: string[], signal: AbortSignal): Promise<void> {
+  while (names.length > 0)
+    await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
+}
+
+async function* throttled(source: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
+  let dueAt = performance.now();
+  for await (const chunk of source) {
+    yield chunk;
+    dueAt = Math.max(dueAt, performance.now() - 100) + (1_000 * chunk.length) / BACKUP_RATE;
+    if (dueAt > performance.now()) await sleep(dueAt - performance.now(), signal);
+  }
+}

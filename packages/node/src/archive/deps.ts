@@ -1,0 +1,59 @@
+import { type Archive, type RaftGroup, systemClock, waitFor } from '@lolraft/raft-core';
+import { backoff, errorMessage } from '@lolraft/raft-core/internal';
+import type { BackupSchedule } from './options.js';
+import type { ArchiveReport, ProblemKind } from './report.js';
+
+/** What the work on an archive has in common, for one history or one term of the leader. */
+export interface ArchiveDeps {
+  readonly archive: Archive;
+  readonly schedule: BackupSchedule;
+  readonly report: ArchiveReport;
+  readonly group: RaftGroup;
+  readonly history: string;
+  /** Fires when that work ends. */
+  readonly signal: AbortSignal;
+}
+
+const clock = systemClock();
+
+export const sleep = (milliseconds: number, signal: AbortSignal): Promise<void> => waitFor(clock, milliseconds, signal);
+
+/** Its message continues "the archive LOCATION". */
+export class ArchiveProblem extends Error {
+  readonly code = 'ARCHIVE_PROBLEM';
+}
+
+export function otherHistory(history: string): ArchiveProblem {
+  return new ArchiveProblem(
+    `has another history under this cluster's id ${history}, so nothing is stored: ` +
+      'restore that, or give the option backup another folder or prefix',
+  );
+}
+
+/**
+ * Runs `step` until the signal fires, and reports its failures.
+ * @param step returns the milliseconds until its next run.
+ * @param maxRetry the longest pause after a failure, in milliseconds.
+ */
+export async function repeat(
+  { report, schedule, signal }: ArchiveDeps,
+  kind: ProblemKind,
+  maxRetry: number,
+  step: () => Promise<number>,
+): Promise<void> {
+  for (let failures = 0; !signal.aborted; ) {
+    const pause = await step().then(
+      (next) => {
+        failures = 0;
+        if (!signal.aborted) report.set(kind);
+        return next;
+      },
+      (error: unknown) => {
+        const text = error instanceof ArchiveProblem ? error.message : `gets no ${kind}: ${errorMessage(error)}`;
+        if (!signal.aborted) report.set(kind, text);
+        return backoff({ min: Math.min(schedule.logInterval, maxRetry), max: maxRetry }, ++failures, Math.random);
+      },
+    );
+    await sleep(pause, signal);
+  }
+}

@@ -1,0 +1,90 @@
+import { type ArchiveDeps, otherHistory } from './deps.js';
+import { lastIndexOf, type LogTail } from './log-tail.js';
+import { lastSegment, listBackups, newSegment, type Segment } from './parts.js';
+import { type DateMark, type Entries, encodeSegment, isDamage, readSegment } from './segment.js';
+
+const SEGMENT_BYTES = 4 * 1024 * 1024;
+
+/** Stores the applied entries as segments, during one term of the leader. */
+export class LogUpload {
+  /** The last index in the archive, or before the first entry that this term stores. Undefined before `open`. */
+  end: number | undefined;
+  /** Bytes that this term has stored. */
+  bytes = 0;
+  /** How often entries were compacted before they were stored. */
+  gaps = 0;
+  readonly #deps: ArchiveDeps;
+  readonly #tail: LogTail;
+
+  constructor(deps: ArchiveDeps, tail: LogTail) {
+    this.#deps = deps;
+    this.#tail = tail;
+  }
+
+  /**
+   * Finds the end of the archive.
+   * @param barrier resolves when this node has applied all entries that were committed at its call.
+   */
+  async open(barrier: () => Promise<unknown>): Promise<void> {
+    const { archive, group, history, report, signal } = this.#deps;
+    const segment = await lastSegment(archive, history, signal);
+    const [backup] = await listBackups(archive, history, signal);
+    await barrier();
+    const { appliedIndex } = group.status();
+    // The data directories may be old copies, whose log has since gone another way.
+    if (Math.max(segment?.index ?? 0, backup?.index ?? 0) > appliedIndex || (segment && (await this.#differs(segment))))
+      throw otherHistory(history);
+    report.newestEntry = segment ?? backup;
+    this.end = report.newestEntry?.index ?? appliedIndex;
+  }
+
+  async #differs(segment: Segment): Promise<boolean> {
+    const { archive, group, signal } = this.#deps;
+    const { index } = segment;
+    const own = await group.readApplied(index, 1);
+    try {
+      const stored = own && (await readSegment(archive, segment, signal)).batch.slice(index);
+      return stored !== undefined && Buffer.compare(stored.bytes, own?.slice(index, index).bytes as Uint8Array) !== 0;
+    } catch (error) {
+      // A damaged segment must not end all later backups.
+      if (!isDamage(error)) throw error;
+      this.gaps++;
+      return false;
+    }
+  }
+
+  /** Stores all entries that are applied now. */
+  async upload(): Promise<void> {
+    const { archive, group, history, report, signal } = this.#deps;
+    const { appliedIndex } = group.status();
+    while (this.end !== undefined && this.end < appliedIndex) {
+      const runs = await this.#read(this.end + 1);
+      const [first] = runs;
+      if (first === undefined) {
+        this.end = Math.min(this.#tail.firstIndex - 1, group.log.baseIndex);
+        this.gaps++;
+        continue;
+      }
+      const last = runs.at(-1) as Entries;
+      const [, date] = last.dates.at(-1) as DateMark;
+      const bytes = encodeSegment(runs);
+      const size = bytes.reduce((sum, { length }) => sum + length, 0);
+      const segment = newSegment({ history, first: first.first, index: lastIndexOf(last), date, size });
+      await archive.put(segment.name, bytes, signal);
+      if (!signal.aborted) report.newestEntry = segment;
+      this.end = Math.max(this.end, segment.index);
+      this.bytes += size;
+    }
+  }
+
+  /** Empty if the entry is compacted. */
+  async #read(from: number): Promise<Entries[]> {
+    const runs = this.#tail.from(from, SEGMENT_BYTES);
+    if (runs.length > 0) return runs;
+    const read = await this.#deps.group.readApplied(from, SEGMENT_BYTES);
+    if (read === undefined) return [];
+    // The tail has better dates for its part.
+    const batch = read.slice(from, Math.min(read.lastIndex, Math.max(from, this.#tail.firstIndex - 1)));
+    return [{ first: from, bytes: batch.bytes, dates: [[batch.lastIndex, Date.now()]] }];
+  }
+}

@@ -1,0 +1,188 @@
+import { type Archive, CorruptionError, type EntryBatch, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
+import { verifyBackupBytes } from './backups.js';
+import { encodeBundle } from './bundle.js';
+import { limitsOf, type RestoreTarget } from './options.js';
+import {
+  type Backup,
+  lastSegment,
+  listBackups,
+  type Point,
+  pointText,
+  type Segment,
+  SHARDS,
+  segmentsAfter,
+  unbroken,
+} from './parts.js';
+import { isDamage, readSegments } from './segment.js';
+
+export interface SearchOptions {
+  /** The date that a command has itself, as those of declared apps do. */
+  readonly dateOf?: ((payload: Uint8Array) => number | undefined) | undefined;
+  readonly onProgress: (text: string) => void;
+  readonly warn: (text: string) => void;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A state that an archive can restore. All of its parts were intact a moment ago. */
+export interface RestorePoint extends Point {
+  readonly history: string;
+  /** Such as `entry 7 of DATE of the cluster ID`. */
+  readonly description: string;
+  /** The approximate bytes of `read`. */
+  readonly size: number;
+  /** A backup, or a bundle. Each restore takes both. */
+  read(): AsyncIterable<Uint8Array>;
+}
+
+type Limits = ReturnType<typeof limitsOf>;
+
+const isWithin = (point: Point, limits: Limits): boolean => point.index <= limits.index && point.date <= limits.date;
+const mebibytes = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MiB`;
+
+/** One history of an archive. `end` is its newest entry. */
+export interface History {
+  readonly id: string;
+  /** The newest first. It is never empty. */
+  readonly backups: readonly Backup[];
+  readonly end: Point;
+}
+
+/** Those whose id begins with `cluster`. @throws {InvalidArgumentError} if there is none. */
+export async function listHistories(archive: Archive, cluster = '', signal?: AbortSignal): Promise<History[]> {
+  const all = await listBackups(archive, undefined, signal);
+  const known = [...new Set(all.map(({ history }) => history))];
+  const histories: History[] = [];
+  for (const id of known.includes(cluster) ? [cluster] : known.filter((each) => each.startsWith(cluster))) {
+    const backups = all.filter(({ history }) => history === id);
+    const [newest] = backups as [Backup];
+    const segment = await lastSegment(archive, id, signal);
+    histories.push({ id, backups, end: segment !== undefined && segment.index > newest.index ? segment : newest });
+  }
+  if (histories.length > 0) return histories.sort((a, b) => a.end.date - b.end.date);
+  const which = known.length === 0 ? ': check the folder or the prefix' : ` of the cluster ${cluster}`;
+  throw new InvalidArgumentError(`${archive.location} has no backup${which}`);
+}
+
+/** The only history. @throws {InvalidArgumentError} that lists several. */
+export function onlyHistory(archive: Archive, histories: readonly History[]): History {
+  const [history, other] = histories as [History, History?];
+  if (other === undefined) return history;
+  const list = histories.map(({ id, end }) => `${id}, up to ${pointText(end)}`).join('; ');
+  throw new InvalidArgumentError(`${archive.location} has several clusters, so name one as cluster: ${list}`);
+}
+
+/** A restored cluster has its own history, so an archive may have several. It never guesses between them. */
+function choose(archive: Archive, all: readonly History[], limits: Limits): History {
+  const begun = all.filter(({ backups }) => backups.some((backup) => isWithin(backup, limits)));
+  const oldest = all[0]?.backups.at(-1) as Backup;
+  if (begun.length === 0) throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(oldest)}`);
+  const covering = begun.filter(({ end }) => end.index >= limits.index || end.date >= limits.date);
+  return onlyHistory(archive, covering.length > 0 ? covering : begun);
+}
+
+/**
+ * Finds the backup and the entries that lead to `target`, and verifies them.
+ * @throws {InvalidArgumentError} if the archive does not have that point.
+ * @throws {CorruptionError} with the last point that can be restored, if a part is damaged or missing.
+ */
+export async function findRestorePoint(
+  archive: Archive,
+  target: RestoreTarget,
+  options: SearchOptions,
+): Promise<RestorePoint> {
+  const { signal } = options;
+  const limits = limitsOf(target);
+  const history = choose(archive, await listHistories(archive, target.cluster, signal), limits);
+  const { id, end } = history;
+  const hasShards = history.backups[0]?.version === SHARDS;
+  if (hasShards && target.before !== undefined)
+    throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
+  if (limits.index > end.index && target.before !== undefined)
+    throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
+  const backup = await intactBackup(archive, history, limits, options);
+  const chain = hasShards ? [] : unbroken(await segmentsAfter(archive, id, backup.index, signal), backup.index);
+  const { point, isReached, damage } = await scan(archive, chain, backup, limits, options);
+  if (!hasShards && !isReached && point.index < end.index) {
+    const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
+    throw new CorruptionError(
+      `${archive.location} cannot restore that point, because ${damage ?? `entry ${point.index + 1} is missing`}. ` +
+        `The last point before it is ${pointText(point)}: restore to before ${point.index + 1}` +
+        (next === undefined ? '' : `. The next one is ${pointText(next)}`),
+    );
+  }
+  const needed = chain.filter(({ first }) => first <= point.index && point.index > backup.index);
+  const read = (): AsyncIterable<Uint8Array> => {
+    const bytes = archive.get(backup.name, signal);
+    if (needed.length === 0) return bytes;
+    const header = { backupBytes: backup.size, lastIndex: point.index };
+    return encodeBundle(header, bytes, entriesOf(archive, needed, backup.index, point.index, signal));
+  };
+  const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
+  const what = hasShards ? `the backup of ${new Date(point.date).toISOString()}` : pointText(point);
+  return { ...point, history: id, description: `${what} of the cluster ${id}`, size, read };
+}
+
+/** An older backup leads to the same state, by a longer replay. The result has its true size. */
+async function intactBackup(
+  archive: Archive,
+  history: History,
+  limits: Limits,
+  options: SearchOptions,
+): Promise<Backup> {
+  const { onProgress, warn, signal } = options;
+  for (const backup of history.backups.filter((each) => isWithin(each, limits))) {
+    async function* bytes(): AsyncGenerator<Uint8Array, void> {
+      let size = 0;
+      for await (const chunk of archive.get(backup.name, signal)) {
+        onProgress(`verifying the backup: ${mebibytes((size += chunk.length))} of ${mebibytes(backup.size || size)}`);
+        yield chunk;
+      }
+    }
+    try {
+      return { ...backup, size: await verifyBackupBytes(bytes()) };
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      warn(`${backup.name} is damaged, so an older backup is needed: ${error.message}`);
+    }
+  }
+  throw new CorruptionError(`${archive.location} has no intact backup up to that point: see "raftctl archive verify"`);
+}
+
+/** Follows the log up to the limits, or as far as it is intact. */
+async function scan(
+  archive: Archive,
+  chain: readonly Segment[],
+  { index, date }: Point,
+  limits: Limits,
+  { dateOf, onProgress, signal }: SearchOptions,
+): Promise<{ readonly point: Point; readonly isReached: boolean; readonly damage?: string }> {
+  const point = { index, date };
+  const needed = chain.filter(({ first }) => first <= limits.index);
+  for await (const [segment, read] of readSegments(archive, needed, signal)) {
+    if (read instanceof Error) return { point, isReached: point.index >= limits.index, damage: read.message };
+    onProgress(`verifying the log: ${pointText(segment)}`);
+    const { batch } = read;
+    for (let next = point.index + 1; next <= Math.min(batch.lastIndex, limits.index); point.index = next++) {
+      if (batch.kind(next) !== EntryKind.Command) continue;
+      const commandDate = dateOf?.(batch.payload(next)) ?? read.dateOf(next);
+      if (commandDate > limits.date) return { point, isReached: true };
+      point.date = commandDate;
+    }
+  }
+  return { point, isReached: point.index >= limits.index };
+}
+
+async function* entriesOf(
+  archive: Archive,
+  chain: readonly Segment[],
+  after: number,
+  to: number,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<EntryBatch, void> {
+  let next = after + 1;
+  for await (const [, read] of readSegments(archive, chain, signal)) {
+    if (read instanceof Error) throw read;
+    if (next <= to) yield read.batch.slice(next, Math.min(read.batch.lastIndex, to));
+    next = read.batch.lastIndex + 1;
+  }
+}

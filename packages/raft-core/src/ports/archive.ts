@@ -1,0 +1,18 @@
+/**
+ * Where a cluster keeps its backups and its log: named objects that never change. Names are paths of letters, digits
+ * and `-`. Each method throws a `RaftError`, and ends soon after its signal fires.
+ */
+export interface Archive {
+  /** Names it in messages, without credentials. */
+  readonly location: string;
+  /** Stores an object durably, all or nothing. If the name exists, either object stays. A chunk may be reused. */
+  put(name: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, signal?: AbortSignal): Promise<void>;
+  /** @throws {SnapshotNotFoundError} from the iteration. */
+  get(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
+  /** The names below a folder, which ends with `/`, in ascending order. */
+  list(folder: string, signal?: AbortSignal): AsyncIterable<string>;
+  /** A missing object is no error. */
+  delete(name: string, signal?: AbortSignal): Promise<void>;
+  /** Frees its connections. */
+  close?(): void;
+}
