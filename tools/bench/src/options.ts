@@ -9,7 +9,7 @@ export type StorageName = 'rocksdb' | 'wal' | 'memory';
 export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'baseline' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
-const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'baselines'] as const;
+const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'sqlite-restore', 'baselines'] as const;
 export type WritesPart = (typeof WRITES_PARTS)[number];
 
 const GOALS_PARTS = [
@@ -18,6 +18,7 @@ const GOALS_PARTS = [
   'strings',
   'sqlite',
   'kvs',
+  'archive',
   'postgres',
   'unused',
   'watches',
@@ -67,6 +68,8 @@ export interface BenchOptions {
   readonly failover: number | undefined;
   /** If set, the kvs nodes block their event loops for up to this many milliseconds. */
   readonly longTurns: number | undefined;
+  /** Whether the cluster has continuous backup, to a folder. */
+  readonly archive?: boolean;
   /** If set, measures this many runs of each short command. */
   readonly start: number | undefined;
   /** If set, measures the kvs state machine alone, in this process, with this many keys. */
@@ -91,7 +94,7 @@ export interface BenchOptions {
   readonly goals: readonly GoalsPart[] | undefined;
   /** The older build of those comparisons: a commit, or the folder of a built checkout. */
   readonly against: string;
-  /** Megabytes of values in the part `sqlite-size`. */
+  /** Megabytes of values in the parts `sqlite-size` and `sqlite-restore`. */
   readonly sqliteMb: number;
   /** Whether the app in SQLite runs from a bundle. */
   readonly sqliteBundle: boolean;
@@ -138,7 +141,7 @@ export const USAGE = `npm run bench -- [options]
   --goals PARTS              ratios: all, or a list of ${GOALS_PARTS.join(', ')}
   --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
   --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
-  --sqlite-mb MB             with --writes: the size of the values in sqlite-size (2000)
+  --sqlite-mb MB             with --writes: the size of the values in sqlite-size and sqlite-restore (2000)
   --sqlite-bundle            with --writes: run the app in SQLite from a bundle
   --help
 `;
@@ -236,8 +239,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const goals = values.goals === undefined ? undefined : partsOf('--goals', values.goals, GOALS_PARTS);
   if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
   const [duration, rounds] = goals === undefined ? [writes === undefined ? 10 : 3, 2] : [0.7, 9];
-  if (values['sqlite-mb'] !== undefined && writes?.includes('sqlite-size') !== true)
-    throw new UsageError('--sqlite-mb needs --writes sqlite-size');
+  if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
+    throw new UsageError('--sqlite-mb needs --writes sqlite-size or sqlite-restore');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
   const level = values['read-level'] ?? 'linearizable';
   if (level !== 'linearizable' && level !== 'local') {

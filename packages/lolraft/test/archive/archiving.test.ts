@@ -69,7 +69,7 @@ describe('continuous backup', function () {
     const first = await cluster.add(node, 'a');
     await until(async () => {
       await cluster.add(node, 'b');
-      return (await cluster.segments(node))[0]!.first > first;
+      return ((await cluster.segments(node))[0]?.first ?? 0) > first;
     }, 'the first segments are deleted');
     // From now on, each backup is cut off.
     const { archive } = cluster;

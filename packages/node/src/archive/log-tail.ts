@@ -44,14 +44,19 @@ export class LogTail {
     this.#dates.push([lastIndex, date]);
   }
 
-  /** About `maxBytes` of runs, from the one with the entry `index`. It forgets earlier ones. */
+  /** About `maxBytes` of runs, from the one with the entry `index`. */
   from(index: number, maxBytes: number): Entries[] {
     this.#endRun();
-    this.#dropWhile((run) => lastIndexOf(run) < index);
     if (this.firstIndex > index) return [];
+    const runs = this.#runs.filter((run) => lastIndexOf(run) >= index);
     let bytes = 0;
-    const end = this.#runs.findIndex((run) => (bytes += run.bytes.length) >= maxBytes);
-    return this.#runs.slice(0, end < 0 ? undefined : end + 1);
+    const end = runs.findIndex((run) => (bytes += run.bytes.length) >= maxBytes);
+    return runs.slice(0, end < 0 ? undefined : end + 1);
+  }
+
+  /** The archive has the entries up to `index`. */
+  forget(index: number): void {
+    this.#dropWhile((run) => lastIndexOf(run) <= index);
   }
 
   #endRun(): void {

@@ -1,9 +1,12 @@
+import { EntryBatch } from '@lolraft/raft-core';
 import { type ArchiveDeps, otherHistory } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
-import { lastSegment, listBackups, newSegment, type Segment } from './parts.js';
-import { type DateMark, type Entries, encodeSegment, isDamage, readSegment } from './segment.js';
+import { listBackups, newestSegments, newSegment, type Segment } from './parts.js';
+import { type DateMark, type Entries, encodeSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
+/** Several, because entries without a command can be equal in two histories. */
+const COMPARED_SEGMENTS = 4;
 
 /** Stores the applied entries as segments, during one term of the leader. */
 export class LogUpload {
@@ -27,30 +30,38 @@ export class LogUpload {
    */
   async open(barrier: () => Promise<unknown>): Promise<void> {
     const { archive, group, history, report, signal } = this.#deps;
-    const segment = await lastSegment(archive, history, signal);
+    const segments: Segment[] = [];
+    for await (const segment of newestSegments(archive, history, signal))
+      if (segments.unshift(segment) === COMPARED_SEGMENTS) break;
+    const segment = segments.at(-1);
     const [backup] = await listBackups(archive, history, signal);
     await barrier();
     const { appliedIndex } = group.status();
     // The data directories may be old copies, whose log has since gone another way.
-    if (Math.max(segment?.index ?? 0, backup?.index ?? 0) > appliedIndex || (segment && (await this.#differs(segment))))
+    if (Math.max(segment?.index ?? 0, backup?.index ?? 0) > appliedIndex || (await this.#differs(segments)))
       throw otherHistory(history);
     report.newestEntry = segment ?? backup;
     this.end = report.newestEntry?.index ?? appliedIndex;
   }
 
-  async #differs(segment: Segment): Promise<boolean> {
+  /** Compares the entries that this node still has. */
+  async #differs(segments: readonly Segment[]): Promise<boolean> {
     const { archive, group, signal } = this.#deps;
-    const { index } = segment;
-    const own = await group.readApplied(index, 1);
-    try {
-      const stored = own && (await readSegment(archive, segment, signal)).batch.slice(index);
-      return stored !== undefined && Buffer.compare(stored.bytes, own?.slice(index, index).bytes as Uint8Array) !== 0;
-    } catch (error) {
+    for await (const [{ first, index }, stored] of readSegments(archive, segments, signal)) {
       // A damaged segment must not end all later backups.
-      if (!isDamage(error)) throw error;
-      this.gaps++;
-      return false;
+      if (stored instanceof Error) {
+        this.gaps++;
+        continue;
+      }
+      const from = Math.max(first, Math.min(this.#tail.firstIndex, group.log.baseIndex + 1));
+      for (const run of from > index ? [] : await this.#read(from)) {
+        const range = [Math.max(from, run.first), Math.min(index, lastIndexOf(run))] as const;
+        if (range[0] > range[1]) break;
+        const own = EntryBatch.decode(run.first, run.bytes).slice(...range);
+        if (Buffer.compare(own.bytes, stored.batch.slice(...range).bytes) !== 0) return true;
+      }
     }
+    return false;
   }
 
   /** Stores all entries that are applied now. */
@@ -74,6 +85,7 @@ export class LogUpload {
       if (!signal.aborted) report.newestEntry = segment;
       this.end = Math.max(this.end, segment.index);
       this.bytes += size;
+      this.#tail.forget(this.end);
     }
   }
 

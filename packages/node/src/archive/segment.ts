@@ -36,7 +36,7 @@ export interface DatedBatch {
 }
 
 /** @throws {CorruptionError | SnapshotNotFoundError | UnknownEntryError} */
-export async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<DatedBatch> {
+async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<DatedBatch> {
   const bytes = await buffer(archive.get(segment.name, signal));
   const end = bytes.indexOf('\n') + 1;
   const [, checksum, header = ''] = /^(\d+) (.*)\n$/.exec(bytes.toString('latin1', 0, end)) ?? [];

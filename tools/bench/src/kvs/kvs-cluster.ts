@@ -23,6 +23,8 @@ export interface KvsClusterOptions {
   readonly storage: StorageName;
   /** Each node repeatedly blocks its event loop for up to this many milliseconds. */
   readonly longTurns?: number | undefined;
+  /** Continuous backup to a folder beside the data directories. */
+  readonly archive?: boolean;
 }
 
 export function profileFile(folder: string, id: string): string {
@@ -41,7 +43,7 @@ export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdClust
 
 /** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
-  { data, profile, storage, longTurns }: KvsClusterOptions,
+  { data, profile, storage, longTurns, archive }: KvsClusterOptions,
   etcdPorts?: readonly number[],
 ): Promise<Servers> {
   const folder = makeDataFolder(data, 'kvs');
@@ -56,6 +58,7 @@ async function startServers(
       ...['--members', members.map((member) => `${member.id}=${member.address}`).join(',')],
       ...['--data-dir', path.join(folder.path, id)],
       ...['--storage', storage],
+      ...(archive === true ? ['--backup-to', path.join(folder.path, 'archive')] : []),
       ...(etcdPorts === undefined ? [] : ['--etcd-listen', etcd.find((node) => node.id === id)?.address ?? '']),
     ];
     return ServerProcess.start(`kvs ${id}`, process.execPath, args, path.join(folder.path, `${id}.log`));
