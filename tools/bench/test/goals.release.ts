@@ -31,6 +31,10 @@ describe('--goals', function () {
     expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
   });
 
+  it('compares kvs with and without continuous backup', () => {
+    expect(bench('--goals', 'archive')).to.match(/^\| kvs, concurrency 256( \| [\d.,]+){3} \|$/m);
+  });
+
   it('compares SQLite with PostgreSQL', function () {
     if (findPostgres() === undefined) this.skip();
     expect(bench('--goals', 'postgres')).to.match(/^\| app on SQLite, concurrency 64( \| [\d.,]+){3} \|$/m);

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { etcdVersion } from '../src/etcd/etcd-cluster.js';
 import { type BenchOptions, parseOptions } from '../src/options.js';
 import { footprintRows, rateRows } from '../src/writes/rows.js';
+import { sqliteRestoreRows } from '../src/writes/sqlite-restore.js';
 import { sqliteSizeRows } from '../src/writes/sqlite-size.js';
 
 const OPTIONS = parseOptions(['--writes', 'all', '--duration', '1', '--warmup', '0', '--rounds', '1']) as BenchOptions;
@@ -32,6 +33,12 @@ describe('the costs of writes', () => {
       expect(rows).to.have.length(3);
       for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
     }).timeout(600_000);
+
+  it('count the memory and the time of a restore', async () => {
+    const rows = await sqliteRestoreRows({ ...OPTIONS, sqliteMb: 2 });
+    expect(rows).to.have.length(2);
+    for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
+  }).timeout(600_000);
 
   it('have a baseline, which writes each value to the log and to its file', async () => {
     const [, written] = await footprintRows(OPTIONS, { keys: 64, valueBytes: 16 * 1024, passes: 2 }, 'baseline');

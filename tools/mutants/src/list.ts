@@ -4,6 +4,7 @@ import { DUPLEX } from './lists/adapters/duplex.js';
 import { ELECTION, LEADER, LOG } from './lists/consensus/core.js';
 import { DECLARED } from './lists/apps/declared.js';
 import { DIRECTORIES } from './lists/consensus/directories.js';
+import { ARCHIVE } from './lists/node/archive.js';
 import { DRIVER } from './lists/node/driver.js';
 import { LEADING } from './lists/apps/leading.js';
 import { LEASE_CLIENT, LEASE_KEEPING } from './lists/apps/lease-keeping.js';
@@ -69,6 +70,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...REQUESTS,
   ...SNAPSHOTS,
   ...CHECKPOINTS,
+  ...ARCHIVE,
   ...SESSIONS,
   ...STORAGE_PORT,
   ...ROCKSDB,

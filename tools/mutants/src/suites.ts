@@ -126,6 +126,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^(manual-bootstrap|dev\/edits)\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
+    { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
     { project: 'packages/node', only: /^(http|health)\b/ },
   ],

@@ -38,6 +38,16 @@ describe('continuous backup', function () {
     expect(await cluster.restored()).to.deep.equal(rows);
   });
 
+  it('has all entries after all nodes were stopped at once', async () => {
+    await using cluster = await new ArchivedCluster().useMembers(...IDS);
+    const backup = { ...cluster.backup, logInterval: 3_600_000 };
+    const [node] = (await Promise.all(IDS.map((id) => cluster.start(id, { backup })))) as [Notes];
+    await cluster.add(node, 'a');
+    const rows = await node.queries.all();
+    await Promise.all(IDS.map((id) => cluster.stop(id)));
+    expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
   it('reports an outage with the age of the newest entry, and a gap, which a new backup ends', async () => {
     await using cluster = new ArchivedCluster();
     let node = await cluster.start();
@@ -93,6 +103,7 @@ describe('continuous backup', function () {
     cpSync(cluster.path('n1'), cluster.path('copy'), { recursive: true });
     let node = await cluster.start();
     await cluster.add(node, 'b');
+    await cluster.archived(node);
     const [rows, names] = [
       await node.queries.all(),
       async () => (await cluster.segments(node)).map(({ name }) => name),

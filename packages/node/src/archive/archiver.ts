@@ -45,7 +45,7 @@ export class Archiver {
   readonly #options: ArchiverOptions;
   readonly #tail = new LogTail();
   #member: (Work & { readonly check: MemberCheck }) | undefined;
-  #term: (Work & { readonly upload: LogUpload | undefined }) | undefined;
+  #term: Work | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** A time of `performance.now`, while the log is being uploaded. */
   #uploadingSince: number | undefined;
@@ -65,15 +65,18 @@ export class Archiver {
     this.#timer = setInterval(() => this.#update(host), POLL_INTERVAL).unref();
   }
 
-  /** A leader first stores its last entries, unless that takes long. */
+  /** It first stores the last entries, unless that takes long. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    const { upload, group } = this.#term ?? {};
-    if (group?.isLeader === true)
-      await waitAtMost(systemClock(), upload?.upload(), FLUSH_TIMEOUT).catch((err: unknown) =>
+    this.#term?.stop.abort();
+    const member = this.#member;
+    if (member?.check.isAccepted === true && this.#options.app.saveShards === undefined) {
+      const upload = new LogUpload(this.#depsOf(member.group, member.key, member.stop), this.#tail);
+      await waitAtMost(systemClock(), upload.flush(), FLUSH_TIMEOUT).catch((err: unknown) =>
         this.#options.log.warn({ err }, 'the last entries are not in the archive'),
       );
-    for (const work of [this.#term, this.#member]) work?.stop.abort();
+    }
+    member?.stop.abort();
   }
 
   #update(host: RaftHost): void {
@@ -109,7 +112,7 @@ export class Archiver {
     return { key: history, group, stop, check };
   }
 
-  #lead(group: RaftGroup, history: string, key: string): Work & { readonly upload: LogUpload | undefined } {
+  #lead(group: RaftGroup, history: string, key: string): Work {
     const { app, schedule } = this.#options;
     const stop = new AbortController();
     const deps = this.#depsOf(group, history, stop);
@@ -132,7 +135,7 @@ export class Archiver {
         }
         return Math.max(0, startedAt + schedule.logInterval - performance.now());
       });
-    return { key, group, stop, upload };
+    return { key, group, stop };
   }
 }
 

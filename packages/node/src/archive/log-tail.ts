@@ -54,9 +54,9 @@ export class LogTail {
     return runs.slice(0, end < 0 ? undefined : end + 1);
   }
 
-  /** The archive has the entries up to `index`. */
+  /** The archive has the entries up to `index`. That entry stays, for a comparison. */
   forget(index: number): void {
-    this.#dropWhile((run) => lastIndexOf(run) <= index);
+    this.#dropWhile((run) => lastIndexOf(run) < index);
   }
 
   #endRun(): void {

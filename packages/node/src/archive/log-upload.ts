@@ -1,7 +1,7 @@
 import { EntryBatch } from '@lolraft/raft-core';
 import { type ArchiveDeps, otherHistory } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
-import { listBackups, newestSegments, newSegment, type Segment } from './parts.js';
+import { type Backup, listBackups, newestSegments, newSegment, type Segment } from './parts.js';
 import { type DateMark, type Entries, encodeSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
@@ -25,23 +25,38 @@ export class LogUpload {
   }
 
   /**
-   * Finds the end of the archive.
+   * Finds the end of the archive, at a leader.
    * @param barrier resolves when this node has applied all entries that were committed at its call.
    */
   async open(barrier: () => Promise<unknown>): Promise<void> {
-    const { archive, group, history, report, signal } = this.#deps;
-    const segments: Segment[] = [];
-    for await (const segment of newestSegments(archive, history, signal))
-      if (segments.unshift(segment) === COMPARED_SEGMENTS) break;
-    const segment = segments.at(-1);
-    const [backup] = await listBackups(archive, history, signal);
+    const { group, history, report } = this.#deps;
+    const { segments, backup, end } = await this.#list();
     await barrier();
     const { appliedIndex } = group.status();
     // The data directories may be old copies, whose log has since gone another way.
-    if (Math.max(segment?.index ?? 0, backup?.index ?? 0) > appliedIndex || (await this.#differs(segments)))
+    if (Math.max(end ?? 0, backup?.index ?? 0) > appliedIndex || (await this.#differs(segments)))
       throw otherHistory(history);
-    report.newestEntry = segment ?? backup;
-    this.end = report.newestEntry?.index ?? appliedIndex;
+    report.newestEntry = segments.at(-1) ?? backup;
+    this.end = end ?? appliedIndex;
+  }
+
+  /** At a shutdown, in any role, because the other members may be stopping too. It leaves a gap to the next leader. */
+  async flush(): Promise<void> {
+    const { segments, end = Infinity } = await this.#list();
+    if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return;
+    if (await this.#differs(segments)) return;
+    this.end = end;
+    await this.upload();
+  }
+
+  /** The newest objects, and the index after which the log continues. */
+  async #list(): Promise<{ segments: Segment[]; backup: Backup | undefined; end: number | undefined }> {
+    const { archive, history, signal } = this.#deps;
+    const segments: Segment[] = [];
+    for await (const segment of newestSegments(archive, history, signal))
+      if (segments.unshift(segment) === COMPARED_SEGMENTS) break;
+    const [backup] = await listBackups(archive, history, signal);
+    return { segments, backup, end: (segments.at(-1) ?? backup)?.index };
   }
 
   /** Compares the entries that this node still has. */
@@ -53,7 +68,7 @@ export class LogUpload {
         this.gaps++;
         continue;
       }
-      const from = Math.max(first, Math.min(this.#tail.firstIndex, group.log.baseIndex + 1));
+      const from = Math.max(first, Math.min(this.#tail.firstIndex, group.isLeader ? group.log.baseIndex + 1 : Infinity));
       for (const run of from > index ? [] : await this.#read(from)) {
         const range = [Math.max(from, run.first), Math.min(index, lastIndexOf(run))] as const;
         if (range[0] > range[1]) break;
@@ -72,6 +87,7 @@ export class LogUpload {
       const runs = await this.#read(this.end + 1);
       const [first] = runs;
       if (first === undefined) {
+        if (!group.isLeader) return;
         this.end = Math.min(this.#tail.firstIndex - 1, group.log.baseIndex);
         this.gaps++;
         continue;
@@ -89,11 +105,12 @@ export class LogUpload {
     }
   }
 
-  /** Empty if the entry is compacted. */
+  /** Empty if the entry is compacted. Only a leader reads its log. */
   async #read(from: number): Promise<Entries[]> {
     const runs = this.#tail.from(from, SEGMENT_BYTES);
-    if (runs.length > 0) return runs;
-    const read = await this.#deps.group.readApplied(from, SEGMENT_BYTES);
+    const { group } = this.#deps;
+    if (runs.length > 0 || !group.isLeader) return runs;
+    const read = await group.readApplied(from, SEGMENT_BYTES);
     if (read === undefined) return [];
     // The tail has better dates for its part.
     const batch = read.slice(from, Math.min(read.lastIndex, Math.max(from, this.#tail.firstIndex - 1)));

@@ -16,6 +16,8 @@ export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
   /** The path of a user's module. Undefined means the benchmark's own app. */
   readonly module?: string | undefined;
   readonly sqliteBundle?: boolean;
+  /** More options of `start` for the app in SQLite. Each start of a node reads them. */
+  readonly startOptions?: object;
 }
 
 /** Compiled modules by path, so that all clusters of a run measure the same code. */
@@ -23,7 +25,7 @@ const prepared = new Map<string, string>();
 
 /** Three processes of an app under `start`, or of the baseline. */
 export async function startApp(
-  { data, profile, module, sqliteBundle }: AppClusterOptions,
+  { data, profile, module, sqliteBundle, startOptions = {} }: AppClusterOptions,
   target: keyof typeof PROGRAMS = 'app',
 ): Promise<Cluster> {
   if (target === 'sqlite') await prepareSqlite();
@@ -38,7 +40,13 @@ export async function startApp(
   const launch = (id: string): Promise<ServerProcess> => {
     const own = path.join(folder.path, id);
     const flags = profile === undefined ? [] : profilingFlags(profileFile(profile, id));
-    const node = [program, id, own, addresses, ...(target === 'sqlite' ? [SQLITE_BINDING] : [])];
+    const node = [
+      program,
+      id,
+      own,
+      addresses,
+      ...(target === 'sqlite' ? [SQLITE_BINDING, JSON.stringify(startOptions)] : []),
+    ];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
   };

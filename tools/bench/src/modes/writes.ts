@@ -4,6 +4,7 @@ import type { BenchOptions, WritesPart } from '../options.js';
 import { machine, machineLine } from '../report/report.js';
 import { significant, table } from '../report/table.js';
 import { footprintRows, rateRows, type Row } from '../writes/rows.js';
+import { sqliteRestoreRows } from '../writes/sqlite-restore.js';
 import { sqliteSizeRows } from '../writes/sqlite-size.js';
 import { print } from './output.js';
 
@@ -27,6 +28,7 @@ const PARTS: Readonly<Record<WritesPart, readonly Step[]>> = {
   rates: ratesOf('kvs'),
   'sqlite-rate': [(options) => rateRows(options, { target: 'sqlite', valueBytes: SMALL, concurrency: [256] })],
   'sqlite-size': [sqliteSizeRows],
+  'sqlite-restore': [sqliteRestoreRows],
   baselines: [
     ...footprintOf('baseline'),
     ...ratesOf('baseline'),

@@ -9,15 +9,17 @@ import type { BenchOptions } from '../options.js';
 import { median } from '../report/summary.js';
 import { type Row, withTarget } from './rows.js';
 
-const MB = 1e6;
+export const MB = 1e6;
 const VALUE_BYTES = 256;
 /** About a megabyte, so that a command does not delay heartbeats. */
 const ROWS_PER_COMMAND = 4_000;
 const TIMEOUT_MS = 120_000;
 
+export const rowCount = ({ sqliteMb }: BenchOptions): number => Math.ceil((sqliteMb * MB) / VALUE_BYTES);
+
 /** The memory of an app with `sqliteMb` megabytes of values in SQLite, and how soon it serves after SIGKILL. */
 export function sqliteSizeRows(options: BenchOptions): Promise<Row[]> {
-  const count = Math.ceil((options.sqliteMb * MB) / VALUE_BYTES);
+  const count = rowCount(options);
   const row = (what: string, lol: number): Row => ({ what: `sqlite with ${options.sqliteMb} MB: ${what}`, lol });
   return withTarget('sqlite', options, async (cluster) => {
     const peaks: number[] = [];
@@ -26,7 +28,7 @@ export function sqliteSizeRows(options: BenchOptions): Promise<Row[]> {
       peaks.push(...cluster.nodes.map(({ pid }) => peakRss(pid)));
     };
     logProgress(`sqlite: inserts ${count} rows`);
-    await fill(cluster, count);
+    await fill(cluster, 1, count);
     await settle();
     const times: { one: number; all: number }[] = [];
     for (let round = 0; round < options.rounds; round++) {
@@ -45,10 +47,10 @@ export function sqliteSizeRows(options: BenchOptions): Promise<Row[]> {
   });
 }
 
-async function fill(cluster: Cluster, count: number): Promise<void> {
+export async function fill(cluster: Cluster, from: number, to: number): Promise<void> {
   await using client = connect(sqliteStore, [(await agreedLeader(cluster)).address], { timeout: TIMEOUT_MS });
-  for (let first = 1; first <= count; first += ROWS_PER_COMMAND)
-    await client.commands.fill({ first, last: Math.min(count, first + ROWS_PER_COMMAND - 1), valueBytes: VALUE_BYTES });
+  for (let first = from; first <= to; first += ROWS_PER_COMMAND)
+    await client.commands.fill({ first, last: Math.min(to, first + ROWS_PER_COMMAND - 1), valueBytes: VALUE_BYTES });
 }
 
 /** Returns the milliseconds from the start of the new process until it serves the row `n`. */
@@ -76,7 +78,7 @@ async function restartAll(cluster: Cluster): Promise<number> {
   return performance.now() - startedAt;
 }
 
-async function untilServed({ id, address }: ClusterNode, n: number): Promise<void> {
+export async function untilServed({ id, address }: ClusterNode, n: number): Promise<void> {
   await using client = connect(sqliteStore, [address], { timeout: TIMEOUT_MS });
   const value = String(n).padStart(VALUE_BYTES, '0');
   await until(async () => (await client.queries.byNumber(n, { level: 'local' })) === value, `${id} has row ${n}`);
