@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { type Archive, InvalidArgumentError, SnapshotNotFoundError } from '@lolraft/raft-core';
@@ -14,6 +15,8 @@ const READ_BYTES = 1024 * 1024;
 /** A large file is synced in steps, because the log's syncs may have to wait for one. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 const NEVER: AbortSignal = new AbortController().signal;
+// All concurrent calls share it.
+setMaxListeners(0, NEVER);
 
 /** An archive in a folder, which all members of the cluster must share. */
 export class FsArchive implements Archive {
