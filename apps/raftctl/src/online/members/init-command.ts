@@ -1,9 +1,10 @@
 import { stat } from 'node:fs/promises';
-import { EXIT, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
+import type { TargetFlags } from './archive-restore.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
 
@@ -46,37 +47,19 @@ async function openFile(file: string): Promise<BackupStream> {
   return { bytes: readFile(file), size: stats.isFile() ? stats.size : undefined };
 }
 
-interface Flags {
+interface Flags extends TargetFlags {
   readonly from?: string;
-  readonly at?: string;
-  readonly before?: string;
-  readonly cluster?: string;
 }
 
 async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
   const { at, before, cluster } = call.options;
-  const { findRestorePoint, isArchive, openArchive } = await import('@lolraft/node/internal');
-  if (!isArchive(from)) {
-    if ((at ?? before ?? cluster) === undefined) return new ClusterRestore(call, await openFile(from)).run();
+  const restored = await (await import('./archive-restore.js')).restoreIfArchive(call, from);
+  if (restored !== undefined) return restored;
+  // This comes first, so that a mistyped folder is reported as missing.
+  const file = await openFile(from);
+  if ((at ?? before ?? cluster) !== undefined)
     throw new InvalidArgumentError(`${from} is no archive, so it has only one state`);
-  }
-  const [{ openBucket }, { readEntry }] = await Promise.all([
-    import('@lolraft/cli/backup'),
-    import('@lolraft/app/internal'),
-  ]);
-  const { terminal } = call;
-  using opened = await openArchive(from, openBucket);
-  const point = await findRestorePoint(
-    opened.archive,
-    { at, before: before === undefined ? undefined : wholeNumber(before, '--before'), cluster },
-    {
-      dateOf: (payload) => readEntry(payload)?.header.now,
-      onProgress: (text) => terminal.progress(text),
-      warn: (text) => terminal.note(`raftctl: warning: ${text}`),
-    },
-  ).finally(() => terminal.progress(undefined));
-  if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
-  return await new ClusterRestore(call, { bytes: point.read(), size: point.size }).run();
+  return await new ClusterRestore(call, file).run();
 }
 
 async function init(call: OnlineCall<Flags>): Promise<number> {
