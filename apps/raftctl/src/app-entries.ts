@@ -1,4 +1,4 @@
-// How `app log` and `log dump` show the entries of a declared app.
+// How `app log`, `log dump` and `archive log` show the entries of a declared app.
 import { commandOf, decode, type LogRecord, readEntry } from '@lolraft/app/internal';
 import { printableJson } from '@lolraft/cli';
 import { printable } from '@lolraft/raft-core/internal';
@@ -39,7 +39,7 @@ export function entryCells(entry: ShownEntry): [string, string, string] {
   return [date, printable(name), parts.filter((part) => part !== false).join(' ')];
 }
 
-function dateText(milliseconds: number): string {
+export function dateText(milliseconds: number): string {
   const date = new Date(milliseconds);
   return Number.isNaN(date.getTime()) ? String(milliseconds) : date.toISOString();
 }

@@ -16,6 +16,7 @@ const EVERYDAY = [
   'remove',
   'apply',
   'snapshot',
+  'archive',
   'cert',
   'token',
   'cluster-version',
@@ -28,7 +29,7 @@ Options may come before or after the command. One endpoint is enough: raftctl fi
 For a change of members, --timeout is 10 minutes by default.
 With shards, status, renew, replace and remove act on all groups of a host, unless --group names one.
 
---json prints one value; log dump prints one for each entry, and metrics one for each sample. An error is
+--json prints one value; log dump and archive log print one for each entry, and metrics one for each sample. An error is
 {"error": {"code", "message", "outcome", "retryable"}} on standard error. If its outcome is unknown, the change may have
 been made. Check, or repeat the command: completed steps are kept.
 
@@ -43,6 +44,7 @@ Examples:
   raftctl metrics --watch lol_raft_write
   raftctl shards ls
   raftctl snapshot save backup.lol
+  raftctl archive ls s3://backups/shop
   raftctl tune --all compaction.entries=50000
   raftctl log verify data/n1
 `;

@@ -1,5 +1,6 @@
 import { completionCommand, EXIT } from '@lolraft/cli';
 import type { Context } from './context.js';
+import { archiveCommand } from './offline/archive/archive-command.js';
 import { certCommand } from './offline/certificates/cert-command.js';
 import { convertCommand } from './offline/convert-command.js';
 import { logCommand } from './offline/log-command.js';
@@ -19,6 +20,7 @@ export async function run(args: readonly string[], context: Context): Promise<nu
       ...onlineCommands(calls),
       // Not among the online commands, whose bundle would grow by the code of a declared app.
       appCommand(calls),
+      archiveCommand(calls),
       logCommand(calls),
       recoverCommand(calls),
       convertCommand(calls),

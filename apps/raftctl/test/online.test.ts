@@ -665,7 +665,9 @@ describe('commands against a cluster', function () {
       const { code } = await cluster.ctl(args);
       expect(code, args.join(' ')).to.equal(2);
     }
-    expect((await cluster.ctl(['--help'])).out).to.match(/Commands:\n +status (.+\n)+Rare commands:[^]* trust /);
+    expect((await cluster.ctl(['--help'])).out).to.match(
+      /Commands:\n +status (.+\n)+ +archive (.+\n)+Rare commands:[^]* trust /,
+    );
     for (const args of [['--help'], ['--version'], ['add', '--help'], ['help', 'plan']]) {
       const { code, out } = await cluster.ctl(args);
       expect(code, args.join(' ')).to.equal(0);

@@ -1,0 +1,131 @@
+import { EXIT, table } from '@lolraft/cli';
+import { openBucket } from '@lolraft/cli/backup';
+import {
+  type Backup,
+  type History,
+  isDamage,
+  listHistories,
+  openArchive,
+  periodsOf,
+  type Point,
+  pointText,
+  readSegments,
+  type Segment,
+  SHARDS,
+  segmentsAfter,
+  verifyBackupBytes,
+} from '@lolraft/node/internal';
+import type { Archive } from '@lolraft/raft-core';
+import { printable } from '@lolraft/raft-core/internal';
+import { dateText } from '../../app-entries.js';
+import type { Call } from '../../command.js';
+
+/** Milliseconds for which the log may end before a new backup, because it is uploaded at intervals. */
+const UPLOAD_GRACE = 60_000;
+
+type ArchiveCall = Call<{ readonly cluster?: string }>;
+
+interface Listing extends History {
+  readonly segments: readonly Segment[];
+}
+
+/** By the name of each part that was read: what is wrong with it, if anything. */
+type Problems = Map<string, string | undefined>;
+
+export async function archiveLs(call: ArchiveCall, location: string): Promise<number> {
+  using opened = await openArchive(location, openBucket);
+  show(call, await list(opened.archive, call.options.cluster));
+  return EXIT.ok;
+}
+
+export async function archiveVerify(call: ArchiveCall, location: string): Promise<number> {
+  const { terminal, options } = call;
+  using opened = await openArchive(location, openBucket);
+  const problems: Problems = new Map();
+  const damagedIn = (all: readonly Listing[]): number =>
+    all.flatMap(({ backups, segments }) => [...backups, ...segments]).filter(({ name }) => problems.get(name)).length;
+  let listings = await list(opened.archive, options.cluster);
+  for (;;) {
+    for (const listing of listings)
+      await read(call, opened.archive, listing, problems).finally(() => terminal.progress(undefined));
+    // A part that the leader has pruned meanwhile is no damage.
+    const current = damagedIn(listings) === 0 ? listings : await list(opened.archive, options.cluster);
+    if (damagedIn(current) === damagedIn(listings)) break;
+    listings = current;
+  }
+  if (show(call, listings, problems)) return EXIT.ok;
+  if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has damage or a gap`);
+  return EXIT.failed;
+}
+
+async function list(archive: Archive, cluster: string | undefined): Promise<Listing[]> {
+  const listings: Listing[] = [];
+  for (const history of await listHistories(archive, cluster))
+    listings.push({ ...history, segments: await segmentsAfter(archive, history.id, 0) });
+  return listings;
+}
+
+/** Reads the parts that `problems` lacks, and adds them. */
+async function read({ terminal }: Call, archive: Archive, listing: Listing, problems: Problems): Promise<void> {
+  const isNew = ({ name }: Backup | Segment): boolean => !problems.has(name);
+  for (const { name, date } of listing.backups.filter(isNew)) {
+    terminal.progress(`verifying the backup of ${dateText(date)}`);
+    try {
+      await verifyBackupBytes(archive.get(name));
+      problems.set(name, undefined);
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      problems.set(name, `${name} is damaged: ${error.message}`);
+    }
+  }
+  for await (const [segment, result] of readSegments(archive, listing.segments.filter(isNew))) {
+    terminal.progress(`verifying the log: ${pointText(segment)}`);
+    problems.set(segment.name, result instanceof Error ? result.message : undefined);
+  }
+}
+
+/** Prints what can be restored. Returns whether there is no damage and no gap. */
+function show(call: Call, listings: readonly Listing[], problems?: Problems): boolean {
+  const clusters = listings.map((listing) => summaryOf(listing, problems));
+  const ok = clusters.every(({ damaged = [], gaps }) => damaged.length + gaps.length === 0);
+  call.show(
+    () => [clusters.map(summaryText).join('\n\n'), ...(problems !== undefined && ok ? ['\nall is well'] : [])],
+    () => ({ ok: problems && ok, clusters }),
+  );
+  return ok;
+}
+
+function summaryOf({ id, backups, segments, end }: Listing, problems: Problems | undefined) {
+  const isIntact = ({ name }: Backup | Segment): boolean => problems?.get(name) === undefined;
+  const shards = backups[0]?.version === SHARDS;
+  const periods = shards ? [] : periodsOf(backups.filter(isIntact), segments.filter(isIntact));
+  const starts = [(backups.at(-1) as Backup).index, ...periods.map(({ to }) => to.index + 1)];
+  const gaps = starts.map((from, i) => ({ from, to: (periods[i]?.from.index ?? end.index + 1) - 1 }));
+  const isPending = (from: number, backup: Point | undefined): boolean =>
+    Date.now() - (backup?.date ?? 0) < UPLOAD_GRACE && segments.every(({ index }) => index < from);
+  const shown = ({ index, date }: Point) => ({ index, date: dateText(date) });
+  return {
+    id,
+    shards,
+    periods: periods.map(({ from, to }) => ({ from: shown(from), to: shown(to) })),
+    gaps: shards ? [] : gaps.filter(({ from, to }, i) => from <= to && !isPending(from, periods[i]?.from)),
+    backups: backups
+      .filter(isIntact)
+      .map(({ name, index, date, size }) => ({ name, date: dateText(date), ...(!shards && { index, bytes: size }) }))
+      .reverse(),
+    damaged: problems && [...backups, ...segments].flatMap(({ name }) => problems.get(name) ?? []),
+  };
+}
+
+function summaryText({ id, shards, periods, gaps, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
+  const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes}`]));
+  return [
+    `cluster ${id}${shards ? ' has shards, so only its backups can be restored' : ''}`,
+    ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
+    ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),
+    ...damaged.map(printable),
+    backups.length === 0
+      ? 'no backup is intact'
+      : table([shards ? ['BACKUP'] : ['BACKUP', 'ENTRY', 'BYTES'], ...backupRows]),
+  ].join('\n');
+}

@@ -1,0 +1,64 @@
+import { EXIT, printableJson } from '@lolraft/cli';
+import { openBucket } from '@lolraft/cli/backup';
+import {
+  type Backup,
+  listHistories,
+  onlyHistory,
+  openArchive,
+  parseDate,
+  readSegments,
+  SHARDS,
+  segmentsAfter,
+} from '@lolraft/node/internal';
+import { EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
+import type { Call } from '../../command.js';
+import { describeCommand } from './describe-command.js';
+
+export interface LogFlags {
+  readonly cluster?: string;
+  readonly since?: string;
+  readonly until?: string;
+  readonly grep?: string;
+}
+
+/** Prints the commands of one cluster. It holds only a few segments at a time. */
+export async function archiveLog({ terminal, json, options }: Call<LogFlags>, location: string): Promise<number> {
+  const since = options.since === undefined ? -Infinity : parseDate(options.since);
+  const until = options.until === undefined ? Infinity : parseDate(options.until);
+  if (since > until) throw new InvalidArgumentError('--since must not be later than --until');
+  using opened = await openArchive(location, openBucket);
+  const { archive } = opened;
+  const { id, backups } = onlyHistory(archive, await listHistories(archive, options.cluster));
+  if (backups[0]?.version === SHARDS)
+    throw new InvalidArgumentError('shards have no common log, only backups: see "raftctl archive ls"');
+  const segments = await segmentsAfter(archive, id, 0);
+  const start = segments.findIndex(({ date }) => date >= since);
+  if (start < 0) return EXIT.ok;
+  // The highest index so far. The segments of two leaders may overlap.
+  let last = segments.slice(0, start).reduce((max, { index }) => Math.max(max, index), 0);
+  let code: number = EXIT.ok;
+  const warn = (text: string): void => {
+    terminal.note(`raftctl: warning: ${text}`);
+    code = EXIT.failed;
+  };
+  for await (const [{ first }, read] of readSegments(archive, segments.slice(start))) {
+    if (read instanceof Error) {
+      warn(read.message);
+      continue;
+    }
+    const expected = Math.max(last, (backups.at(-1) as Backup).index) + 1;
+    if (first > expected) warn(`the entries ${expected} to ${first - 1} are missing`);
+    const { batch } = read;
+    for (let index = Math.max(first, last + 1); index <= batch.lastIndex; last = index++) {
+      if (batch.kind(index) !== EntryKind.Command) continue;
+      const { text, fields } = describeCommand(batch.payload(index), read.dateOf(index));
+      const date = Date.parse(fields.date);
+      // A restore to this date ends here too.
+      if (date > until) return code;
+      if (date < since || !text.includes(options.grep ?? '')) continue;
+      terminal.print(json ? printableJson({ index, ...fields }) : `${index}  ${fields.date}  ${text}`);
+      await terminal.drained();
+    }
+  }
+  return code;
+}
