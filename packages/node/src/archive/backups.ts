@@ -108,7 +108,7 @@ export class Backups {
     return backup;
   }
 
-  /** It deletes the oldest first, so an interruption leaves no gap. It runs only with a verified backup, which stays. */
+  /** It deletes the oldest first, so an interruption leaves no gap. The verified backup always stays. */
   async #prune(verified: Backup): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
     const backups = await listBackups(archive, history, signal);

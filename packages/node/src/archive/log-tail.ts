@@ -1,4 +1,4 @@
-import type { EntryBatch } from '@lolraft/raft-core';
+import { copyBytes, type EntryBatch } from '@lolraft/raft-core';
 import type { DateMark, Entries } from './segment.js';
 
 const RUN_BYTES = 512 * 1024;
@@ -35,7 +35,10 @@ export class LogTail {
     if (firstIndex !== this.#lastIndex + 1) [this.#runs, this.#bytes, this.#length, this.#dates] = [[], 0, 0, []];
     this.#lastIndex = lastIndex;
     if (this.#length + bytes.length > RUN_BYTES) this.#endRun();
-    if (bytes.length > RUN_BYTES) return this.#push({ first: firstIndex, bytes, dates: [[lastIndex, date]] });
+    if (bytes.length > RUN_BYTES) {
+      this.#push({ first: firstIndex, bytes, dates: [[lastIndex, date]] });
+      return;
+    }
     if (this.#length === 0) this.#first = firstIndex;
     this.#buffer.set(bytes, this.#length);
     this.#length += bytes.length;
@@ -61,7 +64,7 @@ export class LogTail {
 
   #endRun(): void {
     if (this.#length > 0)
-      this.#push({ first: this.#first, bytes: this.#buffer.slice(0, this.#length), dates: this.#dates });
+      this.#push({ first: this.#first, bytes: copyBytes(this.#buffer.subarray(0, this.#length)), dates: this.#dates });
     [this.#length, this.#dates] = [0, []];
   }
 

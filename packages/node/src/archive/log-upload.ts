@@ -68,7 +68,8 @@ export class LogUpload {
         this.gaps++;
         continue;
       }
-      const from = Math.max(first, Math.min(this.#tail.firstIndex, group.isLeader ? group.log.baseIndex + 1 : Infinity));
+      const inLog = group.isLeader ? group.log.baseIndex + 1 : Infinity;
+      const from = Math.max(first, Math.min(this.#tail.firstIndex, inLog));
       for (const run of from > index ? [] : await this.#read(from)) {
         const range = [Math.max(from, run.first), Math.min(index, lastIndexOf(run))] as const;
         if (range[0] > range[1]) break;

@@ -126,8 +126,11 @@ export interface Period {
 export function periodsOf(backups: readonly Backup[], segments: readonly Segment[]): Period[] {
   const periods: Period[] = [];
   for (const backup of backups.toReversed()) {
-    if (backup.index <= (periods.at(-1)?.to.index ?? -1)) continue;
-    const [from, to] = [backup, unbroken(segments, backup.index).at(-1) ?? backup];
+    const previous = periods.at(-1);
+    if (previous !== undefined && backup.index < previous.to.index) continue;
+    // The later backup of an idle cluster extends a period.
+    const from = backup.index === previous?.to.index ? (periods.pop() as Period).from : backup;
+    const to = unbroken(segments, backup.index).at(-1) ?? backup;
     periods.push({ from: { index: from.index, date: from.date }, to: { index: to.index, date: to.date } });
   }
   return periods;

@@ -40,7 +40,8 @@ export class ArchiveReport {
     const known = this.#problems.get(kind);
     if (text !== undefined) {
       this.#problems.set(kind, { since: performance.now(), isLogged: false, ...known, text });
-      return this.logNew();
+      this.logNew();
+      return;
     }
     this.#problems.delete(kind);
     if (known?.isLogged === true && this.#problems.size === 0)

@@ -11,7 +11,6 @@ import {
   type Segment,
   SHARDS,
   segmentsAfter,
-  unbroken,
 } from './parts.js';
 import { isDamage, readSegments } from './segment.js';
 
@@ -100,8 +99,8 @@ export async function findRestorePoint(
   if (limits.index > end.index && target.before !== undefined)
     throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
   const backup = await intactBackup(archive, history, limits, options);
-  const chain = hasShards ? [] : unbroken(await segmentsAfter(archive, id, backup.index, signal), backup.index);
-  const { point, isReached, damage } = await scan(archive, chain, backup, limits, options);
+  const segments = hasShards ? [] : await segmentsAfter(archive, id, backup.index, signal);
+  const { point, chain, isReached, damage } = await scan(archive, segments, backup, limits, options);
   if (!hasShards && !isReached && point.index < end.index) {
     const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
     throw new CorruptionError(
@@ -148,28 +147,46 @@ async function intactBackup(
   throw new CorruptionError(`${archive.location} has no intact backup up to that point: see "raftctl archive verify"`);
 }
 
-/** Follows the log up to the limits, or as far as it is intact. */
+interface Scan {
+  readonly point: Point;
+  /** The intact segments that lead to it. */
+  readonly chain: readonly Segment[];
+  readonly isReached: boolean;
+  /** What is wrong with a segment that has the next entry. */
+  readonly damage?: string | undefined;
+}
+
+/** Follows the log up to the limits, or as far as it is intact. Another segment may overlap a damaged one. */
 async function scan(
   archive: Archive,
-  chain: readonly Segment[],
+  segments: readonly Segment[],
   { index, date }: Point,
   limits: Limits,
   { dateOf, onProgress, signal }: SearchOptions,
-): Promise<{ readonly point: Point; readonly isReached: boolean; readonly damage?: string }> {
+): Promise<Scan> {
   const point = { index, date };
-  const needed = chain.filter(({ first }) => first <= limits.index);
+  const chain: Segment[] = [];
+  let damaged: { readonly index: number; readonly message: string } | undefined;
+  const needed = segments.filter(({ first }) => first <= limits.index);
   for await (const [segment, read] of readSegments(archive, needed, signal)) {
-    if (read instanceof Error) return { point, isReached: point.index >= limits.index, damage: read.message };
+    if (segment.first > point.index + 1) break;
+    if (segment.index <= point.index) continue;
+    if (read instanceof Error) {
+      damaged = { index: segment.index, message: read.message };
+      continue;
+    }
     onProgress(`verifying the log: ${pointText(segment)}`);
+    chain.push(segment);
     const { batch } = read;
     for (let next = point.index + 1; next <= Math.min(batch.lastIndex, limits.index); point.index = next++) {
       if (batch.kind(next) !== EntryKind.Command) continue;
       const commandDate = dateOf?.(batch.payload(next)) ?? read.dateOf(next);
-      if (commandDate > limits.date) return { point, isReached: true };
+      if (commandDate > limits.date) return { point, chain, isReached: true };
       point.date = commandDate;
     }
   }
-  return { point, isReached: point.index >= limits.index };
+  const damage = damaged !== undefined && damaged.index > point.index ? damaged.message : undefined;
+  return { point, chain, isReached: point.index >= limits.index, damage };
 }
 
 async function* entriesOf(
