@@ -177,6 +177,24 @@ groups:
         annotations:
           summary: The {{ $labels.kind }} {{ $labels.name }} expires within 14 days, or has expired
           description: Connections end with their certificates. `raftctl status` prints the command that renews it. See docs/security.md.
+      - alert: LolRaftArchiveProblem
+        # The nodes count together, because a new leader finds the problem again. It cannot read the dates from a failing
+        # archive, so earlier ones count too. The value is the age of the newest entry, or -1 if that is unknown.
+        expr: >-
+          time() - max by (job) (
+            max_over_time(lol_archive_entry_timestamp_seconds[7d])
+            or max_over_time(lol_archive_backup_timestamp_seconds[7d])
+          )
+          and max by (job) (lol_archive_problem) > 0
+          or -max by (job) (lol_archive_problem) < 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Continuous backup fails, or its archive has a gap
+          description: >-
+            {{ if ge $value 0.0 }}The newest archived entry is {{ $value | humanizeDuration }} old. {{ end }}A restore
+            may lack recent writes. `raftctl status` says why. See docs/runbooks/backup-and-restore.md.
       - alert: LolRaftAppTaskFailed
         expr: max by (job) (lol_app_failures) > 0
         labels:

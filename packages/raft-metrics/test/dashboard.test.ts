@@ -97,6 +97,14 @@ describe('the alerts', () => {
     for (const { alert, expr } of rules) expect(examine(expr).problems, alert).to.deep.equal([]);
   });
 
+  it('include one for the archive, which gives the age of its newest entry, and its runbook', () => {
+    const rule = rules.find(({ expr }) => examine(expr).metrics.has('lol_archive_problem'));
+    expect([...examine(rule?.expr ?? '').metrics]).to.include('lol_archive_entry_timestamp_seconds');
+    expect(rule?.annotations.description)
+      .to.include('{{ $value | humanizeDuration }} old')
+      .and.include('docs/runbooks/backup-and-restore.md');
+  });
+
   it('are at the path that the page on monitoring configures for Prometheus', () => {
     const page = readFileSync(new URL('../../../../docs/metrics.md', import.meta.url), 'utf8');
     const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];

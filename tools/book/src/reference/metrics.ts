@@ -8,6 +8,7 @@ const SECTIONS = {
   lol_app_: 'Declared apps',
   lol_raft_: 'Raft',
   lol_credential_: 'Certificates and tokens',
+  lol_archive_: 'Continuous backup',
   lol_shards_: 'Shards',
   lol_kvs_: 'kvs',
   etcd_: "kvs, on the port of etcd's API",
@@ -43,7 +44,10 @@ function rowOf({ checker }: Sources, { parent, text }: ts.StringLiteral): string
 
 function alertRows({ repository }: Sources): string[][] {
   const withoutTemplates = (text: string): string =>
-    escapeText(text).replaceAll(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, code('<$1>'));
+    escapeText(text.replaceAll(/\{\{ (?:if .*?|end) \}\}/g, '')).replaceAll(
+      /\{\{ \$(?:labels\.)?(\w+).*?\}\}/g,
+      code('<$1>'),
+    );
   return (parse(repository.read(ALERTS)) as Alerts).groups
     .flatMap(({ rules }) => rules)
     .map(({ alert, labels, annotations: { summary, description } }) => [
