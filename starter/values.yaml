@@ -2,6 +2,7 @@
 kind: app
 image: registry.example/seats:1
 ports: { web: 3000 }
+# backup: { to: s3://BUCKET/seats, secret: seats-bucket }
 env:
   - { name: LOGIN_SECRET, valueFrom: { secretKeyRef: { name: seats-login, key: secret } } }
 networkPolicy:

@@ -11,5 +11,6 @@ export const secret = Buffer.from(LOGIN_SECRET);
 
 const options = JSON.parse(LOL_OPTIONS ?? '{}') as { id: string; members: Record<string, string> };
 const credential = LOL_TOKEN_FILE ? readFileSync(LOL_TOKEN_FILE, 'utf8') : undefined;
+const backup = process.env.BACKUP_TO ? { to: process.env.BACKUP_TO } : undefined;
 const common = { app, sqlite: 'better-sqlite3', timeout: 5_000 };
-export const node = await (dev ? start({ ...common, dev }) : start({ ...options, ...common, credential }));
+export const node = await (dev ? start({ ...common, dev }) : start({ backup, ...options, ...common, credential }));

@@ -20,6 +20,18 @@ tls:
   #                  POD.token, with the role read, for an app write, and with shards admin
   ca: ""
 
+# Continuous backup.
+backup:
+  # s3://BUCKET/PREFIX, which may end with ?endpoint=URL&region=NAME&pathStyle=true. Empty: no backup.
+  to: ""
+  # Your Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. The nodes and raftctl get its keys as variables.
+  # Empty: the pods have another identity, such as that of podSpec.serviceAccountName.
+  secret: ""
+  # Hours between two complete backups.
+  everyHours: 24
+  # The archive keeps this many backups, and all that this many periods need.
+  keep: 7
+
 networkPolicy:
   enabled: true
   # Further callers, such as Prometheus, besides the pods of this namespace with the label RELEASE-client=true.

@@ -50,6 +50,9 @@ securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities: { drop: [ALL] }
+{{- with (.Values.backup).secret }}
+envFrom: [{ secretRef: { name: {{ quote . }} } }]
+{{- end }}
 env:
   - { name: RAFTCTL_ENDPOINTS, value: {{ include "lol.podList" (list . 3 "wss://%s.%s:7001") | quote }} }
   - { name: RAFTCTL_TLS_CA, value: /etc/lol/ca.pem }

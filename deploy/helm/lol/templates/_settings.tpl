@@ -1,3 +1,10 @@
+{{/* The option `backup` of `start`, as JSON. With --reuse-values, the values may lack the defaults. */}}
+{{- define "lol.backup" -}}
+{{- with .Values.backup }}
+{{- dict "to" .to "every" (mul (.everyHours | default 24) 3600000) "keep" (int (.keep | default 7)) | toJson }}
+{{- end }}
+{{- end }}
+
 {{/* The variables of kvs and lock, without their prefix. */}}
 {{- define "lol.serveSettings" -}}
 ID: $(POD)
@@ -14,6 +21,12 @@ TLS_NODE_NAME: DNS:{node}.{{ include "lol.domain" . }}
 ACCESS_FILE: /etc/lol/access
 DRAIN_DELAY: "3000"
 SHUTDOWN_TIMEOUT: "30000"
+{{- if (.Values.backup).to }}
+{{- $backup := include "lol.backup" . | fromJson }}
+BACKUP_TO: {{ quote $backup.to }}
+BACKUP_EVERY: "{{ int64 $backup.every }}ms"
+BACKUP_KEEP: "{{ int $backup.keep }}"
+{{- end }}
 {{- if .Values.shards }}
 SHARDS: {{ quote .Values.shards }}
 SHARD_TOKEN_FILE: /run/lol/node.token
@@ -31,6 +44,9 @@ HTTP_MEMBERS: {{ include "lol.podList" (list . 9 "%s=https://%[1]s.%s:9464") }}
   "members": { $(MEMBERS) },
   "bootstrap": "manual",
   "folder": "/data",
+  {{- if (.Values.backup).to }}
+  "backup": {{ include "lol.backup" . }},
+  {{- end }}
   "listen": "{{ .Values.listenHost }}:7001",
   "http": "{{ .Values.listenHost }}:9464",
   "tlsCa": "/etc/lol/ca.pem",

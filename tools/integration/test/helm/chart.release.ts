@@ -68,6 +68,8 @@ describe('the Helm chart', function () {
       ['replica=5', 'schema'],
       ['replicas=0', 'schema'],
       ['ports.raft=1', 'schema'],
+      ['backup.to=/backups', 'schema'],
+      ['backup.keep=0', 'schema'],
       ['replicas=11', 'at most 9'],
       ['kind=app', 'needs an image'],
       ['kind=lock,shards=4', 'has no shards'],
@@ -75,6 +77,25 @@ describe('the Helm chart', function () {
     ] as const)
       expect(await failureOf(plane.run('helm', 'template', 'db', CHART, '--set', values))).to.include(message);
     expect(await failureOf(plane.run('helm', 'template', 'db', CHART, '--is-upgrade'))).to.include('db-authority');
+  });
+
+  it('gives the nodes the option backup, and raftctl too the credentials of the bucket', async () => {
+    const to = 's3://backups/db?region=eu&pathStyle=true';
+    const render = (values: string): Promise<string> => plane.run('helm', 'template', 'db', CHART, '--set', values);
+    const backup = `backup.to=${to},backup.secret=bucket,backup.everyHours=2`;
+    for (const kind of ['kvs', 'lock']) {
+      const rendered = await render(`kind=${kind},${backup}`);
+      for (const [name, value] of Object.entries({ TO: to, EVERY: '7200000ms', KEEP: '7' }))
+        expect(rendered).to.include(`{ name: ${kind.toUpperCase()}_BACKUP_${name}, value: "${value}" }`);
+      for (const workload of ['StatefulSet', 'Deployment'])
+        expect(rendered.split('\n---\n').find((each) => each.includes(`\nkind: ${workload}\n`))).to.include(
+          'envFrom: [{ secretRef: { name: "bucket" } }]',
+        );
+    }
+    const [, quoted = ''] = /LOL_OPTIONS, value: (".*") \}/.exec(await render(`kind=app,image=a:1,${backup}`)) ?? [];
+    const options = JSON.parse((JSON.parse(quoted) as string).replace('$(MEMBERS)', '')) as { backup: unknown };
+    expect(options.backup).to.deep.equal({ to, every: 7_200_000, keep: 7 });
+    expect(await render('backup=null')).not.to.match(/BACKUP|envFrom/);
   });
 
   it('is valid with the values of the starter', async () => {
@@ -89,6 +110,7 @@ describe('the Helm chart', function () {
       'tls.ca=PEM,spread.machines=preferred,spread.zones=preferred,storage.className=fast,shards=8,replicas=64',
       'podSpec.nodeSelector.disk=ssd,podSpec.serviceAccountName=own,env[0].name=A,env[0].value=b',
       'networkPolicy.from[0].namespaceSelector.matchLabels.team=ops,listenHost=[::]',
+      'backup.to=s3://backups/db,backup.secret=bucket',
     ];
     const rendered = await plane.run('helm', 'template', 'db', CHART, '--set', values.join());
     expect(rendered).not.to.include('kind: Secret');
