@@ -98,6 +98,7 @@ export const REFERENCE: Parts = {
     'docs/reference/files.md': 'Files and variables',
     'docs/reference/membership.md': 'Members',
     'docs/reference/recovery.md': 'Recovery',
+    'docs/reference/archive.md': 'The archive',
     'docs/reference/versions.md': 'Cluster versions',
     'docs/reference/comparison.md': 'Comparison of replicas',
   },

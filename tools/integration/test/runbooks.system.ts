@@ -33,7 +33,8 @@ describe('the runbooks', function () {
 
   // `runbooks.release.ts` runs all days on all kinds.
   it('work as printed on kvs, while a client writes', async () => {
-    const days = daysFor(KINDS.kvs).filter((name) => DAYS[name].page !== REFERENCE && name !== 'returning name');
+    const variants = ['returning name', 'restore a file'];
+    const days = daysFor(KINDS.kvs).filter((name) => DAYS[name].page !== REFERENCE && !variants.includes(name));
     await runDays(KINDS.kvs, days, { random: new Random(1), pages: RUNBOOKS.filter((page) => page !== 'lock.md') });
   });
 });

@@ -8,11 +8,12 @@ const setting = (name: string): string | undefined => process.env[`APP_${name}`]
 const [id = '', http = '', folder = '', list = ''] = ['ID', 'HTTP_LISTEN', 'DATA_DIR', 'MEMBERS'].map(setting);
 const members = Object.fromEntries(list.split(',').map((each) => each.split('=') as [string, string]));
 
-const [restore, sqlite, tokenFile] = ['RESTORE', 'SQLITE', 'SHARD_TOKEN_FILE'].map(setting);
+const [restore, to, sqlite, tokenFile] = ['RESTORE', 'BACKUP_TO', 'SQLITE', 'SHARD_TOKEN_FILE'].map(setting);
 const [tlsCa, tlsCert, tlsKey, accessFile] = ['TLS_CA', 'TLS_CERT', 'TLS_KEY', 'ACCESS_FILE'].map(setting);
 const options = {
   ...({ id, members, folder, http, bootstrap: 'manual', tlsCa, tlsCert, tlsKey, accessFile } as const),
   ...(restore === undefined ? {} : { restore }),
+  backup: to === undefined ? undefined : { to },
   ...(setting('AUTO_RENEW') === 'false' ? { autoRenew: false } : {}),
   ...(tokenFile === undefined ? {} : { credential: readFileSync(tokenFile, 'utf8').trim() }),
 };

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { type Connection, type Kind, KINDS } from './kinds.js';
 import { REFERENCE, stepsOf } from './pages.js';
 import type { Practice } from './practice.js';
-import type { PracticeNode, Roles } from './scripts.js';
+import { ARCHIVE, type PracticeNode, type Roles } from './scripts.js';
 
 type Nodes = readonly [PracticeNode, PracticeNode, PracticeNode];
 
@@ -90,7 +90,22 @@ async function withBackup(practice: Practice, steps: () => Promise<string>): Pro
 }
 
 const restore: Day['run'] = async (practice, nodes, page) => {
-  await withBackup(practice, () => practice.follow(stepsOf(page, 'Restore')));
+  await withBackup(practice, async () => {
+    await practice.follow(stepsOf(page, 'Continuous backup'));
+    for (const { id } of nodes) await practice.run(`stop ${id}`);
+    for (const { id } of nodes) await practice.run(`start ${id}`);
+    await practice.run('until raftctl archive ls backups; do sleep 0.2; done');
+    // The later days run without an archive.
+    for (const { id } of nodes) await practice.run(`ready ${id}; sed -i /BACKUP_TO/d "$CLUSTER"/${id}/kvs.env`);
+    if (!practice.kind.hasShards) await practice.follow(stepsOf(page, 'Find a bad command'));
+    return await practice.follow(stepsOf(page, 'Restore'));
+  });
+  await practice.run(`rm -r backups ${nodes.map((node) => `${dataOf(node)}.before-restore`).join(' ')}`);
+};
+
+const restoreFile: Day['run'] = async (practice, nodes, page) => {
+  const steps = stepsOf(page, 'Restore').map((step) => ({ ...step, text: step.text.replace(ARCHIVE, 'daily.backup') }));
+  await withBackup(practice, () => practice.follow(steps.slice(1)));
   for (const node of nodes) await practice.run(`rm -r ${dataOf(node)}.before-restore`);
 };
 
@@ -227,6 +242,7 @@ export const DAYS = {
   'lost disk': { page: 'damaged-directory.md', run: damage },
   'lost majority': { page: 'losing-a-majority.md', run: loseMajority },
   restore: { page: 'backup-and-restore.md', run: restore },
+  'restore a file': { page: 'backup-and-restore.md', run: restoreFile },
   certificates: { page: 'rotating-certificates.md', run: changeAuthority },
   addresses: { page: 'changing-addresses.md', run: changeAddresses },
   proxy: { page: 'one-proxy.md', run: useProxy },

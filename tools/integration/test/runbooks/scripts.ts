@@ -19,6 +19,8 @@ const EXAMPLES =
   /root@10\.0\.0\.\d+:\/etc\/kvs|\b(?:10\.0\.0\.\d+|127\.0\.0\.1):7001\b|(?<=--host )10\.0\.0\.\d+|\bn\d+\b/g;
 /** An address, a URL, or a path that leaves the working folder. */
 const OUTSIDE = /\d+\.\d+\.\d+|:\d|:\/|@|(?:^|[\s='"<>])[/~]|\.\.|\$(?!RAFTCTL_ENDPOINTS\b)|`/;
+/** The folder that all machines share. */
+export const ARCHIVE = '/mnt/backups/shop';
 const MACHINE_PATHS = /\/etc\/kvs|\/var\/lib\/kvs/g;
 
 /** @throws if the text could reach anything but the practice cluster, once its examples are replaced. */
@@ -37,8 +39,12 @@ function forKvs(block: Block): Block {
   const [, header, name, literal] = /^\/\/ ([^\n]+)\n(\w+): (.+),\n$/s.exec(text) ?? [];
   if (name === undefined || literal === undefined) throw new Error(`nothing stands in for the options in:\n${text}`);
   const members = [...literal.matchAll(/(\w+): '(.+)',/g)].map(([, id, address]) => `${id}=${address}`);
-  const value = name === 'members' ? members.join(',') : literal.slice(1, -1);
-  return { ...block, language: 'ini', text: `# ${header}\nKVS_${name.toUpperCase()}=${value}\n` };
+  const [, field, inner] = /^\{ (\w+): '([^']+)' \}$/.exec(literal) ?? [];
+  const [key, value] =
+    name === 'members'
+      ? [name, members.join(',')]
+      : [field === undefined ? name : `${name}_${field}`, inner ?? literal.slice(1, -1)];
+  return { ...block, language: 'ini', text: `# ${header}\nKVS_${key.toUpperCase()}=${value}\n` };
 }
 
 /**
@@ -46,7 +52,8 @@ function forKvs(block: Block): Block {
  * the machines. A block of settings is appended to their files, where the last value wins.
  */
 export function scriptOf(step: Block, roles: Roles, all: readonly PracticeNode[]): string {
-  const block = forKvs(step);
+  // All programs of the practice cluster run in one folder.
+  const block = forKvs({ ...step, text: step.text.replaceAll(ARCHIVE, 'backups') });
   const nodeOf = (example: string): PracticeNode => {
     const node = roles[Number(/(?:^n|10\.0\.0\.)(\d+)/.exec(example)?.[1] ?? 0)];
     if (node === undefined) throw new Error(`no node stands for ${example} in:\n${block.text}`);
