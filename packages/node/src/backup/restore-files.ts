@@ -80,7 +80,7 @@ export class RestoreFiles {
     const bundle = await openBundle(file);
     const { openApp } = this.#options;
     if (bundle !== undefined)
-      await step('the log cannot be replayed', async () => {
+      await step('this app cannot replay the archive', async () => {
         if (openApp === undefined) throw new Error('this node has shards. Restore without them, and take a backup');
         const instance = await openApp(scratch);
         try {
