@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { type Archive, InvalidArgumentError, SnapshotNotFoundError } from '@lolraft/raft-core';
+import { AbortedError, type Archive, InvalidArgumentError, SnapshotNotFoundError } from '@lolraft/raft-core';
 import { raceAbort, Semaphore } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { failure } from './failures.js';
@@ -36,8 +36,9 @@ export class FsArchive implements Archive {
     const partial = path.join(this.location, PARTIAL, randomUUID());
     const call = <T>(run: () => Promise<T>, until = signal): Promise<T> => this.#call('a write', file, run, until);
     await call(() => this.#prepare(path.dirname(file)));
-    const handle = await call(() => open(partial, 'wx', 0o600));
+    let opening: Promise<FileHandle> | undefined;
     try {
+      const handle = await call(() => (opening = open(partial, 'wx', 0o600)));
       let unsynced = 0;
       for await (const chunk of bytes) {
         await call(() => handle.appendFile(chunk));
@@ -48,7 +49,7 @@ export class FsArchive implements Archive {
       await call(() => handle.sync().then(() => rename(partial, file)));
       await call(() => syncDirectory(path.dirname(file)));
     } finally {
-      const cleanUp = call(() => handle.close().finally(() => rm(partial, { force: true })), NEVER);
+      const cleanUp = call(() => close(opening).finally(() => rm(partial, { force: true })), NEVER);
       await raceAbort(cleanUp, signal);
     }
   }
@@ -69,9 +70,10 @@ export class FsArchive implements Archive {
   async *get(name: string, signal = NEVER): AsyncGenerator<Uint8Array, void> {
     const file = path.join(this.location, name);
     const call = <T>(run: () => Promise<T>, until = signal): Promise<T> => this.#call('a read', file, run, until);
-    const handle = await call(() => unlessMissing(open(file)));
-    if (handle === undefined) throw new SnapshotNotFoundError(`${file} does not exist`);
+    let opening: Promise<FileHandle> | undefined;
     try {
+      const handle = await call(() => unlessMissing((opening = open(file))));
+      if (handle === undefined) throw new SnapshotNotFoundError(`${file} does not exist`);
       for (let { size } = await call(() => handle.stat()); size > 0; ) {
         const buffer = Buffer.allocUnsafeSlow(Math.min(size, READ_BYTES));
         const { bytesRead } = await call(() => handle.read(buffer));
@@ -81,7 +83,7 @@ export class FsArchive implements Archive {
       }
     } finally {
       await raceAbort(
-        call(() => handle.close(), NEVER),
+        call(() => close(opening), NEVER),
         signal,
       );
     }
@@ -103,12 +105,22 @@ export class FsArchive implements Archive {
 
   async #call<T>(action: string, file: string, run: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const release = await this.#threads.take(signal);
+    if (signal.aborted) {
+      release();
+      throw new AbortedError('not_applied', signal.reason);
+    }
     try {
       return await raceAbort(run().finally(release), signal);
     } catch (error) {
       throw failure(error, action, file);
     }
   }
+}
+
+/** An abort ends the wait for a file, which then still opens. The caller has had the error of one that did not. */
+async function close(opening: Promise<FileHandle> | undefined): Promise<void> {
+  const [result] = await Promise.allSettled([opening]);
+  if (result.status === 'fulfilled') await result.value?.close();
 }
 
 function unlessMissing<T>(call: Promise<T>): Promise<T | undefined> {
