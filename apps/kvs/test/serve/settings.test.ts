@@ -96,6 +96,26 @@ describe('settings of kvs serve', () => {
       expect(() => checkSettings({ ...input })).to.throw(InvalidArgumentError, message);
   });
 
+  it('of continuous backup, and of a restore to a point, need an archive', () => {
+    const base = { id: 'n1', members: MEMBERS };
+    const backupTo = 's3://bucket/prefix?region=r';
+    const settings = checkSettings({ ...base, backupTo, backupEvery: '2h', backupKeep: '3' });
+    expect(settings).to.include({ backupTo, backupEvery: 7_200_000, backupKeep: 3 });
+    expect(checkSettings({ ...base, restore: 'a', restoreBefore: '9', restoreCluster: '12' })).to.include({
+      restoreBefore: 9,
+      restoreCluster: '12',
+    });
+    for (const [input, message] of [
+      [{ backupEvery: '1h' }, /backupEvery needs backupTo/],
+      [{ backupTo, backupEvery: 'daily' }, /backupEvery/],
+      [{ backupTo, backupEvery: 24 }, /backupEvery must be a time with a unit/],
+      [{ backupTo, backupKeep: '0' }, /backupKeep must be an integer from 1/],
+      [{ restoreAt: '2020-01-31T12:00:00Z' }, /restoreAt needs restore/],
+      [{ restore: 'a', restoreBefore: 'last' }, /restoreBefore must be an integer/],
+    ] as const)
+      expect(() => checkSettings({ ...base, ...input }), JSON.stringify(input)).to.throw(InvalidArgumentError, message);
+  });
+
   it('each have an environment variable of their own', () => {
     expect(environmentName({ flag: '--data-dir <path>' })).to.equal('KVS_DATA_DIR');
     expect(new Set(SETTINGS.map(environmentName)).size).to.equal(SETTINGS.length);

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { milliseconds } from '../client/input/numbers.js';
-import { integer, pathOf, type RawSettings, text } from './raw-settings.js';
+import { fail, integer, pathOf, type RawSettings, text } from './raw-settings.js';
 import type { Settings } from './settings.js';
 
 type BackupSettings = Pick<Settings, `backup${'To' | 'Every' | 'Keep'}` | `restore${'At' | 'Before' | 'Cluster'}`>;
@@ -15,6 +15,8 @@ export function backupSettings(raw: RawSettings): BackupSettings {
   const count = (key: string): number | undefined =>
     raw[key] === undefined ? undefined : integer(raw, key, 0, Number.MAX_SAFE_INTEGER);
   const every = text(raw, 'backupEvery');
+  // As milliseconds, 24 would delete all but the last moments of an archive.
+  if (every !== undefined && /^\d+$/.test(every)) fail('backupEvery', 'a time with a unit, such as 24h', every);
   return {
     backupTo: pathOf(raw, 'backupTo'),
     backupEvery: every === undefined ? undefined : milliseconds(every, 'backupEvery'),
