@@ -1,4 +1,5 @@
-// The tests that both storages pass. They have their own entry, so that child processes load no test framework.
+// The tests that both storages, or both archives, pass. Their own entry keeps mocha out of child processes.
+export { describeArchive, failureOf, failuresOf, namesIn } from './archive.js';
 export { describeFullDisk } from './full-disk.js';
 export { describeKill } from './kill.js';
 export { describeOpening } from './opening.js';
