@@ -1,0 +1,18 @@
+import { before, describe, it } from 'mocha';
+import { bucketPlace, folderPlace, S3_ENDPOINT } from './places.js';
+import { prepareSubjects, type Subjects } from './subjects.js';
+import { checkTotalLoss } from './total-loss.js';
+
+describe('a cluster that loses all disks after a run with faults', function () {
+  this.timeout(900_000);
+  let subjects: Subjects;
+  before(async () => (subjects = await prepareSubjects()));
+
+  for (const [where, open] of Object.entries({ folder: folderPlace, bucket: bucketPlace }))
+    for (const name of ['memory', 'SQLite', 'kvs'] as const)
+      it(`is restored to 20 random entries: ${name}, in a ${where}`, async function () {
+        if (where === 'bucket' && S3_ENDPOINT === '') this.skip();
+        await using place = await open();
+        console.log(`${name}, ${where}: ${await checkTotalLoss(subjects[name], place, 20)}`);
+      });
+});
