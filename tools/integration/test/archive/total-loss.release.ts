@@ -1,7 +1,9 @@
 import { before, describe, it } from 'mocha';
 import { bucketPlace, folderPlace, S3_ENDPOINT } from './places.js';
 import { prepareSubjects, type Subjects } from './subjects.js';
-import { checkTotalLoss } from './total-loss.js';
+import { checkTotalLoss, type Scale } from './total-loss.js';
+
+const SCALE: Scale = { writePause: 50, kills: 2, members: 3, restores: 20 };
 
 describe('a cluster that loses all disks after a run with faults', function () {
   this.timeout(900_000);
@@ -13,6 +15,6 @@ describe('a cluster that loses all disks after a run with faults', function () {
       it(`is restored to 20 random entries: ${name}, in a ${where}`, async function () {
         if (where === 'bucket' && S3_ENDPOINT === '') this.skip();
         await using place = await open();
-        console.log(`${name}, ${where}: ${await checkTotalLoss(subjects[name], place, 20)}`);
+        console.log(`${name}, ${where}: ${await checkTotalLoss(subjects[name], place, SCALE)}`);
       });
 });

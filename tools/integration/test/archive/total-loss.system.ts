@@ -9,14 +9,14 @@ describe('a cluster that loses all disks after a run with faults', function () {
 
   it(`is restored to exact entries, from a folder${S3_ENDPOINT === '' ? '' : ' and from a bucket'}`, async () => {
     const { memory, SQLite, kvs } = await prepareSubjects();
-    async function check(subject: Subject, open: () => Promise<Place>): Promise<void> {
+    async function check(subject: Subject, open: () => Promise<Place>, members = 1): Promise<void> {
       await using place = await open();
-      await checkTotalLoss(subject, place, 1);
+      await checkTotalLoss(subject, place, { writePause: 200, kills: 0, members, restores: 1 });
     }
     // The runs mostly wait, so they overlap.
     const results = await Promise.allSettled([
       check(memory, S3_ENDPOINT === '' ? folderPlace : bucketPlace),
-      check(SQLite, folderPlace),
+      check(SQLite, folderPlace, 2),
       check(kvs, folderPlace),
     ]);
     for (const result of results) if (result.status === 'rejected') throw result.reason;

@@ -10,11 +10,20 @@ import { type NodeSetup, raftClient, type Subject } from './subjects.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const WRITERS = ['a', 'b', 'c'];
-/** Milliseconds between two writes of a writer. */
-const WRITE_PAUSE = 50;
 /** Milliseconds of acknowledged writes that may be lost with all disks. */
 const MAX_LOSS = 5_000;
 const SEED = Number(process.env['LOL_SEED'] ?? 1) || Date.now();
+
+export interface Scale {
+  /** Milliseconds between two writes of a writer. */
+  readonly writePause: number;
+  /** How often a leader is killed and restarted before the outage, which has one more kill. */
+  readonly kills: number;
+  /** The size of the cluster that gets the latest state. */
+  readonly members: number;
+  /** How many random entries are restored, each on one node. */
+  readonly restores: number;
+}
 
 interface Write extends Stored {
   readonly key: string;
@@ -51,7 +60,7 @@ class Run {
   }
 
   /** Returns the time at which all nodes were killed. */
-  async run(): Promise<number> {
+  async run({ writePause, kills }: Scale): Promise<number> {
     await Promise.all(IDS.map((id) => this.#start(id, 1)));
     await until(() => this.#archivedIndex().then((index) => index > 0), 'the first backup');
     const writers = WRITERS.map(() => this.#subject.writer(this.#cluster.addresses));
@@ -60,7 +69,7 @@ class Run {
         for (let n = 0; !this.#isOver; n++) {
           const key = `${WRITERS[i]}${n}`;
           this.writes.push({ ...(await writer.write(key)), key, time: performance.now() });
-          await sleep(WRITE_PAUSE);
+          await sleep(writePause);
         }
       } catch (error) {
         // The end of the run closes the writers.
@@ -68,7 +77,7 @@ class Run {
       }
     });
     try {
-      await this.#faults();
+      await this.#faults(kills);
       // Longer than the limit, so that an archive that has stopped is noticed.
       const end = performance.now() + MAX_LOSS + this.#random.between(100, 2_000);
       await this.#until(() => this.writes.at(-1)!.time > end, 'a time without faults');
@@ -81,12 +90,15 @@ class Run {
     }
   }
 
-  async #faults(): Promise<void> {
-    await this.#more(30);
+  async #faults(kills: number): Promise<void> {
+    await this.#more(5);
     await this.#transfer();
-    const first = await this.#killLeader();
-    await this.#start(first, 1);
-    await this.#archived();
+    for (let kill = 0; kill < kills; kill++) {
+      await this.#start(await this.#killLeader(), 1);
+      await this.#archived();
+    }
+    // Only a leader that has read the archive knows the age of its newest entry.
+    if (kills === 0) await this.#archived();
 
     // All nodes compact entries that the archive lacks, and then the leader dies.
     const [lastArchived, logs] = [this.#lastIndex, IDS.map((id) => this.#cluster.log(id).length)];
@@ -95,19 +107,19 @@ class Run {
       () => IDS.some((id, i) => /the archive .* Its newest entry/.test(this.#cluster.log(id).slice(logs[i]))),
       'a warning',
     );
-    await this.#more(30);
+    await this.#until(() => this.#lastIndex > lastArchived + 30, 'more entries than a compaction keeps');
     await this.#transfer();
     for (const address of this.#cluster.addresses) {
       await this.#admin.compactLog(address);
       expect((await this.#admin.status(address)).firstIndex).to.be.above((await this.#archivedIndex()) + 1);
     }
-    const second = await this.#killLeader();
+    const killed = await this.#killLeader();
     expect(await this.#archivedIndex(), 'the outage').to.be.below(lastArchived + 20);
     this.#place.setDown(false);
     await this.#archived();
 
     const { lastVersion } = this.#subject;
-    for (const id of [second, ...this.#random.shuffled(IDS.filter((other) => other !== second))]) {
+    for (const id of [killed, ...this.#random.shuffled(IDS.filter((other) => other !== killed))]) {
       await this.#cluster.terminate(id);
       await this.#start(id, lastVersion);
       await this.#archived();
@@ -127,13 +139,13 @@ class Run {
   async #transfer(): Promise<void> {
     const { leader } = await this.#admin.status();
     await this.#admin.transferLeadership(nodeId(this.#random.pick(IDS.filter((id) => id !== leader))));
-    await this.#more(15);
+    await this.#more(5);
   }
 
   async #killLeader(): Promise<string> {
     const leader = await until(async () => (await this.#admin.status()).leader, 'a leader');
     await this.#cluster.kill(leader);
-    await this.#more(15);
+    await this.#more(5);
     return leader;
   }
 
@@ -144,7 +156,7 @@ class Run {
 
   /** A node that has restarted has only its compacted log. If it led before this, the archive could get a gap. */
   async #archived(): Promise<void> {
-    await this.#more(5);
+    await this.#more(1);
     const index = this.#lastIndex;
     await this.#until(async () => {
       // Listings take the server's time.
@@ -175,16 +187,16 @@ function start(subject: Subject, place: Place, cluster: ProcessCluster, id: stri
 }
 
 /**
- * Runs a cluster through faults, and deletes all its disks. Then it restores the latest state on three nodes, and the
- * states at `restores` random entries on one. Returns a summary.
+ * Runs a cluster through faults, and deletes all its disks. Then it restores the latest state, and the states at
+ * random entries. Returns a summary.
  */
-export async function checkTotalLoss(subject: Subject, place: Place, restores: number): Promise<string> {
+export async function checkTotalLoss(subject: Subject, place: Place, scale: Scale): Promise<string> {
   const random = new Random(SEED);
   const { writes, killedAt } = await (async () => {
     await using cluster = await new ProcessCluster().add(...IDS);
     await using admin = raftClient(cluster.addresses);
     const run = new Run(subject, place, cluster, admin, random);
-    return { killedAt: await run.run(), writes: run.writes.sort((a, b) => a.index - b.index) };
+    return { killedAt: await run.run(scale), writes: run.writes.sort((a, b) => a.index - b.index) };
   })();
   async function restored(ids: string[], version: number, before?: number): Promise<Map<string, string>> {
     await using cluster = await new ProcessCluster().add(...ids);
@@ -193,7 +205,7 @@ export async function checkTotalLoss(subject: Subject, place: Place, restores: n
     return await subject.read(cluster.addresses);
   }
 
-  const latest = await restored(IDS, subject.lastVersion);
+  const latest = await restored(IDS.slice(0, scale.members), subject.lastVersion);
   const lost = writes.filter(({ key }) => !latest.has(key));
   const loss = Math.round(killedAt - Math.min(killedAt, ...lost.map(({ time }) => time)));
   expect(loss, 'milliseconds of lost writes').to.be.at.most(MAX_LOSS);
@@ -211,7 +223,7 @@ export async function checkTotalLoss(subject: Subject, place: Place, restores: n
   const [first, last] = [writes[0]!.index, Math.min(end, ...WRITERS.map(lastOf))];
   const entries = Array.from({ length: last - first + 1 }, (_, i) => first + i).filter(isCertain);
   // A restore to the first write of a version replays the migration.
-  const targets = [...random.shuffled(entries).slice(0, restores), ...(next < 0 ? [] : [writes[next]!.index])];
+  const targets = [...random.shuffled(entries).slice(0, scale.restores), ...(next < 0 ? [] : [writes[next]!.index])];
   for (const index of targets) {
     const { version, rows } = stateAt(writes, index);
     expect(await restored(['r1'], version, index + 1), `entry ${index}, seed ${SEED}`).to.deep.equal(rows);
