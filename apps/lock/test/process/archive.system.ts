@@ -22,6 +22,8 @@ describe('lock serve --backup-to', () => {
     // A leader stores its last entries when it shuts down.
     await old.terminate('n1');
     old.wipe('n1');
+    // It waits two seconds for the lost cluster, and its disposal awaits that.
+    void holder.close();
 
     await restored.start('m1', restored.serveCommand(PROGRAM, 'm1', '--restore', archive.location));
     const [, entry] = /restoring entry (\d+) /.exec(restored.log('m1')) ?? [];

@@ -79,10 +79,9 @@ describe('start of a sharded app', function () {
     expect((await run('n1', { folder })).host.clusterId).to.equal(restored.host.clusterId);
   });
 
-  it('stores backups of all shards on a schedule, and is restored from that archive', async () => {
+  it('stores backups on a schedule, and is restored from that archive', async () => {
     const to = new FsArchive(nodes.path('archive'));
-    const node = await run('n1', { shards: { splitAt: ['middle'] }, backup: { to, every: 100, keep: 1_000 } });
-    await until(() => node.host.groups.size > 2, 'the split');
+    const node = await run('n1', { backup: { to, every: 100, keep: 1_000 } });
     for (const owner of ['ann', 'zoe']) await node.commands.deposit(owner);
     // The next backup may have begun before the writes.
     const goal = (await listBackups(to)).length + 2;

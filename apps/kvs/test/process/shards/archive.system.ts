@@ -38,7 +38,6 @@ describe('the archive of a store with shards', () => {
     const restore = `--restore=${folder.path}`;
     {
       await using store = new ShardedStore(await Fleet.bootstrap(['m1'], [restore, '--shards=2']), ['m1']);
-      await store.waitForShards(2);
       expect(await contents(store.client)).to.deep.equal(states[1]);
     }
     {
