@@ -1,9 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { setMaxListeners } from 'node:events';
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { AbortedError, type Archive, InvalidArgumentError, SnapshotNotFoundError } from '@lolraft/raft-core';
-import { raceAbort, Semaphore } from '@lolraft/raft-core/internal';
+import {
+  AbortedError,
+  type Archive,
+  InvalidArgumentError,
+  SnapshotNotFoundError,
+  SnapshotStoreError,
+} from '@lolraft/raft-core';
+import { linkSignal, raceAbort, Semaphore } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { failure } from './failures.js';
 
@@ -14,9 +19,8 @@ const ABANDONED = 3_600_000;
 const READ_BYTES = 1024 * 1024;
 /** A large file is synced in steps, because the log's syncs may have to wait for one. */
 const SYNC_BYTES = 8 * 1024 * 1024;
-const NEVER: AbortSignal = new AbortController().signal;
-// All concurrent calls share it.
-setMaxListeners(0, NEVER);
+/** @limit Milliseconds after which a call to the file system of an archive fails. A lost mount never responds. */
+const CALL_TIMEOUT = 60_000;
 
 /** An archive in a folder, which all members of the cluster must share. */
 export class FsArchive implements Archive {
@@ -31,10 +35,14 @@ export class FsArchive implements Archive {
     this.location = path.resolve(folder);
   }
 
-  async put(name: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, signal = NEVER): Promise<void> {
+  async put(
+    name: string,
+    bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+    signal?: AbortSignal,
+  ): Promise<void> {
     const file = path.join(this.location, name);
     const partial = path.join(this.location, PARTIAL, randomUUID());
-    const call = <T>(run: () => Promise<T>, until = signal): Promise<T> => this.#call('a write', file, run, until);
+    const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a write', file, run, signal);
     await call(() => this.#prepare(path.dirname(file)));
     let opening: Promise<FileHandle> | undefined;
     try {
@@ -49,7 +57,7 @@ export class FsArchive implements Archive {
       await call(() => handle.sync().then(() => rename(partial, file)));
       await call(() => syncDirectory(path.dirname(file)));
     } finally {
-      const cleanUp = call(() => close(opening).finally(() => rm(partial, { force: true })), NEVER);
+      const cleanUp = this.#call('a write', file, () => close(opening).finally(() => rm(partial, { force: true })));
       await raceAbort(cleanUp, signal);
     }
   }
@@ -67,9 +75,9 @@ export class FsArchive implements Archive {
     }
   }
 
-  async *get(name: string, signal = NEVER): AsyncGenerator<Uint8Array, void> {
+  async *get(name: string, signal?: AbortSignal): AsyncGenerator<Uint8Array, void> {
     const file = path.join(this.location, name);
-    const call = <T>(run: () => Promise<T>, until = signal): Promise<T> => this.#call('a read', file, run, until);
+    const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a read', file, run, signal);
     let opening: Promise<FileHandle> | undefined;
     try {
       const handle = await call(() => unlessMissing((opening = open(file))));
@@ -83,13 +91,13 @@ export class FsArchive implements Archive {
       }
     } finally {
       await raceAbort(
-        call(() => close(opening), NEVER),
+        this.#call('a read', file, () => close(opening)),
         signal,
       );
     }
   }
 
-  async *list(folder: string, signal = NEVER): AsyncGenerator<string, void> {
+  async *list(folder: string, signal?: AbortSignal): AsyncGenerator<string, void> {
     const parent = path.join(this.location, folder);
     const read = () => unlessMissing(readdir(parent, { withFileTypes: true }));
     const entries = (await this.#call('a listing', parent, read, signal)) ?? [];
@@ -98,21 +106,28 @@ export class FsArchive implements Archive {
       else yield name;
   }
 
-  delete(name: string, signal = NEVER): Promise<void> {
+  delete(name: string, signal?: AbortSignal): Promise<void> {
     const file = path.join(this.location, name);
     return this.#call('the removal', file, () => rm(file, { force: true }), signal);
   }
 
-  async #call<T>(action: string, file: string, run: () => Promise<T>, signal: AbortSignal): Promise<T> {
-    const release = await this.#threads.take(signal);
-    if (signal.aborted) {
-      release();
-      throw new AbortedError('not_applied', signal.reason);
-    }
+  async #call<T>(action: string, file: string, run: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const stop = new AbortController();
+    const timer = setTimeout(() => stop.abort(), CALL_TIMEOUT).unref();
+    const unlink = linkSignal(signal, stop);
     try {
-      return await raceAbort(run().finally(release), signal);
+      const release = await this.#threads.take(stop.signal);
+      if (stop.signal.aborted) {
+        release();
+        throw new AbortedError('not_applied', stop.signal.reason);
+      }
+      return await raceAbort(run().finally(release), stop.signal);
     } catch (error) {
-      throw failure(error, action, file);
+      if (!stop.signal.aborted || signal?.aborted === true) throw failure(error, action, file);
+      throw new SnapshotStoreError(`${action} of ${file} timed out: check its mount`, { retryable: true });
+    } finally {
+      clearTimeout(timer);
+      unlink();
     }
   }
 }

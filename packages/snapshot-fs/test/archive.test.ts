@@ -1,5 +1,8 @@
-import { readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { rejects } from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { closeSync, openSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { AbortedError, InvalidArgumentError, SnapshotStoreError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
@@ -42,6 +45,28 @@ describe('FsArchive', () => {
     utimesSync(path.join(first.location, 'partial', 'old'), 0, 0);
     await new FsArchive(first.location).put('a/c', []);
     expect(partials(first)).to.deep.equal(['recent']);
+  });
+
+  it('fails if the file system does not respond', async function () {
+    if (process.platform === 'win32') this.skip();
+    const archive = create();
+    await archive.put('a/b', []);
+    // Opening a pipe blocks until it has a writer.
+    const pipe = path.join(archive.location, 'a', 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    mock.timers.enable({ apis: ['setTimeout'] });
+    const reading = archive.get('a/pipe').next();
+    const failing = rejects(reading, /timed out: check its mount/);
+    try {
+      for (let call = 0; call < 2; call++) {
+        await setImmediate();
+        mock.timers.tick(60_000);
+      }
+    } finally {
+      mock.timers.reset();
+    }
+    await failing;
+    closeSync(openSync(pipe, 'w'));
   });
 
   it('makes files and folders that only their owner can read', async () => {
