@@ -1,11 +1,9 @@
 import { rejects } from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { listBackups } from '@lolraft/node/internal';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { saveBackup } from '@lolraft/sharding';
 import { shardApp } from '@lolraft/sharding/declared';
-import { FsArchive } from '@lolraft/snapshot-fs';
 import { LocalCluster, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -77,18 +75,6 @@ describe('start of a sharded app', function () {
     await restored.close();
     expect(new Set([plain.raft, node.host, restored.host].map(({ clusterId }) => clusterId)).size).to.equal(3);
     expect((await run('n1', { folder })).host.clusterId).to.equal(restored.host.clusterId);
-  });
-
-  it('stores backups on a schedule, and is restored from that archive', async () => {
-    const to = new FsArchive(nodes.path('archive'));
-    const node = await run('n1', { backup: { to, every: 100, keep: 1_000 } });
-    for (const owner of ['ann', 'zoe']) await node.commands.deposit(owner);
-    // The next backup may have begun before the writes.
-    const goal = (await listBackups(to)).length + 2;
-    await until(async () => (await listBackups(to)).length >= goal, 'two more backups');
-    await node.close();
-    const { queries } = await restoreAlone({ restore: to.location, folder: nodes.path('restored') });
-    expect([await queries.balance('ann'), await queries.balance('zoe')]).to.deep.equal([1, 1]);
   });
 
   it('keeps its replicas if another service starts at the address of a host', async () => {

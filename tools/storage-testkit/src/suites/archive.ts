@@ -61,7 +61,8 @@ export function describeArchive(subject: ArchiveSubject): void {
     });
 
     it('keeps one complete object if a name is stored again, or twice at once', async () => {
-      const versions = [large.subarray(1, 9), large.subarray(2, 9), large.subarray(0, 5 * MIB + 1)];
+      // Two nodes that store one name at once store the same number of bytes.
+      const versions = [large.subarray(1, 9), large.subarray(2, 10), large.subarray(0, 5 * MIB + 1)];
       await Promise.all(versions.slice(0, 2).map((bytes) => archive.put('a/b', [bytes])));
       for (const next of [versions.slice(2), []]) {
         const stored = await read('a/b');
