@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import type { KvsClient } from '@lolraft/kvs-client';
+import { KvsClient } from '@lolraft/kvs-client';
 import { listBackups } from '@lolraft/node/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { makeDataFolder, until } from '@lolraft/tool-process-kit';
@@ -35,17 +35,17 @@ describe('the archive of a store with shards', () => {
     }
     expect(readdirSync(folder.path)).not.to.include('log');
 
-    const restore = `--restore=${folder.path}`;
-    {
-      await using store = new ShardedStore(await Fleet.bootstrap(['m1'], [restore, '--shards=2']), ['m1']);
-      expect(await contents(store.client)).to.deep.equal(states[1]);
+    async function restored(flag: string): Promise<unknown[]> {
+      await using fleet = await Fleet.bootstrap(['m1'], [`--restore=${folder.path}`, flag]);
+      await using client = new KvsClient({ transport: fleet.transport, endpoints: fleet.addresses, timeout: 60_000 });
+      return await contents(client);
     }
-    {
-      const at = `--restore-at=${new Date(dates[0]!).toISOString()}`;
-      await using store = new ShardedStore(await Fleet.bootstrap(['m1'], [restore, at]), ['m1']);
-      expect(await contents(store.client)).to.deep.equal(states[0]);
-    }
-    const refused = await failure(Fleet.bootstrap(['m1'], [restore, '--restore-before=5']));
+    const [earlier, latest, refused] = await Promise.all([
+      restored(`--restore-at=${new Date(dates[0]!).toISOString()}`),
+      restored('--shards=2'),
+      failure(restored('--restore-before=5')),
+    ]);
+    expect([earlier, latest]).to.deep.equal(states);
     expect(String(refused)).to.include('shards have no common log');
   });
 });

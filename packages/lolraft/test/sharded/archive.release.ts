@@ -1,0 +1,29 @@
+import { listBackups } from '@lolraft/node/internal';
+import { FsArchive } from '@lolraft/snapshot-fs';
+import { LocalCluster, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { start } from '../../src/index.js';
+import { freeMembers } from '../support/cluster.js';
+import { sharded as app } from './support/bank.js';
+
+describe('the archive of a sharded app', () => {
+  it('gets backups of all shards on a schedule, and restores the latest one', async () => {
+    await using nodes = new LocalCluster();
+    const to = new FsArchive(nodes.path('archive'));
+    const backup = { to, every: 100, keep: 1_000 };
+    nodes.members = await freeMembers(['n1']);
+    const node = nodes.adopt(await start({ ...nodes.options('n1'), app, shards: { splitAt: ['middle'] }, backup }));
+    await until(() => node.host.groups.size > 2, 'the split');
+    for (const owner of ['ann', 'zoe']) await node.commands.deposit(owner);
+    // The next backup may have begun before the writes.
+    const goal = (await listBackups(to)).length + 2;
+    await until(async () => (await listBackups(to)).length >= goal, 'two more backups');
+    await node.close();
+
+    nodes.members = await freeMembers(['m1', 'm2']);
+    const restore = async (id: string) =>
+      nodes.adopt(await start({ ...nodes.options(id), app, restore: { from: to } }));
+    const [{ queries }] = await Promise.all([restore('m1'), restore('m2')]);
+    expect([await queries.balance('ann'), await queries.balance('zoe')]).to.deep.equal([1, 1]);
+  });
+});
