@@ -7,7 +7,7 @@ import { openResource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';
-import { type SqlValue, sqlite } from '../src/index.js';
+import type { SqlValue } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
 import { toBlob } from '../src/sql/values.js';

@@ -22,22 +22,22 @@ export function start<S extends StartableApp>(options: ShardedStartOptions<S>): 
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>>;
 export async function start(
-  input:
+  options:
     | DeclaredStartOptions<DeclaredApp>
     | DevStartOptions<DeclaredApp>
     | ShardedStartOptions<StartableApp>
     | StartOptions<App>,
 ): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
-  const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...input };
+  const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };
   if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
   if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
-  if (dev) return await startDevelopment(input as DevStartOptions<DeclaredApp>);
+  if (dev) return await startDevelopment(options as DevStartOptions<DeclaredApp>);
   // `checkStartOptions` requires `id` and `members`.
-  const options = input as Exclude<typeof input, DevStartOptions<DeclaredApp>>;
-  if (hasShardedApp(options)) return await startShardedApp(options);
+  const member = options as Exclude<typeof options, DevStartOptions<DeclaredApp>>;
+  if (hasShardedApp(member)) return await startShardedApp(member);
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app)) {
-    const declared = { ...options, app, cluster: options.cluster ?? app.name };
+    const declared = { ...member, app, cluster: member.cluster ?? app.name };
     checkStartOptions(declared);
     return await startDeclaredApp(declared);
   }

@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { checkOptionNames, type MaybePromise, REQUIRED } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError, type MaybePromise, REQUIRED } from '@lolraft/raft-core';
 import { durationText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
@@ -49,6 +49,8 @@ export class RestoreFiles {
     if (typeof source === 'string' && !isArchive(source)) return source;
     const target = typeof source === 'string' ? { from: source } : source;
     checkOptionNames('restore', target, { from: REQUIRED, at: true, before: true, cluster: true }, { only: true });
+    if (typeof target.from === 'string' && !isArchive(target.from))
+      throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
     const point = await findRestorePoint(opened.archive, target, {
       dateOf: this.#options.dateOf,
