@@ -73,7 +73,9 @@ export function isChecked(checker, parameter, seen = new Set()) {
   const carries = (node) =>
     ts.isObjectLiteralExpression(node)
       ? node.properties.some((each) => ts.isSpreadAssignment(each) && carries(each.expression))
-      : ts.isIdentifier(node) && names.has(node.text);
+      : ts.isAsExpression(node)
+        ? carries(node.expression)
+        : ts.isIdentifier(node) && names.has(node.text);
   return descendants(parameter.parent.body).some((node) => {
     if (ts.isVariableDeclaration(node) && node.initializer && carries(node.initializer)) names.add(nameOf(node));
     const index = node.arguments?.findIndex(carries) ?? -1;

@@ -1,10 +1,19 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
-export { openBackup, verifyBackup } from './backup/restore-source.js';
+export { openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
-export { verifyBackupBytes } from './archive/backups.js';
 export { isArchive, openArchive, type OpenBucket } from './archive/location.js';
-export { limitsOf, parseDate, type RestoreTarget, scheduleOf } from './archive/options.js';
-export * from './archive/parts.js';
+export { parseDate, scheduleOf } from './archive/options.js';
+export {
+  type Backup,
+  listBackups,
+  newestSegments,
+  periodsOf,
+  type Point,
+  pointText,
+  type Segment,
+  SHARDS,
+  segmentsAfter,
+} from './archive/parts.js';
 export type { ReplayApp } from './archive/replay.js';
 export { findRestorePoint, type History, listHistories, onlyHistory } from './archive/restore-point.js';
 export { isDamage, readSegments } from './archive/segment.js';

@@ -58,6 +58,7 @@ export { errorMessage } from './internal/error-message.js';
 export { printable, printableLog } from './internal/printable.js';
 export { encodeErrorWithData } from './node/app/app-responses.js';
 export { durationText } from './internal/duration-text.js';
+export { sizeText } from './internal/size-text.js';
 export { waitAtMost } from './node/wait-for.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';

@@ -176,7 +176,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   },
   {
     key: 'backupTo',
-    flag: '--backup-to <place>',
+    flag: '--backup-to <location>',
     description:
       'continuous backup to a folder that all members share, or to s3://BUCKET/PREFIX, ' +
       'which may end with ?endpoint=URL&region=NAME&pathStyle=true (default: none)',

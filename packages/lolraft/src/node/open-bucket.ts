@@ -2,7 +2,7 @@ import type { OpenBucket } from '@lolraft/node/internal';
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
-/** The AWS SDK is larger than lol, so only those who need it install it. Bundlers do not follow this name. */
+/** The AWS SDK is larger than lol, so it is an optional package. Bundlers do not follow this name. */
 const S3_PACKAGE = ['@lolraft', 'snapshot-s3'].join('/');
 
 interface S3Package {

@@ -35,8 +35,12 @@ export interface ArchiverOptions {
 /** Background work that lasts while its key stays the same. */
 interface Work {
   readonly key: string;
-  readonly group: RaftGroup;
   readonly stop: AbortController;
+}
+
+interface MemberWork extends Work {
+  readonly group: RaftGroup;
+  readonly check: MemberCheck;
 }
 
 /** Continuous backup on one node. It only reads from the group, which never waits for it. */
@@ -44,7 +48,7 @@ export class Archiver {
   readonly report: ArchiveReport;
   readonly #options: ArchiverOptions;
   readonly #tail = new LogTail();
-  #member: (Work & { readonly check: MemberCheck }) | undefined;
+  #member: MemberWork | undefined;
   #term: Work | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** A time of `performance.now`, while the log is being uploaded. */
@@ -105,7 +109,7 @@ export class Archiver {
     return { archive, schedule, report: this.report, group, history, signal };
   }
 
-  #checkMember(group: RaftGroup, history: string): Work & { readonly check: MemberCheck } {
+  #checkMember(group: RaftGroup, history: string): MemberWork {
     const stop = new AbortController();
     const check = new MemberCheck(this.#depsOf(group, history, stop), this.#options.store);
     void check.run();
@@ -135,7 +139,7 @@ export class Archiver {
         }
         return Math.max(0, startedAt + schedule.logInterval - performance.now());
       });
-    return { key, group, stop };
+    return { key, stop };
   }
 }
 

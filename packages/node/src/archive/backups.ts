@@ -1,4 +1,5 @@
-import { type Archive, openResource, type SnapshotPart } from '@lolraft/raft-core';
+import type { SnapshotPart } from '@lolraft/raft-core';
+import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, newestSegments, SHARDS, segmentsAfter, unbroken } from './parts.js';
@@ -18,19 +19,6 @@ export interface BackupSource {
   save(signal: AbortSignal): AsyncIterable<SnapshotPart>;
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
-}
-
-/** Reads a backup completely, which checks its checksums. Returns its bytes. @throws {CorruptionError} */
-export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<number> {
-  let size = 0;
-  async function* counted(): AsyncGenerator<Uint8Array, void> {
-    for await (const chunk of source) {
-      size += chunk.length;
-      yield chunk;
-    }
-  }
-  for await (const _ of (await openResource(counted())).state);
-  return size;
 }
 
 /** Takes the backups that are due, and deletes old ones, during one term of the leader. */
@@ -122,13 +110,9 @@ export class Backups {
     const names: string[] = [];
     for await (const { name, index } of newestSegments(archive, history, signal))
       if (index <= oldest.index) names.push(name);
-    await deleteFromEnd(archive, names, signal);
+    while (names.length > 0)
+      await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
   }
-}
-
-async function deleteFromEnd(archive: Archive, names: string[], signal: AbortSignal): Promise<void> {
-  while (names.length > 0)
-    await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
 }
 
 async function* throttled(source: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {

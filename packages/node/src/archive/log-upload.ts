@@ -1,7 +1,7 @@
 import { EntryBatch } from '@lolraft/raft-core';
 import { type ArchiveDeps, otherHistory } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
-import { type Backup, listBackups, newestSegments, newSegment, type Segment } from './parts.js';
+import { type Backup, lastSegments, listBackups, newSegment, type Segment } from './parts.js';
 import { type DateMark, type Entries, encodeSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
@@ -52,9 +52,7 @@ export class LogUpload {
   /** The newest objects, and the index after which the log continues. */
   async #list(): Promise<{ segments: Segment[]; backup: Backup | undefined; end: number | undefined }> {
     const { archive, history, signal } = this.#deps;
-    const segments: Segment[] = [];
-    for await (const segment of newestSegments(archive, history, signal))
-      if (segments.unshift(segment) === COMPARED_SEGMENTS) break;
+    const segments = await lastSegments(archive, history, COMPARED_SEGMENTS, signal);
     const [backup] = await listBackups(archive, history, signal);
     return { segments, backup, end: (segments.at(-1) ?? backup)?.index };
   }

@@ -79,13 +79,16 @@ export async function* newestSegments(
     yield { ...part, first: Number(first) };
 }
 
-export async function lastSegment(
+/** At most `count` of the newest segments, the oldest first. */
+export async function lastSegments(
   archive: Archive,
   history: string,
+  count: number,
   signal?: AbortSignal,
-): Promise<Segment | undefined> {
-  for await (const segment of newestSegments(archive, history, signal)) return segment;
-  return undefined;
+): Promise<Segment[]> {
+  const segments: Segment[] = [];
+  for await (const segment of newestSegments(archive, history, signal)) if (segments.unshift(segment) === count) break;
+  return segments;
 }
 
 /** The segments with entries after the index `after`, in the order of their first entries. */

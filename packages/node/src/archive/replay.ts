@@ -8,7 +8,6 @@ import {
   type MaybePromise,
   openResource,
   type RaftApp,
-  type SessionTable,
   systemClock,
 } from '@lolraft/raft-core';
 import {
@@ -17,8 +16,10 @@ import {
   classifyBatch,
   readSessionTable,
   ResultDigest,
+  sizeText,
   TimeSlicer,
 } from '@lolraft/raft-core/internal';
+import { counted } from '../backup/counted.js';
 import type { Bundle } from './bundle.js';
 
 /** An instance of the app that belongs to no group, so it runs no background work. */
@@ -40,74 +41,54 @@ export async function replayBundle(
 ): Promise<void> {
   const { header, sessions: storedSessions, close } = await openResource(bundle.backup());
   await close();
-  async function* counted(step: string, chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>) {
-    let bytes = 0;
-    for await (const chunk of chunks) {
+  const shown = (step: string, chunks: Parameters<typeof counted>[0]): AsyncIterable<Uint8Array> =>
+    counted(chunks, (bytes) => {
       signal.throwIfAborted();
-      bytes += chunk.length;
-      onProgress(`${step}: ${Math.round(bytes / 2 ** 20)} of about ${Math.round(bundle.backupBytes / 2 ** 20)} MiB`);
-      yield chunk;
-    }
-  }
+      onProgress(`${step}: ${sizeText(bytes)} of about ${sizeText(bundle.backupBytes)}`);
+    });
   async function* read(): AsyncGenerator<Uint8Array, void> {
-    yield* counted('loading the backup', (await openResource(bundle.backup())).state);
+    yield* shown('loading the backup', (await openResource(bundle.backup())).state);
   }
   let { index, term, time } = header;
   await app.install({ index, term, time, read });
   const sessions = await readSessionTable(storedSessions, header.configuration, systemClock());
-  const replay = new Replay(app, sessions, new ResultDigest(index, app.comparison, header));
+  const results = new ResultDigest(index, app.comparison, header);
+  const slicer = new TimeSlicer(systemClock());
   for await (const batch of bundle.entries(index)) {
     signal.throwIfAborted();
     onProgress(`replaying the log: ${index - header.index} of ${bundle.lastIndex - header.index} entries`);
-    await replay.apply(batch);
+    const { decisions, commands } = classifyBatch(sessions, batch);
+    let next = 0;
+    // One command at a time: all members must get the same bytes, and SQLite would divide a batch by the clock.
+    for (const [offset, decision] of decisions.entries()) {
+      const at = batch.firstIndex + offset;
+      const [response] = decision.type === 'apply' ? await app.apply([commands[next++] as AppliedCommand]) : [];
+      sessions.settle(batch.entry(at), decision, response);
+      if (response !== undefined) results.add(at, response);
+      else compare(results, batch, at);
+      await slicer.yieldIfDue();
+    }
     [index, term, time] = [batch.lastIndex, batch.term(batch.lastIndex), batch.time(batch.lastIndex)];
   }
   const state = app.snapshot?.();
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
     const newHeader = { ...header, index, term, time, results: undefined, checks: undefined };
-    const bytes = encodeResource(newHeader, encodeSessions(sessions.freeze()), counted('saving', state.read()));
+    const bytes = encodeResource(newHeader, encodeSessions(sessions.freeze()), shown('saving', state.read()));
     await writeFile(file, bytes, { mode: 0o600 });
   } finally {
     state.release?.();
   }
 }
 
-class Replay {
-  readonly #app: RaftApp;
-  readonly #sessions: SessionTable;
-  readonly #results: ResultDigest;
-  readonly #slicer = new TimeSlicer(systemClock());
-
-  constructor(app: RaftApp, sessions: SessionTable, results: ResultDigest) {
-    this.#app = app;
-    this.#sessions = sessions;
-    this.#results = results;
-  }
-
-  /** One command at a time: all members must get the same bytes, and SQLite would divide a batch by the clock. */
-  async apply(batch: EntryBatch): Promise<void> {
-    const { decisions, commands } = classifyBatch(this.#sessions, batch);
-    let next = 0;
-    for (const [offset, decision] of decisions.entries()) {
-      const index = batch.firstIndex + offset;
-      const [response] = decision.type === 'apply' ? await this.#app.apply([commands[next++] as AppliedCommand]) : [];
-      this.#sessions.settle(batch.entry(index), decision, response);
-      if (response !== undefined) this.#results.add(index, response);
-      else this.#compare(batch, index);
-      await this.#slicer.yieldIfDue();
-    }
-  }
-
-  #compare(batch: EntryBatch, index: number): void {
-    const check = checkAt(batch, index);
-    const round = check && this.#results.pass(check, index);
-    if (check?.type !== 'report' || round === undefined) return;
-    const recorded = check.digests.filter(({ support }) => support !== 'disputed');
-    if (round.digests.some((own) => recorded.some((each) => areComparable(each, own) && each.value !== own.value)))
-      throw new InvalidArgumentError(
-        `this code gives other results than the cluster had, for the entries ${round.firstCommand} to ${round.mark}. ` +
-          `Restore with the code of that time, or to before ${round.firstCommand}`,
-      );
-  }
+function compare(results: ResultDigest, batch: EntryBatch, index: number): void {
+  const check = checkAt(batch, index);
+  const round = check && results.pass(check, index);
+  if (check?.type !== 'report' || round === undefined) return;
+  const recorded = check.digests.filter(({ support }) => support !== 'disputed');
+  if (round.digests.some((own) => recorded.some((each) => areComparable(each, own) && each.value !== own.value)))
+    throw new InvalidArgumentError(
+      `this code gives other results than the cluster had, for the entries ${round.firstCommand} to ${round.mark}. ` +
+        `Restore with the code of that time, or to before ${round.firstCommand}`,
+    );
 }

@@ -1,10 +1,12 @@
 import { type Archive, CorruptionError, type EntryBatch, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
-import { verifyBackupBytes } from './backups.js';
+import { sizeText } from '@lolraft/raft-core/internal';
+import { counted } from '../backup/counted.js';
+import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import {
   type Backup,
-  lastSegment,
+  lastSegments,
   listBackups,
   type Point,
   pointText,
@@ -23,8 +25,7 @@ export interface SearchOptions {
 }
 
 /** A state that an archive can restore. All of its parts were intact a moment ago. */
-export interface RestorePoint extends Point {
-  readonly history: string;
+export interface RestorePoint {
   /** Such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
   /** The approximate bytes of `read`. */
@@ -36,7 +37,6 @@ export interface RestorePoint extends Point {
 type Limits = ReturnType<typeof limitsOf>;
 
 const isWithin = (point: Point, limits: Limits): boolean => point.index <= limits.index && point.date <= limits.date;
-const mebibytes = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MiB`;
 
 /** One history of an archive. `end` is its newest entry. */
 export interface History {
@@ -54,7 +54,7 @@ export async function listHistories(archive: Archive, cluster = '', signal?: Abo
   for (const id of known.includes(cluster) ? [cluster] : known.filter((each) => each.startsWith(cluster))) {
     const backups = all.filter(({ history }) => history === id);
     const [newest] = backups as [Backup];
-    const segment = await lastSegment(archive, id, signal);
+    const [segment] = await lastSegments(archive, id, 1, signal);
     histories.push({ id, backups, end: segment !== undefined && segment.index > newest.index ? segment : newest });
   }
   if (histories.length > 0) return histories.sort((a, b) => a.end.date - b.end.date);
@@ -118,7 +118,7 @@ export async function findRestorePoint(
   };
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup of ${new Date(point.date).toISOString()}` : pointText(point);
-  return { ...point, history: id, description: `${what} of the cluster ${id}`, size, read };
+  return { description: `${what} of the cluster ${id}`, size, read };
 }
 
 /** An older backup leads to the same state, by a longer replay. The result has its true size. */
@@ -130,15 +130,14 @@ async function intactBackup(
 ): Promise<Backup> {
   const { onProgress, warn, signal } = options;
   for (const backup of history.backups.filter((each) => isWithin(each, limits))) {
-    async function* bytes(): AsyncGenerator<Uint8Array, void> {
-      let size = 0;
-      for await (const chunk of archive.get(backup.name, signal)) {
-        onProgress(`verifying the backup: ${mebibytes((size += chunk.length))} of ${mebibytes(backup.size || size)}`);
-        yield chunk;
-      }
-    }
+    let size = 0;
+    const bytes = counted(archive.get(backup.name, signal), (read) => {
+      size = read;
+      onProgress(`verifying the backup: ${sizeText(size)} of ${sizeText(backup.size || size)}`);
+    });
     try {
-      return { ...backup, size: await verifyBackupBytes(bytes()) };
+      await verifyBackupBytes(bytes);
+      return { ...backup, size };
     } catch (error) {
       if (!isDamage(error)) throw error;
       warn(`${backup.name} is damaged, so an older backup is needed: ${error.message}`);

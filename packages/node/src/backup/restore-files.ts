@@ -2,13 +2,14 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { checkOptionNames, InvalidArgumentError, type MaybePromise, REQUIRED } from '@lolraft/raft-core';
-import { durationText } from '@lolraft/raft-core/internal';
+import { durationText, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import type { RestoreOptions } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
 import { findRestorePoint, type SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
+import { counted } from './counted.js';
 import { step } from './restore-source.js';
 
 /** The folder in a data directory for the temporary files of a restore. Every start deletes it. */
@@ -64,21 +65,13 @@ export class RestoreFiles {
 
   /** Stores a backup or a bundle, and returns the path of a backup. @throws {RaftError} */
   async store(bytes: AsyncIterable<Uint8Array>): Promise<string> {
-    const [file, replayed, scratch] = ['backup', 'replayed', 'replay'].map((name) => path.join(this.folder, name)) as [
-      string,
-      string,
-      string,
-    ];
+    const file = path.join(this.folder, 'backup');
+    const replayed = path.join(this.folder, 'replayed');
+    const scratch = path.join(this.folder, 'replay');
     const { progress } = this;
-    async function* counted(): AsyncGenerator<Uint8Array, void> {
-      let size = 0;
-      for await (const chunk of bytes) {
-        progress(`receiving: ${Math.round((size += chunk.length) / 2 ** 20)} MiB`);
-        yield chunk;
-      }
-    }
+    const received = counted(bytes, (size) => progress(`receiving: ${sizeText(size)}`));
     await mkdir(this.folder, { recursive: true, mode: 0o700 });
-    await writeFile(file, counted(), { mode: 0o600 });
+    await writeFile(file, received, { mode: 0o600 });
     const bundle = await openBundle(file);
     const { openApp } = this.#options;
     if (bundle !== undefined)

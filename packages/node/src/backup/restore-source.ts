@@ -59,13 +59,17 @@ export async function verifyBackup(file: string, checkState: StateCheck): Promis
     yield* (await openResource(createReadStream(file))).state;
   }
   await step(`${file} cannot be read`, () => access(file, constants.R_OK));
-  const { index, term, time } = await step(`${file} is not a complete backup`, async () => {
-    const { header, state } = await openResource(createReadStream(file));
-    // Reading verifies the checksums.
-    for await (const _ of state);
-    return header;
-  });
+  const { index, term, time } = await step(`${file} is not a complete backup`, () =>
+    verifyBackupBytes(createReadStream(file)),
+  );
   await step(`${file} is not a backup of this app`, () => checkState({ index, term, time, read }));
+}
+
+/** Reads a backup completely, which checks its checksums. @throws {CorruptionError} */
+export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<Omit<StoredSnapshot, 'read'>> {
+  const { header, state } = await openResource(source);
+  for await (const _ of state);
+  return header;
 }
 
 export async function step<T>(failure: string, run: () => MaybePromise<T>): Promise<T> {

@@ -1,9 +1,10 @@
+import { sizeText } from '@lolraft/raft-core/internal';
 import { failsStatus, mergeChecks, type Problem, problemLine } from '@lolraft/raft-client/internal';
 import { type ShardMap, shardsWith } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
-import { diagnoseShards, namesText, quotaText, sizeText } from '../survey/diagnose.js';
+import { diagnoseShards, namesText, quotaText } from '../survey/diagnose.js';
 
 /** Lays rows out as columns. */
 type Table = (rows: string[][]) => string;

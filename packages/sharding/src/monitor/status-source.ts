@@ -1,3 +1,4 @@
+import { sizeText } from '@lolraft/raft-core/internal';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   isWaiting,
@@ -11,7 +12,7 @@ import { noteLines, policyLines } from '../admin/health-text.js';
 import type { Survey } from '../directory/map-service.js';
 import { groupOf, lastFrom, type ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
-import { quotaText, sizeText } from '../survey/diagnose.js';
+import { quotaText } from '../survey/diagnose.js';
 import { diagnoseOnHost, ownAddressProblem } from '../survey/diagnose-on-host.js';
 import { findingsOf } from '../survey/findings.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';

@@ -1,3 +1,4 @@
+import { sizeText } from '@lolraft/raft-core/internal';
 import {
   asStated,
   byCommand,
@@ -210,11 +211,6 @@ export function namesText(ids: readonly string[]): string {
   return ids.length > MAX_NAMES
     ? `${ids.slice(0, MAX_NAMES).join(', ')} and ${ids.length - MAX_NAMES} more`
     : ids.join(', ');
-}
-
-export function sizeText(bytes: number): string {
-  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return power === 0 ? `${Math.round(bytes)} B` : `${(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1] ?? ''}iB`;
 }
 
 export function quotaText({ used, limit }: HostQuota): string {

@@ -1,5 +1,5 @@
 import { before, describe, it } from 'mocha';
-import { bucketPlace, folderPlace, S3_ENDPOINT } from './places.js';
+import { bucketArchive, folderArchive, S3_ENDPOINT } from './locations.js';
 import { prepareSubjects, type Subjects } from './subjects.js';
 import { checkTotalLoss, type Scale } from './total-loss.js';
 
@@ -10,11 +10,11 @@ describe('a cluster that loses all disks after a run with faults', function () {
   let subjects: Subjects;
   before(async () => (subjects = await prepareSubjects()));
 
-  for (const [where, open] of Object.entries({ folder: folderPlace, bucket: bucketPlace }))
+  for (const [where, open] of Object.entries({ folder: folderArchive, bucket: bucketArchive }))
     for (const name of ['memory', 'SQLite', 'kvs'] as const)
       it(`is restored to 20 random entries: ${name}, in a ${where}`, async function () {
         if (where === 'bucket' && S3_ENDPOINT === '') this.skip();
-        await using place = await open();
-        console.log(`${name}, ${where}: ${await checkTotalLoss(subjects[name], place, SCALE)}`);
+        await using target = await open();
+        console.log(`${name}, ${where}: ${await checkTotalLoss(subjects[name], target, SCALE)}`);
       });
 });

@@ -5,7 +5,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { ProcessCluster, Random, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { MIGRATED, type Stored } from './apps.js';
-import type { Place } from './places.js';
+import type { TestArchive } from './locations.js';
 import { type NodeSetup, raftClient, type Subject } from './subjects.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -44,16 +44,16 @@ function stateAt(writes: readonly Write[], index: number): { version: number; ro
 class Run {
   readonly writes: Write[] = [];
   readonly #subject: Subject;
-  readonly #place: Place;
+  readonly #target: TestArchive;
   readonly #cluster: ProcessCluster;
   readonly #admin: RaftClient;
   readonly #random: Random;
   #isOver = false;
   #failure: unknown;
 
-  constructor(subject: Subject, place: Place, cluster: ProcessCluster, admin: RaftClient, random: Random) {
+  constructor(subject: Subject, target: TestArchive, cluster: ProcessCluster, admin: RaftClient, random: Random) {
     this.#subject = subject;
-    this.#place = place;
+    this.#target = target;
     this.#cluster = cluster;
     this.#admin = admin;
     this.#random = random;
@@ -102,7 +102,7 @@ class Run {
 
     // All nodes compact entries that the archive lacks, and then the leader dies.
     const [lastArchived, logs] = [this.#lastIndex, IDS.map((id) => this.#cluster.log(id).length)];
-    this.#place.setDown(true);
+    this.#target.setDown(true);
     await this.#until(
       () => IDS.some((id, i) => /the archive .* Its newest entry/.test(this.#cluster.log(id).slice(logs[i]))),
       'a warning',
@@ -115,7 +115,7 @@ class Run {
     }
     const killed = await this.#killLeader();
     expect(await this.#archivedIndex(), 'the outage').to.be.below(lastArchived + 20);
-    this.#place.setDown(false);
+    this.#target.setDown(false);
     await this.#archived();
 
     const { lastVersion } = this.#subject;
@@ -133,7 +133,7 @@ class Run {
   }
 
   #start(id: string, version: number): Promise<void> {
-    return start(this.#subject, this.#place, this.#cluster, id, { version, backupTo: this.#place.location });
+    return start(this.#subject, this.#target, this.#cluster, id, { version, backupTo: this.#target.location });
   }
 
   async #transfer(): Promise<void> {
@@ -150,7 +150,7 @@ class Run {
   }
 
   async #archivedIndex(): Promise<number> {
-    const { archive } = this.#place;
+    const { archive } = this.#target;
     return (await listBackups(archive)).length === 0 ? 0 : (await listHistories(archive))[0]!.end.index;
   }
 
@@ -182,26 +182,32 @@ class Run {
   }
 }
 
-function start(subject: Subject, place: Place, cluster: ProcessCluster, id: string, setup: NodeSetup): Promise<void> {
-  return cluster.start(id, ['env', ...place.environment, ...subject.command(cluster, id, setup)]);
+function start(
+  subject: Subject,
+  target: TestArchive,
+  cluster: ProcessCluster,
+  id: string,
+  setup: NodeSetup,
+): Promise<void> {
+  return cluster.start(id, ['env', ...target.environment, ...subject.command(cluster, id, setup)]);
 }
 
 /**
  * Runs a cluster through faults, and deletes all its disks. Then it restores the latest state, and the states at
  * random entries. Returns a summary.
  */
-export async function checkTotalLoss(subject: Subject, place: Place, scale: Scale): Promise<string> {
+export async function checkTotalLoss(subject: Subject, target: TestArchive, scale: Scale): Promise<string> {
   const random = new Random(SEED);
   const { writes, killedAt } = await (async () => {
     await using cluster = await new ProcessCluster().add(...IDS);
     await using admin = raftClient(cluster.addresses);
-    const run = new Run(subject, place, cluster, admin, random);
+    const run = new Run(subject, target, cluster, admin, random);
     return { killedAt: await run.run(scale), writes: run.writes.sort((a, b) => a.index - b.index) };
   })();
   async function restored(ids: string[], version: number, before?: number): Promise<Map<string, string>> {
     await using cluster = await new ProcessCluster().add(...ids);
-    const restore = { from: place.location, before };
-    await Promise.all(ids.map((id) => start(subject, place, cluster, id, { version, restore })));
+    const restore = { from: target.location, before };
+    await Promise.all(ids.map((id) => start(subject, target, cluster, id, { version, restore })));
     return await subject.read(cluster.addresses);
   }
 

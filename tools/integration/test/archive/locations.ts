@@ -26,7 +26,7 @@ const clientConfig = (endpoint: string) => ({
 });
 
 /** Where a cluster archives. */
-export interface Place extends AsyncDisposable {
+export interface TestArchive extends AsyncDisposable {
   /** For the nodes. */
   readonly location: string;
   /** The words with which `env` gives a node its credentials. */
@@ -37,7 +37,7 @@ export interface Place extends AsyncDisposable {
 }
 
 /** The nodes get a link, which points to a file during an outage. */
-export function folderPlace(): Promise<Place> {
+export function folderArchive(): Promise<TestArchive> {
   const folder = makeDataFolder(undefined, 'archive');
   const at = (name: string): string => path.join(folder.path, name);
   mkdirSync(at('up'));
@@ -57,7 +57,7 @@ export function folderPlace(): Promise<Place> {
 }
 
 /** A new bucket. The nodes reach it through a proxy, which cuts all connections during an outage. */
-export async function bucketPlace(): Promise<Place> {
+export async function bucketArchive(): Promise<TestArchive> {
   const bucket = `lol-${crypto.randomUUID()}`;
   const client = new S3Client(clientConfig(S3_ENDPOINT));
   await client.send(new CreateBucketCommand({ Bucket: bucket }));
