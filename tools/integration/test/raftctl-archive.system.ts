@@ -76,7 +76,7 @@ describe('raftctl archive, and init --from an archive', function () {
       const node = cluster.adopt(
         await start({ ...cluster.options('n1'), app, backup: { to: archive, logInterval: 20 } }),
       );
-      id = node.raft.status().clusterId;
+      id = `${node.raft.status().clusterId}-0`;
       await until(() => readdirSync(cluster.folder).includes('archive') && partsOf(archive, 'backups')[0], 'a backup');
       for (const text of TEXTS) {
         await node.commands.add(text);

@@ -1,3 +1,4 @@
+import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -17,5 +18,25 @@ describe('the folder of an archive', function () {
     await cluster.archived(nodes[2]);
     await until(() => nodes.every((node) => problemOf(node) === ''), 'no problem');
     expect(await cluster.restored()).to.have.length(1);
+  });
+
+  it('is reported by the followers if the leader lacks the option', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1', 'n2', 'n3');
+    const starts = [cluster.start('n1'), cluster.start('n2'), cluster.start('n3', { backup: undefined })] as const;
+    const [node] = await Promise.all(starts);
+    await node.commands.add('a');
+    const lead = async (id: string): Promise<void> => {
+      const leader = await until(
+        () => [...cluster.nodes.values()].find(({ raft }) => raft.status().role === 'leader'),
+        'a leader',
+      );
+      if (leader.id !== id) await leader.raft.transferLeadership(nodeId(id));
+    };
+    await lead('n3');
+    await node.commands.add('b');
+    await until(() => problemOf(node).includes('gets nothing from the leader'), 'the report');
+    expect(node.metrics()).to.match(/^lol_archive_problem 1$/m);
+    await lead('n2');
+    await until(() => !problemOf(node).includes('gets nothing'), 'its end');
   });
 });

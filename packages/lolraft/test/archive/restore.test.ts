@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -37,10 +37,27 @@ describe('a restore from an archive', function () {
       [{ before: before + 1_000 }, /ends earlier, at entry/],
       [{ before, at }, /either at or before/],
       [{ cluster: 'x' }, /no backup of the cluster x/],
-      [{ from: cluster.path('typo') }, /has no backup: check the folder/],
+      [{ from: cluster.path('typo') }, /is no archive: name its folder/],
       [{ index: 5 }, /has no option "index"/],
     ] as const)
       await rejects(cluster.restored(target), { code: 'INVALID_ARGUMENT', message });
+  });
+
+  it('ignores a later backup that a wrong clock has dated earlier', async () => {
+    await using cluster = new ArchivedCluster();
+    let node = await cluster.start();
+    await cluster.add(node, 'a');
+    const [at, rows] = [new Date(), await node.queries.all()];
+    await until(() => Date.now() > at.getTime(), 'a later date');
+    await cluster.add(node, 'mistake');
+    await cluster.archived(node);
+    await cluster.stop('n1');
+    node = await cluster.start('n1', { backup: { ...cluster.backup, every: 1, keep: 1_000 } });
+    await until(async () => (await cluster.backups()).length > 1, 'another backup');
+    await cluster.loseDisks();
+    for (const { name, date } of (await cluster.backups()).slice(0, -1))
+      renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, '-1000-')));
+    expect(await cluster.restored({ at })).to.deep.equal(rows);
   });
 
   it('refuses code that gives other results than the log records', async () => {
@@ -136,7 +153,7 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({}, defineApp({ ...notes, version: 2 }))).to.deep.equal(rows);
   });
 
-  it('works for a class app', async () => {
+  it('works for a class app, whose entries keep their dates over a restart', async () => {
     class Counter {
       state = { count: 0 };
       apply(step: number): number {
@@ -150,8 +167,17 @@ describe('a restore from an archive', function () {
       await until(async () => (await cluster.backups()).length > 0, 'the first backup');
       await node.write(3);
     }
+    // The restart applies the entries again, which must not change their dates.
+    const at = new Date();
+    {
+      await using node = await start({ ...options, app: new Counter(), backup: cluster.backup });
+      await node.write(10);
+      const count = (): number => readdirSync(cluster.path('archive', 'log'), { recursive: true }).length;
+      const before = count();
+      await until(async () => (await node.write(10)) > 0 && count() > before, 'another segment');
+    }
     await cluster.loseDisks();
-    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive } });
+    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive, at } });
     expect(await node.write(1)).to.equal(4);
   });
 });

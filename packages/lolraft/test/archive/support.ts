@@ -23,6 +23,8 @@ export const notesWith = (suffix = '') =>
 export const notes = notesWith();
 export type Notes = DeclaredNode<typeof notes>;
 
+const historyOf = (node: Notes): string => `${node.raft.status().clusterId}-0`;
+
 /** A folder whose writes can fail, or hang. */
 export class FaultyArchive extends FsArchive {
   fault: ((name: string) => 'fail' | 'hang' | undefined) | undefined;
@@ -75,15 +77,15 @@ export class ArchivedCluster extends LocalCluster<Notes> {
   /** The oldest first. */
   async segments(node: Notes): Promise<Segment[]> {
     const segments: Segment[] = [];
-    for await (const segment of newestSegments(this.archive, node.raft.status().clusterId)) segments.unshift(segment);
+    for await (const segment of newestSegments(this.archive, historyOf(node))) segments.unshift(segment);
     return segments;
   }
 
   /** Waits until the archive has all that the node has applied. */
   async archived(node: Notes): Promise<void> {
-    const { appliedIndex, clusterId } = node.raft.status();
+    const { appliedIndex } = node.raft.status();
     await until(async () => {
-      const [backup] = await listBackups(this.archive, clusterId);
+      const [backup] = await listBackups(this.archive, historyOf(node));
       return backup && Math.max(backup.index, (await this.segments(node)).at(-1)?.index ?? 0) >= appliedIndex;
     }, `entry ${appliedIndex} is archived`);
   }

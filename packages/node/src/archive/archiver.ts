@@ -111,7 +111,8 @@ export class Archiver {
 
   #checkMember(group: RaftGroup, history: string): MemberWork {
     const stop = new AbortController();
-    const check = new MemberCheck(this.#depsOf(group, history, stop), this.#options.store);
+    const { store, app } = this.#options;
+    const check = new MemberCheck(this.#depsOf(group, history, stop), store, app.saveShards !== undefined);
     void check.run();
     return { key: history, group, stop, check };
   }

@@ -26,7 +26,7 @@ export class ArchiveProblem extends Error {
 export function otherHistory(history: string): ArchiveProblem {
   return new ArchiveProblem(
     `has another history under this cluster's id ${history}, so nothing is stored: ` +
-      'restore that, or give the option backup another folder or prefix',
+      'restore or delete that history, or give the option backup another folder or prefix',
   );
 }
 

@@ -1,4 +1,4 @@
-import { copyBytes, type EntryBatch } from '@lolraft/raft-core';
+import { copyBytes, EntryBatch } from '@lolraft/raft-core';
 import type { DateMark, Entries } from './segment.js';
 
 const RUN_BYTES = 512 * 1024;
@@ -47,11 +47,16 @@ export class LogTail {
     this.#dates.push([lastIndex, date]);
   }
 
-  /** About `maxBytes` of runs, from the one with the entry `index`. */
+  /** About `maxBytes` of runs, from the entry `index`. Earlier ones may be in the archive with better dates. */
   from(index: number, maxBytes: number): Entries[] {
     this.#endRun();
     if (this.firstIndex > index) return [];
     const runs = this.#runs.filter((run) => lastIndexOf(run) >= index);
+    const [run] = runs;
+    if (run !== undefined && run.first < index) {
+      const { bytes } = EntryBatch.decode(run.first, run.bytes).slice(index);
+      runs[0] = { first: index, bytes, dates: run.dates.filter(([last]) => last >= index) };
+    }
     let bytes = 0;
     const end = runs.findIndex((run) => (bytes += run.bytes.length) >= maxBytes);
     return runs.slice(0, end < 0 ? undefined : end + 1);

@@ -69,7 +69,7 @@ export class LogUpload {
       const inLog = group.isLeader ? group.log.baseIndex + 1 : Infinity;
       const from = Math.max(first, Math.min(this.#tail.firstIndex, inLog));
       for (const run of from > index ? [] : await this.#read(from)) {
-        const range = [Math.max(from, run.first), Math.min(index, lastIndexOf(run))] as const;
+        const range = [run.first, Math.min(index, lastIndexOf(run))] as const;
         if (range[0] > range[1]) break;
         const own = EntryBatch.decode(run.first, run.bytes).slice(...range);
         if (Buffer.compare(own.bytes, stored.batch.slice(...range).bytes) !== 0) return true;

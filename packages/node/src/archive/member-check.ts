@@ -1,8 +1,9 @@
 import { membersOf } from '@lolraft/raft-core';
 import { type ArchiveDeps, otherHistory, repeat } from './deps.js';
+import { lastSegments, listBackups } from './parts.js';
 
-/** Milliseconds between two checks while all is well. */
-const CHECK_INTERVAL = 60_000;
+/** The time between two checks while all is well, in units of `logInterval`. */
+const CHECK_INTERVALS = 30;
 
 /**
  * Each member leaves the id of its data directory in the archive. So the leader sees whether all members share it. And
@@ -13,12 +14,18 @@ export class MemberCheck {
   isAccepted = false;
   readonly #deps: ArchiveDeps;
   readonly #store: string;
+  readonly #hasShards: boolean;
+  readonly #startedAt = Date.now();
+  /** What this node had applied at a time of `performance.now`. */
+  #applied = { index: 0, at: -Infinity };
+  #isLagging = false;
   #present = new Set<string>();
   #checkedAt = -Infinity;
 
   /** @param store the id of this node's data directory. */
-  constructor(deps: ArchiveDeps, store: string) {
+  constructor(deps: ArchiveDeps, store: string, hasShards: boolean) {
     this.#deps = deps;
+    this.#hasShards = hasShards;
     this.#store = store;
   }
 
@@ -28,13 +35,13 @@ export class MemberCheck {
   }
 
   async #check(): Promise<void> {
-    const { archive, group, history, report, signal } = this.#deps;
+    const { archive, group, history, report, schedule, signal } = this.#deps;
     const members = membersOf(group.configuration);
     // The others recognize only a directory that the configuration names.
     if (!members.some(({ store }) => store === this.#store)) return;
     const missing = (): string[] => members.flatMap(({ id, store = '' }) => (this.#present.has(store) ? [] : id));
-    const isComplete = this.isAccepted && missing().length === 0;
-    if (performance.now() - this.#checkedAt >= (isComplete ? CHECK_INTERVAL : this.#deps.schedule.logInterval)) {
+    const isComplete = this.isAccepted && missing().length === 0 && !this.#isLagging;
+    if (performance.now() - this.#checkedAt >= (isComplete ? CHECK_INTERVALS : 1) * schedule.logInterval) {
       const folder = `members/${history}/`;
       const present = new Set<string>();
       for await (const name of archive.list(folder, signal)) present.add(name.slice(folder.length));
@@ -46,10 +53,27 @@ export class MemberCheck {
       if (!present.has(this.#store)) await archive.put(folder + this.#store, [Buffer.from('\n')], signal);
       present.add(this.#store);
       this.isAccepted = true;
+      this.#isLagging = await this.#lags();
       this.#checkedAt = performance.now();
     }
     const advice = 'give each member the same option backup, with a bucket or a folder that all of them share';
     const text = `has not been reached by ${missing().join(', ')}: ${advice}`;
     report.set('members', group.isLeader && missing().length > 0 ? text : undefined);
+    report.set('lag', this.#isLagging ? `gets nothing from the leader: see its status, and ${advice}` : undefined);
+  }
+
+  /** A leader without the option reports nothing, so the followers watch its work. */
+  async #lags(): Promise<boolean> {
+    const { archive, group, history, report, schedule, signal } = this.#deps;
+    const { index, at } = this.#applied;
+    if (group.isLeader || performance.now() - at < CHECK_INTERVALS * schedule.logInterval) return false;
+    const [backup] = await listBackups(archive, history, signal);
+    const [segment] = await lastSegments(archive, history, 1, signal);
+    const lags = this.#hasShards
+      ? Date.now() - Math.max(backup?.date ?? 0, this.#startedAt) > 2 * schedule.every
+      : Math.max(backup?.index ?? 0, segment?.index ?? 0) < index;
+    report.lagsAt = lags ? (segment ?? backup) : undefined;
+    if (!lags) this.#applied = { index: group.status().appliedIndex, at: performance.now() };
+    return lags;
   }
 }

@@ -38,9 +38,9 @@ export const SHARDS = 'shards';
 
 const PART = /^\w+\/([\w-]+)\/\d{16}-(\d{1,16})-(\d{1,16})-(\d{1,16})-(\w+)$/;
 
-/** The id of a cluster. A forced recovery uses indexes again, so it begins another history. */
+/** The id of a cluster, and its era. A forced recovery uses indexes again, so it begins another history. */
 export function historyOf(cluster: string, term: number): string {
-  return eraOf(term) === 0 ? cluster : `${cluster}-${eraOf(term)}`;
+  return `${cluster}-${eraOf(term)}`;
 }
 
 function named<P extends Omit<Part, 'name'>>(folder: string, part: P, last: number | string): P & Part {

@@ -5,7 +5,7 @@ import { type Log, notice } from '../log/log.js';
 import type { Point } from './parts.js';
 
 /** Milliseconds for which a problem of each kind may last before it is reported. Members start one by one. */
-const GRACE = { access: 5_000, members: 10_000, log: 3_000, backup: 0, gap: 0 } as const;
+const GRACE = { access: 5_000, members: 10_000, lag: 10_000, log: 3_000, backup: 0, gap: 0 } as const;
 
 export type ProblemKind = keyof typeof GRACE;
 
@@ -26,6 +26,8 @@ export class ArchiveReport {
   /** Known only at the leader. */
   newestEntry: Point | undefined;
   newestBackup: Point | undefined;
+  /** The newest entry, at a follower that has found it too old. */
+  lagsAt: Point | undefined;
   readonly #location: string;
   readonly #log: Log;
   readonly #problems = new Map<ProblemKind, { text: string; readonly since: number; isLogged: boolean }>();
@@ -68,7 +70,7 @@ export class ArchiveReport {
   }
 
   #describe(text: string): string {
-    const newest = this.newestEntry ?? this.newestBackup;
+    const newest = this.newestEntry ?? this.newestBackup ?? this.lagsAt;
     const age = newest && `. Its newest entry is ${durationText(Math.max(0, Date.now() - newest.date))} old`;
     return `the archive ${this.#location} ${text}${age ?? ''}`;
   }

@@ -98,8 +98,8 @@ export async function findRestorePoint(
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
   if (limits.index > end.index && target.before !== undefined)
     throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
-  const backup = await intactBackup(archive, history, limits, options);
-  const segments = hasShards ? [] : await segmentsAfter(archive, id, backup.index, signal);
+  const backup = await intactBackup(archive, await backupsUpTo(archive, history, limits, signal), options);
+  const segments = await segmentsAfter(archive, id, backup.index, signal);
   const { point, chain, isReached, damage } = await scan(archive, segments, backup, limits, options);
   if (!hasShards && !isReached && point.index < end.index) {
     const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
@@ -117,19 +117,27 @@ export async function findRestorePoint(
     return encodeBundle(header, bytes, entriesOf(archive, needed, backup.index, point.index, signal));
   };
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
-  const what = hasShards ? `the backup of ${new Date(point.date).toISOString()}` : pointText(point);
+  const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
   return { description: `${what} of the cluster ${id}`, size, read };
 }
 
-/** An older backup leads to the same state, by a longer replay. The result has its true size. */
-async function intactBackup(
+/** The newest first. A leader's clock may have gone back, so the first part with a later date ends the search. */
+async function backupsUpTo(
   archive: Archive,
-  history: History,
+  { id, backups }: History,
   limits: Limits,
-  options: SearchOptions,
-): Promise<Backup> {
+  signal?: AbortSignal,
+): Promise<Backup[]> {
+  const segments = limits.date === Infinity ? [] : await segmentsAfter(archive, id, 0, signal);
+  const later = [...backups, ...segments].filter(({ date }) => date > limits.date && date <= Date.now());
+  const end = later.reduce((min, { index }) => Math.min(min, index), Infinity);
+  return backups.filter((each) => isWithin(each, limits) && each.index <= end);
+}
+
+/** An older backup leads to the same state, by a longer replay. The result has its true size. */
+async function intactBackup(archive: Archive, backups: readonly Backup[], options: SearchOptions): Promise<Backup> {
   const { onProgress, warn, signal } = options;
-  for (const backup of history.backups.filter((each) => isWithin(each, limits))) {
+  for (const backup of backups) {
     let size = 0;
     const bytes = counted(archive.get(backup.name, signal), (read) => {
       size = read;

@@ -48,7 +48,7 @@ export class RestoreFiles {
   async fetch(source: string | RestoreOptions): Promise<string> {
     this.progress('verifying the backup');
     if (typeof source === 'string' && !isArchive(source)) return source;
-    const target = typeof source === 'string' ? { from: source } : source;
+    const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
     checkOptionNames('restore', target, { from: REQUIRED, at: true, before: true, cluster: true }, { only: true });
     if (typeof target.from === 'string' && !isArchive(target.from))
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
@@ -59,7 +59,9 @@ export class RestoreFiles {
       warn: (text) => this.#log.warn({}, text),
       signal: this.#signal,
     });
-    notice(this.#log, {}, `restoring ${point.description}`);
+    const isLatest = (target.at ?? target.before) === undefined;
+    const advice = isLatest ? '. If that cluster still runs, give all members one date, or their states differ' : '';
+    notice(this.#log, {}, `restoring ${point.description}${advice}`);
     return await this.store(point.read());
   }
 
