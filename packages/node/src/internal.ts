@@ -15,7 +15,7 @@ export {
   segmentsAfter,
 } from './archive/parts.js';
 export type { ReplayApp } from './archive/replay.js';
-export { findRestorePoint, type History, listHistories, onlyHistory } from './archive/restore-point.js';
+export { findRestorePoint, type History, listHistories } from './archive/restore-point.js';
 export { isDamage, readSegments } from './archive/segment.js';
 export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';

@@ -29,7 +29,7 @@ export class FsArchive implements Archive {
   readonly #threads = new Semaphore(2);
   #sweptAt = -Infinity;
 
-  /** It creates the folder at the first write. @throws {InvalidArgumentError} */
+  /** It creates the folder at the first write, but not its parent. @throws {InvalidArgumentError} */
   constructor(folder: string) {
     if (typeof folder !== 'string' || folder === '') throw new InvalidArgumentError('an archive needs a folder');
     this.location = path.resolve(folder);
@@ -64,6 +64,8 @@ export class FsArchive implements Archive {
 
   async #prepare(folder: string): Promise<void> {
     const partials = path.join(this.location, PARTIAL);
+    // A missing parent is a typo, or a missing mount.
+    await stat(path.dirname(this.location));
     await mkdir(partials, { recursive: true, mode: 0o700 });
     if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined)
       for (const parent of ['..', '../..', '../../..']) await syncDirectory(path.resolve(folder, parent));

@@ -15,7 +15,7 @@ import { FsArchive } from '../src/index.js';
 describe('FsArchive', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let count = 0;
-  const create = (): FsArchive => new FsArchive(path.join(folder.path, String(count++), 'archive'));
+  const create = (): FsArchive => new FsArchive(path.join(folder.path, `archive-${count++}`));
   const partials = ({ location }: { location: string }): string[] => readdirSync(path.join(location, 'partial'));
   const expectNoLeftovers = (archive: { location: string }): Promise<void> =>
     until(() => partials(archive).length === 0, 'no partial file is left', 10_000);
@@ -80,6 +80,7 @@ describe('FsArchive', () => {
     writeFileSync(file, '');
     for (const error of await failuresOf(new FsArchive(file)))
       expect(error).to.be.instanceOf(SnapshotStoreError).with.property('message').that.includes(file);
+    await rejects(new FsArchive(path.join(folder.path, 'typo', 'archive')).put('a/b', []), /ENOENT.*typo/);
     expect(() => new FsArchive('')).to.throw(InvalidArgumentError, 'needs a folder');
   });
 });

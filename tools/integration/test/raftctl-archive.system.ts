@@ -96,7 +96,11 @@ describe('raftctl archive, and init --from an archive', function () {
         raftctl(['--endpoints', address, 'init', ...flags]),
       ]);
       expect(code, err).to.equal(0);
-      expect(err).to.match(new RegExp(`^raftctl: restoring entry \\d+ of ${DATE} of the cluster ${id}.*\n.* sending`));
+      // The node may not listen yet.
+      const lines = err.replace(/^raftctl: waiting: .*\n/gm, '');
+      expect(lines).to.match(
+        new RegExp(`^raftctl: restoring entry \\d+ of ${DATE} of the cluster ${id}.*\n.* sending`),
+      );
       expect(out).to.include('is created from a backup');
       return await node.queries.all();
     }
@@ -118,15 +122,16 @@ describe('raftctl archive, and init --from an archive', function () {
       expect(await restored('r2', '--from', archive, '--at', entry(2).date)).to.eql(TEXTS.slice(0, 3));
     });
 
-    it('lists each cluster, and needs --cluster for the log or a restore of one', async () => {
+    it('lists each cluster, and needs --cluster for a restore of one', async () => {
       const both = copy('both');
       cpSync(path.join(both, 'backups', id), path.join(both, 'backups', 'other'), { recursive: true });
       const period = `can restore entry \\d+ of ${DATE} to ${partsOf(both, 'log').at(-1)?.index} of ${DATE}`;
       expect(await succeeds('archive', 'ls', both))
         .to.match(new RegExp(`^cluster ${id}\n${period}\nBACKUP +ENTRY +BYTES\n${DATE} +\\d+ +\\d+$`, 'm'))
         .and.include('cluster other\n');
-      const { code, err } = await raftctl(['archive', 'log', both]);
-      expect([code, err.includes('several clusters')]).to.deep.equal([2, true]);
+      expect(await succeeds('archive', 'log', both))
+        .to.match(new RegExp(`^cluster ${id}\n\\d+  `, 'm'))
+        .and.include('cluster other\n');
       expect(await succeeds('archive', 'verify', both, '--cluster', id.slice(0, 4)))
         .to.match(/\nall is well\n$/)
         .and.not.include('other');

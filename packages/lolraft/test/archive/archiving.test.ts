@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, renameSync, rmSync } from 'node:fs';
 import { periodsOf } from '@lolraft/node/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
@@ -71,6 +71,19 @@ describe('continuous backup', function () {
     expect(problemOf(node)).to.include('has a gap');
     expect(await cluster.restored()).to.deep.equal(await node.queries.all());
     await rejects(cluster.restored({ before: lost + 1 }), /is missing\. The last point before .* The next one is /);
+  });
+
+  it('notices that its folder is lost, and takes a new backup', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    await cluster.add(node, 'a');
+    await cluster.archived(node);
+    await until(() => /^lol_archive_backup_timestamp_seconds \d/m.test(node.metrics()), 'a verified backup');
+    renameSync(cluster.path('archive'), cluster.path('lost'));
+    await node.commands.add('b');
+    await reports(node, 'has a gap');
+    await cluster.archived(node);
+    expect(await cluster.restored()).to.deep.equal(await node.queries.all());
   });
 
   it('deletes old backups with their log, and only after it has verified a new one', async () => {

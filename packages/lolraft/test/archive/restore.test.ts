@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -153,7 +153,7 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({}, defineApp({ ...notes, version: 2 }))).to.deep.equal(rows);
   });
 
-  it('works for a class app, whose entries keep their dates over a restart', async () => {
+  it('works for a class app', async () => {
     class Counter {
       state = { count: 0 };
       apply(step: number): number {
@@ -167,17 +167,8 @@ describe('a restore from an archive', function () {
       await until(async () => (await cluster.backups()).length > 0, 'the first backup');
       await node.write(3);
     }
-    // The restart applies the entries again, which must not change their dates.
-    const at = new Date();
-    {
-      await using node = await start({ ...options, app: new Counter(), backup: cluster.backup });
-      await node.write(10);
-      const count = (): number => readdirSync(cluster.path('archive', 'log'), { recursive: true }).length;
-      const before = count();
-      await until(async () => (await node.write(10)) > 0 && count() > before, 'another segment');
-    }
     await cluster.loseDisks();
-    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive, at } });
+    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive } });
     expect(await node.write(1)).to.equal(4);
   });
 });

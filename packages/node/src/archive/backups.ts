@@ -1,6 +1,6 @@
 import type { SnapshotPart } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
-import { type ArchiveDeps, sleep } from './deps.js';
+import { type ArchiveDeps, checkIntervalOf, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, newestSegments, SHARDS, segmentsAfter, unbroken } from './parts.js';
 import { isDamage, PARALLEL_REQUESTS } from './segment.js';
@@ -9,8 +9,8 @@ import { isDamage, PARALLEL_REQUESTS } from './segment.js';
 const MAX_LOG_BYTES = 256 * 1024 * 1024;
 /** @limit Bytes per second at which a leader writes a backup, and reads it back. */
 const BACKUP_RATE = 50 * 1024 * 1024;
-/** Milliseconds between two checks that the archive still has the last backup and the log since. */
-const AUDIT_INTERVAL = 600_000;
+/** A listing of a long log takes many requests, so audits take at most this share of the time. */
+const AUDIT_SHARE = 0.01;
 /** Milliseconds for which a gap is reported, although a backup has ended it. */
 const GAP_NOTICE = 900_000;
 
@@ -29,7 +29,7 @@ export class Backups {
   readonly #log: LogUpload | undefined;
   #newest: Backup | undefined;
   /** The result of the last audit, with the counts of `LogUpload` at that time. */
-  #audit: { at: number; isBroken: boolean; logBytes: number; gaps: number } | undefined;
+  #audit: { nextAt: number; isBroken: boolean; logBytes: number; gaps: number } | undefined;
   #gapAt = -Infinity;
 
   constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined) {
@@ -40,7 +40,7 @@ export class Backups {
 
   async step(): Promise<void> {
     const { gaps = 0, bytes = 0 } = this.#log ?? {};
-    if (this.#audit?.gaps !== gaps || performance.now() - this.#audit.at > AUDIT_INTERVAL) await this.#runAudit();
+    if (this.#audit?.gaps !== gaps || performance.now() > this.#audit.nextAt) await this.#runAudit();
     const { isBroken = false, logBytes = 0 } = this.#audit ?? {};
     if (!isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
     const newest = this.#newest;
@@ -56,16 +56,20 @@ export class Backups {
     await this.#prune(backup);
   }
 
+  /** Checks that the archive still has the last backup and the log since. */
   async #runAudit(): Promise<void> {
-    const { archive, history, report, signal } = this.#deps;
+    const { archive, history, report, schedule, signal } = this.#deps;
+    const startedAt = performance.now();
     const { end = 0, gaps = 0, bytes = 0 } = this.#log ?? {};
     const [backup] = await listBackups(archive, history, signal);
     const segments = backup && this.#log ? await segmentsAfter(archive, history, backup.index, signal) : [];
     const chain = unbroken(segments, backup?.index ?? 0);
     const reached = (chain.at(-1) ?? backup)?.index ?? end;
     const logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
-    const hasNewGap = reached < end || gaps > (this.#audit?.gaps ?? gaps);
-    this.#audit = { at: performance.now(), isBroken: hasNewGap, logBytes, gaps };
+    const isLost = (backup?.index ?? -1) < (this.#newest?.index ?? -1);
+    const hasNewGap = isLost || reached < end || gaps > (this.#audit?.gaps ?? gaps);
+    const pause = Math.max(checkIntervalOf(schedule), Math.min(600_000, (performance.now() - startedAt) / AUDIT_SHARE));
+    this.#audit = { nextAt: performance.now() + pause, isBroken: hasNewGap, logBytes, gaps };
     report.newestBackup = this.#newest = backup;
     if (!hasNewGap) return;
     this.#gapAt = performance.now();

@@ -14,6 +14,9 @@ export interface ArchiveDeps {
   readonly signal: AbortSignal;
 }
 
+/** Milliseconds between two checks of the archive while all is well: a minute by default. */
+export const checkIntervalOf = ({ logInterval }: BackupSchedule): number => 30 * logInterval;
+
 const clock = systemClock();
 
 export const sleep = (milliseconds: number, signal: AbortSignal): Promise<void> => waitFor(clock, milliseconds, signal);

@@ -1,9 +1,6 @@
 import { membersOf } from '@lolraft/raft-core';
-import { type ArchiveDeps, otherHistory, repeat } from './deps.js';
+import { type ArchiveDeps, checkIntervalOf, otherHistory, repeat } from './deps.js';
 import { lastSegments, listBackups } from './parts.js';
-
-/** The time between two checks while all is well, in units of `logInterval`. */
-const CHECK_INTERVALS = 30;
 
 /**
  * Each member leaves the id of its data directory in the archive. So the leader sees whether all members share it. And
@@ -41,7 +38,7 @@ export class MemberCheck {
     if (!members.some(({ store }) => store === this.#store)) return;
     const missing = (): string[] => members.flatMap(({ id, store = '' }) => (this.#present.has(store) ? [] : id));
     const isComplete = this.isAccepted && missing().length === 0 && !this.#isLagging;
-    if (performance.now() - this.#checkedAt >= (isComplete ? CHECK_INTERVALS : 1) * schedule.logInterval) {
+    if (performance.now() - this.#checkedAt >= (isComplete ? checkIntervalOf(schedule) : schedule.logInterval)) {
       const folder = `members/${history}/`;
       const present = new Set<string>();
       for await (const name of archive.list(folder, signal)) present.add(name.slice(folder.length));
@@ -66,7 +63,7 @@ export class MemberCheck {
   async #lags(): Promise<boolean> {
     const { archive, group, history, report, schedule, signal } = this.#deps;
     const { index, at } = this.#applied;
-    if (group.isLeader || performance.now() - at < CHECK_INTERVALS * schedule.logInterval) return false;
+    if (group.isLeader || performance.now() - at < checkIntervalOf(schedule)) return false;
     const [backup] = await listBackups(archive, history, signal);
     const [segment] = await lastSegments(archive, history, 1, signal);
     const lags = this.#hasShards

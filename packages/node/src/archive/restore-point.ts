@@ -63,11 +63,13 @@ export async function listHistories(archive: Archive, cluster = '', signal?: Abo
 }
 
 /** The only history. @throws {InvalidArgumentError} that lists several. */
-export function onlyHistory(archive: Archive, histories: readonly History[]): History {
+function onlyHistory(archive: Archive, histories: readonly History[]): History {
   const [history, other] = histories as [History, History?];
   if (other === undefined) return history;
   const list = histories.map(({ id, end }) => `${id}, up to ${pointText(end)}`).join('; ');
-  throw new InvalidArgumentError(`${archive.location} has several clusters, so name one as cluster: ${list}`);
+  throw new InvalidArgumentError(
+    `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ${list}`,
+  );
 }
 
 /** A restored cluster has its own history, so an archive may have several. It never guesses between them. */
@@ -98,6 +100,7 @@ export async function findRestorePoint(
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
   if (limits.index > end.index && target.before !== undefined)
     throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
+  if (limits.date > end.date && target.at !== undefined) options.warn(`the archive ends earlier, at ${pointText(end)}`);
   const backup = await intactBackup(archive, await backupsUpTo(archive, history, limits, signal), options);
   const segments = await segmentsAfter(archive, id, backup.index, signal);
   const { point, chain, isReached, damage } = await scan(archive, segments, backup, limits, options);
@@ -186,10 +189,10 @@ async function scan(
     chain.push(segment);
     const { batch } = read;
     for (let next = point.index + 1; next <= Math.min(batch.lastIndex, limits.index); point.index = next++) {
-      if (batch.kind(next) !== EntryKind.Command) continue;
-      const commandDate = dateOf?.(batch.payload(next)) ?? read.dateOf(next);
-      if (commandDate > limits.date) return { point, chain, isReached: true };
-      point.date = commandDate;
+      const isCommand = batch.kind(next) === EntryKind.Command;
+      const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
+      if (entryDate <= limits.date) point.date = entryDate;
+      else if (isCommand) return { point, chain, isReached: true };
     }
   }
   const damage = damaged !== undefined && damaged.index > point.index ? damaged.message : undefined;

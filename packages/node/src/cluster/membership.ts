@@ -74,7 +74,8 @@ export async function waitForCluster(
   const endpoint = (members.find((member) => member.id === id) ?? members[0])?.address;
   const waiting =
     'no member has a cluster yet, or none responds. If this node has lost its data, read ' +
-    `docs/runbooks/damaged-directory.md. Only for a new cluster, run once: raftctl init --endpoints ${endpoint}`;
+    'docs/runbooks/damaged-directory.md, or backup-and-restore.md if all have. ' +
+    `Only for a new cluster, run once: raftctl init --endpoints ${endpoint}`;
   const found = await waitForInit({
     ...options,
     name,

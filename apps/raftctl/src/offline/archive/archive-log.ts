@@ -2,15 +2,15 @@ import { EXIT, printableJson } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
 import {
   type Backup,
+  type History,
   listHistories,
-  onlyHistory,
   openArchive,
   parseDate,
   readSegments,
   SHARDS,
   segmentsAfter,
 } from '@lolraft/node/internal';
-import { EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
+import { type Archive, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Call } from '../../command.js';
 import { describeCommand } from './describe-command.js';
 
@@ -21,16 +21,30 @@ export interface LogFlags {
   readonly grep?: string;
 }
 
-/** Prints the commands of one cluster. It holds only a few segments at a time. */
-export async function archiveLog({ terminal, json, options }: Call<LogFlags>, location: string): Promise<number> {
+/** Prints the commands of each cluster, the oldest first. It holds only a few segments at a time. */
+export async function archiveLog(call: Call<LogFlags>, location: string): Promise<number> {
+  const { terminal, json, options } = call;
   const since = options.since === undefined ? -Infinity : parseDate(options.since);
   const until = options.until === undefined ? Infinity : parseDate(options.until);
   if (since > until) throw new InvalidArgumentError('--since must not be later than --until');
   using opened = await openArchive(location, openBucket);
-  const { archive } = opened;
-  const { id, backups } = onlyHistory(archive, await listHistories(archive, options.cluster));
-  if (backups[0]?.version === SHARDS)
+  const histories = await listHistories(opened.archive, options.cluster);
+  if (histories.every(({ backups }) => backups[0]?.version === SHARDS))
     throw new InvalidArgumentError('shards have no common log, only backups: see "raftctl archive ls"');
+  let code: number = EXIT.ok;
+  for (const history of histories) {
+    if (histories.length > 1 && !json) terminal.print(`cluster ${history.id}`);
+    code = Math.max(code, await printLog(call, opened.archive, history, { since, until }));
+  }
+  return code;
+}
+
+async function printLog(
+  { terminal, json, options }: Call<LogFlags>,
+  archive: Archive,
+  { id, backups }: History,
+  { since, until }: Readonly<Record<'since' | 'until', number>>,
+): Promise<number> {
   const segments = await segmentsAfter(archive, id, 0);
   const start = segments.findIndex(({ date }) => date >= since);
   if (start < 0) return EXIT.ok;
@@ -56,7 +70,7 @@ export async function archiveLog({ terminal, json, options }: Call<LogFlags>, lo
       // A restore to this date ends here too.
       if (date > until) return code;
       if (date < since || !text.includes(options.grep ?? '')) continue;
-      terminal.print(json ? printableJson({ index, ...fields }) : `${index}  ${fields.date}  ${text}`);
+      terminal.print(json ? printableJson({ cluster: id, index, ...fields }) : `${index}  ${fields.date}  ${text}`);
       await terminal.drained();
     }
   }
