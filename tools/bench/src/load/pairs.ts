@@ -71,11 +71,12 @@ export function targetSide(target: TargetName): Side {
   };
 }
 
-/** One comparison for each concurrency. Both sides run throughout, and get the load in turn. */
+/** One comparison for each concurrency. Both sides run throughout, and get the load in turn, or at once. */
 export function compare(
   sides: readonly [lol: Side, other: Side],
   options: BenchOptions,
   figure: keyof Sample = 'rate',
+  atOnce = false,
 ): Promise<(Comparison & { concurrency: number })[]> {
   return withCleanups(async (defer) => {
     const [lol, other] = [await sides[0](options, defer), await sides[1](options, defer)];
@@ -88,7 +89,9 @@ export function compare(
       const pairs: (readonly [number, number])[] = [];
       const figureOf = async (load: Load): Promise<number> => (await sample(load, options, concurrency))[figure];
       for (let round = 0; round < options.rounds; round++) {
-        const pair = [await figureOf(lol), await figureOf(other)] as const;
+        const pair = atOnce
+          ? await Promise.all([figureOf(lol), figureOf(other)])
+          : ([await figureOf(lol), await figureOf(other)] as const);
         logProgress(`${lol.name} / ${other.name}, ${concurrency} outstanding: ${pair.map(significant).join(' / ')}`);
         pairs.push(pair);
       }

@@ -78,13 +78,14 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
       ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(1, 256))),
     ];
   },
-  archive(options) {
+  async archive(options) {
     const plain = targetSide('kvs');
     const archiving: Side = (each, defer) => plain({ ...each, archive: true }, defer);
     const titles = ['writes/s', 'with continuous backup', 'without'] as const;
-    // A round spans an upload of the log.
-    const duration = 3 * options.duration;
-    return rates(titles, 'kvs', [archiving, plain], { ...options, duration, concurrency: [1, 256] });
+    // The difference is smaller than the machine's noise, so both get the load at once. A round spans several uploads.
+    const long = { ...options, duration: 15 * options.duration, concurrency: [1, 256] };
+    const results = await compare([archiving, plain], long, 'rate', true);
+    return results.map((result) => ({ titles, what: `kvs, concurrency ${result.concurrency}`, ...result }));
   },
   async unused(options) {
     const titles = ['`count++`', 'beside 100 tables and a Map of 100,000 entries', 'alone'] as const;
