@@ -10,7 +10,7 @@ export interface Stored {
 /** The migration to version 2 appends this to each value. */
 export const MIGRATED = ' migrated';
 
-// A value depends on the number of rows and on the entry's index, so a replay in another order or at other indexes differs.
+// A value depends on the number of rows and on the index, so a replay in another order or at other indexes differs.
 const inMemory = (version: number) =>
   defineApp({
     name: 'rows',
