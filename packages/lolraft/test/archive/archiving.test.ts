@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { cpSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import { periodsOf } from '@lolraft/node/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
@@ -83,6 +83,19 @@ describe('continuous backup', function () {
     await node.commands.add('b');
     await reports(node, 'has a gap');
     await cluster.archived(node);
+    expect(await cluster.restored()).to.deep.equal(await node.queries.all());
+  });
+
+  it('takes a new backup if a new leader finds a damaged segment', async () => {
+    await using cluster = new ArchivedCluster();
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.stop('n1');
+    let node = await cluster.start('n1', { backup: undefined });
+    for (const { name } of await cluster.segments(node)) truncateSync(cluster.path('archive', name), 10);
+    await cluster.stop('n1');
+    node = await cluster.start();
+    await reports(node, 'has a gap');
+    await until(async () => (await cluster.backups()).length === 2, 'a backup after the damage');
     expect(await cluster.restored()).to.deep.equal(await node.queries.all());
   });
 

@@ -20,6 +20,17 @@ describe('the folder of an archive', function () {
     expect(await cluster.restored()).to.have.length(1);
   });
 
+  it('is reported if an upload hangs', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    await cluster.add(node, 'a');
+    cluster.archive.fault = () => 'hang';
+    await node.commands.add('b');
+    await until(() => problemOf(node).includes('takes the log too slowly'), 'the report');
+    cluster.archive.fault = undefined;
+    await until(() => problemOf(node) === '', 'the end of the problem');
+  });
+
   it('is reported by the followers if the leader lacks the option', async () => {
     await using cluster = await new ArchivedCluster().useMembers('n1', 'n2', 'n3');
     const starts = [cluster.start('n1'), cluster.start('n2'), cluster.start('n3', { backup: undefined })] as const;

@@ -1,5 +1,5 @@
 import { type Archive, type RaftGroup, type RaftHost, systemClock } from '@lolraft/raft-core';
-import { durationText, waitAtMost } from '@lolraft/raft-core/internal';
+import { waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import { type BackupSource, Backups } from './backups.js';
@@ -51,8 +51,6 @@ export class Archiver {
   #member: MemberWork | undefined;
   #term: Work | undefined;
   #timer: NodeJS.Timeout | undefined;
-  /** A time of `performance.now`, while the log is being uploaded. */
-  #uploadingSince: number | undefined;
 
   constructor(options: ArchiverOptions) {
     this.#options = options;
@@ -96,11 +94,8 @@ export class Archiver {
     if (this.#term?.key !== term) {
       this.#term?.stop.abort();
       this.report.endTerm();
-      this.#uploadingSince = undefined;
       this.#term = leads ? this.#lead(group, history, term as string) : undefined;
     }
-    const elapsed = performance.now() - (this.#uploadingSince ?? Infinity);
-    if (elapsed > SLOW_UPLOAD) this.report.set('log', `has not taken the log for ${durationText(elapsed)}`);
     this.report.logNew();
   }
 
@@ -130,13 +125,17 @@ export class Archiver {
     });
     if (upload !== undefined)
       void repeat(deps, 'log', schedule.logInterval, async () => {
-        const startedAt = (this.#uploadingSince = performance.now());
+        const startedAt = performance.now();
+        const slow = setTimeout(
+          () => stop.signal.aborted || this.report.set('log', 'takes the log too slowly'),
+          SLOW_UPLOAD,
+        ).unref();
         try {
           if (upload.end === undefined)
             await upload.open(() => app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT }));
           await upload.upload();
         } finally {
-          if (!stop.signal.aborted) this.#uploadingSince = undefined;
+          clearTimeout(slow);
         }
         return Math.max(0, startedAt + schedule.logInterval - performance.now());
       });

@@ -28,8 +28,11 @@ export class Backups {
   /** Undefined with shards. */
   readonly #log: LogUpload | undefined;
   #newest: Backup | undefined;
-  /** The result of the last audit, with the counts of `LogUpload` at that time. */
-  #audit: { nextAt: number; isBroken: boolean; logBytes: number; gaps: number } | undefined;
+  #nextAuditAt = 0;
+  /** Whether the newest entry cannot be restored until the next backup. */
+  #isBroken = false;
+  /** Bytes of log since the newest backup, less those that `LogUpload` had counted at the audit. */
+  #logBytes = 0;
   #gapAt = -Infinity;
 
   constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined) {
@@ -39,20 +42,19 @@ export class Backups {
   }
 
   async step(): Promise<void> {
-    const { gaps = 0, bytes = 0 } = this.#log ?? {};
-    if (this.#audit?.gaps !== gaps || performance.now() > this.#audit.nextAt) await this.#runAudit();
-    const { isBroken = false, logBytes = 0 } = this.#audit ?? {};
-    if (!isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
+    if (this.#log?.hasGap === true || performance.now() >= this.#nextAuditAt) await this.#runAudit();
+    if (!this.#isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
     const newest = this.#newest;
     const isDue =
       newest?.version !== this.#source.version() ||
-      isBroken ||
+      this.#isBroken ||
       // A wrong clock may have dated it in the future.
       Math.abs(Date.now() - newest.date) >= this.#deps.schedule.every ||
-      logBytes + bytes > Math.max(MAX_LOG_BYTES, 2 * newest.size);
+      this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size);
     if (!isDue) return;
     const backup = await this.#take();
-    this.#audit = undefined;
+    this.#isBroken = false;
+    this.#nextAuditAt = 0;
     await this.#prune(backup);
   }
 
@@ -60,18 +62,19 @@ export class Backups {
   async #runAudit(): Promise<void> {
     const { archive, history, report, schedule, signal } = this.#deps;
     const startedAt = performance.now();
-    const { end = 0, gaps = 0, bytes = 0 } = this.#log ?? {};
+    const { end = 0, hasGap = false, bytes = 0 } = this.#log ?? {};
     const [backup] = await listBackups(archive, history, signal);
     const segments = backup && this.#log ? await segmentsAfter(archive, history, backup.index, signal) : [];
     const chain = unbroken(segments, backup?.index ?? 0);
     const reached = (chain.at(-1) ?? backup)?.index ?? end;
-    const logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
+    this.#logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
     const isLost = (backup?.index ?? -1) < (this.#newest?.index ?? -1);
-    const hasNewGap = isLost || reached < end || gaps > (this.#audit?.gaps ?? gaps);
-    const pause = Math.max(checkIntervalOf(schedule), Math.min(600_000, (performance.now() - startedAt) / AUDIT_SHARE));
-    this.#audit = { nextAt: performance.now() + pause, isBroken: hasNewGap, logBytes, gaps };
+    const pause = Math.min(600_000, (performance.now() - startedAt) / AUDIT_SHARE);
+    this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pause);
     report.newestBackup = this.#newest = backup;
-    if (!hasNewGap) return;
+    if (!isLost && reached >= end && !hasGap) return;
+    if (this.#log !== undefined) this.#log.hasGap = false;
+    this.#isBroken = true;
     this.#gapAt = performance.now();
     report.set('gap', 'has a gap in its log, which ends with the next backup: see "raftctl archive ls"');
   }

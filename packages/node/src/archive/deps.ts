@@ -28,7 +28,7 @@ export class ArchiveProblem extends Error {
 
 export function otherHistory(history: string): ArchiveProblem {
   return new ArchiveProblem(
-    `has another history under this cluster's id ${history}, so nothing is stored: ` +
+    `has another history under the name ${history}, so nothing is stored: ` +
       'restore or delete that history, or give the option backup another folder or prefix',
   );
 }

@@ -1,7 +1,7 @@
 import { EntryBatch } from '@lolraft/raft-core';
 import { type ArchiveDeps, otherHistory } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
-import { type Backup, lastSegments, listBackups, newSegment, type Segment } from './parts.js';
+import { type Backup, endOf, lastSegments, listBackups, newSegment, type Segment } from './parts.js';
 import { type DateMark, type Entries, encodeSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
@@ -14,8 +14,8 @@ export class LogUpload {
   end: number | undefined;
   /** Bytes that this term has stored. */
   bytes = 0;
-  /** How often entries were compacted before they were stored. */
-  gaps = 0;
+  /** Set if entries were compacted before their upload, or if their segment is damaged. The audit clears it. */
+  hasGap = false;
   readonly #deps: ArchiveDeps;
   readonly #tail: LogTail;
 
@@ -33,18 +33,18 @@ export class LogUpload {
     const { segments, backup, end } = await this.#list();
     await barrier();
     const { appliedIndex } = group.status();
+    const newest = endOf(backup, segments.at(-1));
     // The data directories may be old copies, whose log has since gone another way.
-    if (Math.max(end ?? 0, backup?.index ?? 0) > appliedIndex || (await this.#differs(segments)))
-      throw otherHistory(history);
-    report.newestEntry = segments.at(-1) ?? backup;
+    if ((newest?.index ?? 0) > appliedIndex || (await this.#differs(segments, backup))) throw otherHistory(history);
+    report.newestEntry = newest;
     this.end = end ?? appliedIndex;
   }
 
   /** At a shutdown, in any role, because the other members may be stopping too. It leaves a gap to the next leader. */
   async flush(): Promise<void> {
-    const { segments, end = Infinity } = await this.#list();
+    const { segments, backup, end = Infinity } = await this.#list();
     if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return;
-    if (await this.#differs(segments)) return;
+    if (await this.#differs(segments, backup)) return;
     this.end = end;
     await this.upload();
   }
@@ -58,12 +58,12 @@ export class LogUpload {
   }
 
   /** Compares the entries that this node still has. */
-  async #differs(segments: readonly Segment[]): Promise<boolean> {
+  async #differs(segments: readonly Segment[], backup: Backup | undefined): Promise<boolean> {
     const { archive, group, signal } = this.#deps;
     for await (const [{ first, index }, stored] of readSegments(archive, segments, signal)) {
       // A damaged segment must not end all later backups.
       if (stored instanceof Error) {
-        this.gaps++;
+        this.hasGap ||= index > (backup?.index ?? 0);
         continue;
       }
       const inLog = group.isLeader ? group.log.baseIndex + 1 : Infinity;
@@ -88,7 +88,7 @@ export class LogUpload {
       if (first === undefined) {
         if (!group.isLeader) return;
         this.end = Math.min(this.#tail.firstIndex - 1, group.log.baseIndex);
-        this.gaps++;
+        this.hasGap = true;
         continue;
       }
       const last = runs.at(-1) as Entries;

@@ -1,6 +1,6 @@
 import { membersOf } from '@lolraft/raft-core';
 import { type ArchiveDeps, checkIntervalOf, otherHistory, repeat } from './deps.js';
-import { lastSegments, listBackups } from './parts.js';
+import { endOf, lastSegments, listBackups } from './parts.js';
 
 /**
  * Each member leaves the id of its data directory in the archive. So the leader sees whether all members share it. And
@@ -54,9 +54,9 @@ export class MemberCheck {
       this.#checkedAt = performance.now();
     }
     const advice = 'give each member the same option backup, with a bucket or a folder that all of them share';
-    const text = `has not been reached by ${missing().join(', ')}: ${advice}`;
-    report.set('members', group.isLeader && missing().length > 0 ? text : undefined);
-    report.set('lag', this.#isLagging ? `gets nothing from the leader: see its status, and ${advice}` : undefined);
+    const absent = missing().length > 0 && `has not been reached by ${missing().join(', ')}:`;
+    const problem = group.isLeader ? absent : this.#isLagging && 'gets nothing from the leader: see its status, and';
+    report.set('members', problem === false ? undefined : `${problem} ${advice}`);
   }
 
   /** A leader without the option reports nothing, so the followers watch its work. */
@@ -66,10 +66,11 @@ export class MemberCheck {
     if (group.isLeader || performance.now() - at < checkIntervalOf(schedule)) return false;
     const [backup] = await listBackups(archive, history, signal);
     const [segment] = await lastSegments(archive, history, 1, signal);
+    const end = endOf(backup, segment);
     const lags = this.#hasShards
-      ? Date.now() - Math.max(backup?.date ?? 0, this.#startedAt) > 2 * schedule.every
-      : Math.max(backup?.index ?? 0, segment?.index ?? 0) < index;
-    report.lagsAt = lags ? (segment ?? backup) : undefined;
+      ? Date.now() - Math.max(end?.date ?? 0, this.#startedAt) > 2 * schedule.every
+      : (end?.index ?? 0) < index;
+    if (group.status().role !== 'leader') report.newestEntry = lags ? end : undefined;
     if (!lags) this.#applied = { index: group.status().appliedIndex, at: performance.now() };
     return lags;
   }

@@ -3,8 +3,8 @@ import { type Archive, checkOptionNames, InvalidArgumentError, REQUIRED } from '
 /** Continuous backup. Give all members the same. */
 export interface BackupOptions {
   /**
-   * A folder that all members share, `s3://BUCKET/PREFIX`, or an `S3Archive`. A bucket needs `@lolraft/snapshot-s3`.
-   * Its URL may end with `?endpoint=URL&region=NAME&pathStyle=true`.
+   * A folder that all members share and whose parent exists, `s3://BUCKET/PREFIX`, or an `S3Archive`. A bucket needs
+   * `@lolraft/snapshot-s3`. Its URL may end with `?endpoint=URL&region=NAME&pathStyle=true`.
    */
   readonly to: string | Archive;
   /** Milliseconds between two complete backups. A long log or a new version brings one sooner. Default: 86,400,000. */

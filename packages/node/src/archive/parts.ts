@@ -91,6 +91,11 @@ export async function lastSegments(
   return segments;
 }
 
+/** The newest entry of a history, from its newest backup and its last segment. */
+export function endOf<B extends Backup | undefined>(backup: B, segment: Segment | undefined): B | Segment {
+  return segment !== undefined && segment.index > (backup?.index ?? -1) ? segment : backup;
+}
+
 /** The segments with entries after the index `after`, in the order of their first entries. */
 export async function segmentsAfter(
   archive: Archive,

@@ -5,7 +5,7 @@ import { type Log, notice } from '../log/log.js';
 import type { Point } from './parts.js';
 
 /** Milliseconds for which a problem of each kind may last before it is reported. Members start one by one. */
-const GRACE = { access: 5_000, members: 10_000, lag: 10_000, log: 3_000, backup: 0, gap: 0 } as const;
+const GRACE = { access: 5_000, members: 10_000, log: 3_000, backup: 0, gap: 0 } as const;
 
 export type ProblemKind = keyof typeof GRACE;
 
@@ -18,16 +18,17 @@ const gauge = (name: string, help: string): ValueDescription => ({
 });
 
 const PROBLEM = gauge('lol_archive_problem', '1 if backups or the log do not reach the archive, or if it has a gap.');
-const ENTRY = gauge('lol_archive_entry_timestamp_seconds', 'At the leader: the date of the newest archived entry.');
+const ENTRY = gauge(
+  'lol_archive_entry_timestamp_seconds',
+  'The date of the newest archived entry. At least the leader has it.',
+);
 const BACKUP = gauge('lol_archive_backup_timestamp_seconds', 'At the leader: the date of the newest backup.');
 
 /** What one node shows of its archive: in status, in metrics, and in its log. */
 export class ArchiveReport {
-  /** Known only at the leader. */
+  /** Known at the leader, and at a follower that has found it too old. */
   newestEntry: Point | undefined;
   newestBackup: Point | undefined;
-  /** The newest entry, at a follower that has found it too old. */
-  lagsAt: Point | undefined;
   readonly #location: string;
   readonly #log: Log;
   readonly #problems = new Map<ProblemKind, { text: string; readonly since: number; isLogged: boolean }>();
@@ -70,7 +71,7 @@ export class ArchiveReport {
   }
 
   #describe(text: string): string {
-    const newest = this.newestEntry ?? this.newestBackup ?? this.lagsAt;
+    const newest = this.newestEntry ?? this.newestBackup;
     const age = newest && `. Its newest entry is ${durationText(Math.max(0, Date.now() - newest.date))} old`;
     return `the archive ${this.#location} ${text}${age ?? ''}`;
   }

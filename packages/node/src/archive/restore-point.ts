@@ -6,6 +6,7 @@ import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import {
   type Backup,
+  endOf,
   lastSegments,
   listBackups,
   type Point,
@@ -55,21 +56,11 @@ export async function listHistories(archive: Archive, cluster = '', signal?: Abo
     const backups = all.filter(({ history }) => history === id);
     const [newest] = backups as [Backup];
     const [segment] = await lastSegments(archive, id, 1, signal);
-    histories.push({ id, backups, end: segment !== undefined && segment.index > newest.index ? segment : newest });
+    histories.push({ id, backups, end: endOf(newest, segment) });
   }
   if (histories.length > 0) return histories.sort((a, b) => a.end.date - b.end.date);
   const which = known.length === 0 ? ': check the folder or the prefix' : ` of the cluster ${cluster}`;
   throw new InvalidArgumentError(`${archive.location} has no backup${which}`);
-}
-
-/** The only history. @throws {InvalidArgumentError} that lists several. */
-function onlyHistory(archive: Archive, histories: readonly History[]): History {
-  const [history, other] = histories as [History, History?];
-  if (other === undefined) return history;
-  const list = histories.map(({ id, end }) => `${id}, up to ${pointText(end)}`).join('; ');
-  throw new InvalidArgumentError(
-    `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ${list}`,
-  );
 }
 
 /** A restored cluster has its own history, so an archive may have several. It never guesses between them. */
@@ -78,7 +69,12 @@ function choose(archive: Archive, all: readonly History[], limits: Limits): Hist
   const oldest = all[0]?.backups.at(-1) as Backup;
   if (begun.length === 0) throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(oldest)}`);
   const covering = begun.filter(({ end }) => end.index >= limits.index || end.date >= limits.date);
-  return onlyHistory(archive, covering.length > 0 ? covering : begun);
+  const fitting = covering.length > 0 ? covering : begun;
+  if (fitting.length === 1) return fitting[0] as History;
+  const list = fitting.map(({ id, end }) => `${id}, up to ${pointText(end)}`).join('; ');
+  throw new InvalidArgumentError(
+    `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ${list}`,
+  );
 }
 
 /**
