@@ -27,9 +27,10 @@ export class FsArchive implements Archive {
   readonly location: string;
   /** A network file system can hang. It must leave some of Node's four threads for the log. */
   readonly #threads = new Semaphore(2);
+  #hasExisted = false;
   #sweptAt = -Infinity;
 
-  /** It creates the folder at the first write, but not its parent. @throws {InvalidArgumentError} */
+  /** It creates the folder only at the first write, and never its parent. @throws {InvalidArgumentError} */
   constructor(folder: string) {
     if (typeof folder !== 'string' || folder === '') throw new InvalidArgumentError('an archive needs a folder');
     this.location = path.resolve(folder);
@@ -64,9 +65,10 @@ export class FsArchive implements Archive {
 
   async #prepare(folder: string): Promise<void> {
     const partials = path.join(this.location, PARTIAL);
-    // A missing parent is a typo, or a missing mount.
-    await stat(path.dirname(this.location));
+    // A missing parent is a typo, and a folder that has vanished is a lost mount.
+    await stat(this.#hasExisted ? this.location : path.dirname(this.location));
     await mkdir(partials, { recursive: true, mode: 0o700 });
+    this.#hasExisted = true;
     if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined)
       for (const parent of ['..', '../..', '../../..']) await syncDirectory(path.resolve(folder, parent));
     if (performance.now() - this.#sweptAt < ABANDONED) return;

@@ -12,7 +12,10 @@ interface S3Package {
 export const openBucket: OpenBucket = async (options) => {
   const loading = import(/* webpackIgnore: true */ /* @vite-ignore */ S3_PACKAGE) as Promise<S3Package>;
   const { S3Archive } = await loading.catch((error: unknown) => {
-    throw new InvalidArgumentError(`an archive in a bucket needs ${S3_PACKAGE}: install it (${errorMessage(error)})`);
+    throw new InvalidArgumentError(
+      `an archive in a bucket needs ${S3_PACKAGE}: install it. In a bundle, pass its S3Archive in place of the URL ` +
+        `(${errorMessage(error)})`,
+    );
   });
   return new S3Archive(options);
 };

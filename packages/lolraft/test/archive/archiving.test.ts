@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { cpSync, renameSync, rmSync, truncateSync } from 'node:fs';
+import { cpSync, mkdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import { periodsOf } from '@lolraft/node/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
@@ -48,6 +48,14 @@ describe('continuous backup', function () {
     expect(await cluster.restored()).to.deep.equal(rows);
   });
 
+  it('stores a full segment before the next regular upload', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start('n1', { backup: { ...cluster.backup, logInterval: 3_600_000 } });
+    const first = await cluster.add(node, 'a');
+    for (let i = 0; i < 20; i++) await node.commands.add('x'.repeat(256 * 1024));
+    await until(async () => (await cluster.segments(node)).some(({ index }) => index > first + 10), 'a segment');
+  });
+
   it('reports an outage with the age of the newest entry, and a gap, which a new backup ends', async () => {
     await using cluster = new ArchivedCluster();
     let node = await cluster.start();
@@ -73,7 +81,7 @@ describe('continuous backup', function () {
     await rejects(cluster.restored({ before: lost + 1 }), /is missing\. The last point before .* The next one is /);
   });
 
-  it('notices that its folder is lost, and takes a new backup', async () => {
+  it('notices that its folder is lost, and takes a new backup in a new one', async () => {
     await using cluster = new ArchivedCluster();
     const node = await cluster.start();
     await cluster.add(node, 'a');
@@ -81,6 +89,8 @@ describe('continuous backup', function () {
     await until(() => /^lol_archive_backup_timestamp_seconds \d/m.test(node.metrics()), 'a verified backup');
     renameSync(cluster.path('archive'), cluster.path('lost'));
     await node.commands.add('b');
+    await until(() => cluster.hasLogged('ENOENT'), 'a failed upload');
+    mkdirSync(cluster.path('archive'));
     await reports(node, 'has a gap');
     await cluster.archived(node);
     expect(await cluster.restored()).to.deep.equal(await node.queries.all());

@@ -29,6 +29,10 @@ describe('the folder of an archive', function () {
     await until(() => problemOf(node).includes('takes the log too slowly'), 'the report');
     cluster.archive.fault = undefined;
     await until(() => problemOf(node) === '', 'the end of the problem');
+    cluster.archive.fault = () => 'hang';
+    await node.commands.add('c');
+    await cluster.stop('n1');
+    expect(cluster.output).to.include('the last entries may not be in the archive');
   });
 
   it('is reported by the followers if the leader lacks the option', async () => {

@@ -43,21 +43,27 @@ describe('a restore from an archive', function () {
       await rejects(cluster.restored(target), { code: 'INVALID_ARGUMENT', message });
   });
 
-  it('ignores a later backup that a wrong clock has dated earlier', async () => {
+  it('refuses a date if a wrong clock has put the dates around it out of order', async () => {
     await using cluster = new ArchivedCluster();
     let node = await cluster.start();
     await cluster.add(node, 'a');
     const [at, rows] = [new Date(), await node.queries.all()];
     await until(() => Date.now() > at.getTime(), 'a later date');
-    await cluster.add(node, 'mistake');
+    const before = await cluster.add(node, 'mistake');
     await cluster.archived(node);
     await cluster.stop('n1');
     node = await cluster.start('n1', { backup: { ...cluster.backup, every: 1, keep: 1_000 } });
     await until(async () => (await cluster.backups()).length > 1, 'another backup');
     await cluster.loseDisks();
-    for (const { name, date } of (await cluster.backups()).slice(0, -1))
-      renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, '-1000-')));
     expect(await cluster.restored({ at })).to.deep.equal(rows);
+    const redate = ({ name, date }: { name: string; date: number }, to: number): void =>
+      renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, `-${to}-`)));
+    // The mistake is made a minute later. Then the clock goes back, which brings a backup.
+    for (const segment of await cluster.segments(node))
+      if (segment.index >= before) redate(segment, segment.date + 60_000);
+    for (const backup of (await cluster.backups()).slice(0, -1)) redate(backup, 1_000);
+    await rejects(cluster.restored({ at }), /dates .* are out of order from entry \d+ to \d+/);
+    expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
 
   it('refuses code that gives other results than the log records', async () => {

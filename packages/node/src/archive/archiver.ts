@@ -74,9 +74,13 @@ export class Archiver {
     const member = this.#member;
     if (member?.check.isAccepted === true && this.#options.app.saveShards === undefined) {
       const upload = new LogUpload(this.#depsOf(member.group, member.key, member.stop), this.#tail);
-      await waitAtMost(systemClock(), upload.flush(), FLUSH_TIMEOUT).catch((err: unknown) =>
-        this.#options.log.warn({ err }, 'the last entries are not in the archive'),
+      let err: unknown = new Error('the archive responds too slowly');
+      const flushing = upload.flush().then(
+        () => (err = undefined),
+        (error: unknown) => (err = error),
       );
+      await waitAtMost(systemClock(), flushing, FLUSH_TIMEOUT);
+      if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
     }
     member?.stop.abort();
   }
@@ -123,9 +127,12 @@ export class Archiver {
       if (upload === undefined || upload.end !== undefined) await backups.step();
       return POLL_INTERVAL;
     });
+    let dueAt = 0;
     if (upload !== undefined)
       void repeat(deps, 'log', schedule.logInterval, async () => {
         const startedAt = performance.now();
+        if (startedAt < dueAt && !upload.isBehind) return Math.min(POLL_INTERVAL, dueAt - startedAt);
+        dueAt = 0;
         const slow = setTimeout(
           () => stop.signal.aborted || this.report.set('log', 'takes the log too slowly'),
           SLOW_UPLOAD,
@@ -137,7 +144,8 @@ export class Archiver {
         } finally {
           clearTimeout(slow);
         }
-        return Math.max(0, startedAt + schedule.logInterval - performance.now());
+        dueAt = startedAt + schedule.logInterval;
+        return 0;
       });
     return { key, stop };
   }

@@ -76,7 +76,7 @@ export class Backups {
     if (this.#log !== undefined) this.#log.hasGap = false;
     this.#isBroken = true;
     this.#gapAt = performance.now();
-    report.set('gap', 'has a gap in its log, which ends with the next backup: see "raftctl archive ls"');
+    report.set('gap', 'has a gap in its log, up to a new backup: see "raftctl archive ls"');
   }
 
   async #take(): Promise<Backup> {

@@ -14,6 +14,8 @@ export const lastIndexOf = ({ dates }: Entries): number => (dates.at(-1) as Date
  * and must not wait for that. Followers keep it too, because each may have to continue the leader's work.
  */
 export class LogTail {
+  /** Bytes of all entries that were ever added. */
+  addedBytes = 0;
   #runs: Entries[] = [];
   #bytes = 0;
   /** The run that is being filled. */
@@ -29,11 +31,17 @@ export class LogTail {
     return this.#runs[0]?.first ?? (this.#length > 0 ? this.#first : Infinity);
   }
 
+  /** The date of its first entry, or Infinity. */
+  get firstDate(): number {
+    return (this.#runs[0]?.dates ?? this.#dates)[0]?.[1] ?? Infinity;
+  }
+
   add(batch: EntryBatch, date: number): void {
     const { firstIndex, lastIndex, bytes } = batch;
     // The node has installed a snapshot.
     if (firstIndex !== this.#lastIndex + 1) [this.#runs, this.#bytes, this.#length, this.#dates] = [[], 0, 0, []];
     this.#lastIndex = lastIndex;
+    this.addedBytes += bytes.length;
     if (this.#length + bytes.length > RUN_BYTES) this.#endRun();
     if (bytes.length > RUN_BYTES) {
       this.#push({ first: firstIndex, bytes, dates: [[lastIndex, date]] });

@@ -18,6 +18,8 @@ export class LogUpload {
   hasGap = false;
   readonly #deps: ArchiveDeps;
   readonly #tail: LogTail;
+  /** `addedBytes` of the tail when the last upload began. */
+  #addedBytes = 0;
 
   constructor(deps: ArchiveDeps, tail: LogTail) {
     this.#deps = deps;
@@ -78,8 +80,14 @@ export class LogUpload {
     return false;
   }
 
+  /** Whether a full segment waits. The tail could overflow before the next regular upload. */
+  get isBehind(): boolean {
+    return this.#tail.addedBytes - this.#addedBytes >= SEGMENT_BYTES;
+  }
+
   /** Stores all entries that are applied now. */
   async upload(): Promise<void> {
+    this.#addedBytes = this.#tail.addedBytes;
     const { archive, group, history, report, signal } = this.#deps;
     const { appliedIndex } = group.status();
     while (this.end !== undefined && this.end < appliedIndex) {
@@ -111,8 +119,10 @@ export class LogUpload {
     if (runs.length > 0 || !group.isLeader) return runs;
     const read = await group.readApplied(from, SEGMENT_BYTES);
     if (read === undefined) return [];
-    // The tail has better dates for its part.
+    // The tail has better dates for its part, and these entries are older than those.
     const batch = read.slice(from, Math.min(read.lastIndex, Math.max(from, this.#tail.firstIndex - 1)));
-    return [{ first: from, bytes: batch.bytes, dates: [[batch.lastIndex, Date.now()]] }];
+    return [
+      { first: from, bytes: batch.bytes, dates: [[batch.lastIndex, Math.min(Date.now(), this.#tail.firstDate)]] },
+    ];
   }
 }

@@ -11,7 +11,7 @@ export interface BackupOptions {
   readonly every?: number | undefined;
   /** The archive keeps this many backups, and all that the last `keep` times `every` needs. Default: 7. */
   readonly keep?: number | undefined;
-  /** Milliseconds between two uploads of the log. Default: 2,000. */
+  /** The most milliseconds between two uploads of the log. Default: 2,000. */
   readonly logInterval?: number | undefined;
 }
 

@@ -35,6 +35,9 @@ export interface RestorePoint {
   read(): AsyncIterable<Uint8Array>;
 }
 
+/** Milliseconds by which the clocks of two leaders may differ. */
+const MAX_SKEW = 5_000;
+
 type Limits = ReturnType<typeof limitsOf>;
 
 const isWithin = (point: Point, limits: Limits): boolean => point.index <= limits.index && point.date <= limits.date;
@@ -97,9 +100,16 @@ export async function findRestorePoint(
   if (limits.index > end.index && target.before !== undefined)
     throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
   if (limits.date > end.date && target.at !== undefined) options.warn(`the archive ends earlier, at ${pointText(end)}`);
-  const backup = await intactBackup(archive, await backupsUpTo(archive, history, limits, signal), options);
-  const segments = await segmentsAfter(archive, id, backup.index, signal);
-  const { point, chain, isReached, damage } = await scan(archive, segments, backup, limits, options);
+  const backup = await intactBackup(
+    archive,
+    history.backups.filter((each) => isWithin(each, limits)),
+    options,
+  );
+  const segments = await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal);
+  const { point, chain, isReached, damage, later = [] } = await scan(archive, segments, backup, limits, options);
+  // A backup's date is later than that of its last entry, so only shards compare it.
+  const dates = hasShards ? history.backups : [...segments, later].flat();
+  checkOrder(archive.location, dates, [...history.backups, ...segments], limits.date);
   if (!hasShards && !isReached && point.index < end.index) {
     const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
     throw new CorruptionError(
@@ -120,17 +130,18 @@ export async function findRestorePoint(
   return { description: `${what} of the cluster ${id}`, size, read };
 }
 
-/** The newest first. A leader's clock may have gone back, so the first part with a later date ends the search. */
-async function backupsUpTo(
-  archive: Archive,
-  { id, backups }: History,
-  limits: Limits,
-  signal?: AbortSignal,
-): Promise<Backup[]> {
-  const segments = limits.date === Infinity ? [] : await segmentsAfter(archive, id, 0, signal);
-  const later = [...backups, ...segments].filter(({ date }) => date > limits.date && date <= Date.now());
-  const end = later.reduce((min, { index }) => Math.min(min, index), Infinity);
-  return backups.filter((each) => isWithin(each, limits) && each.index <= end);
+/** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */
+function checkOrder(location: string, dates: readonly Point[], parts: readonly Point[], limit: number): void {
+  const first = dates.reduce(
+    (min, { index, date }) => (date > limit + MAX_SKEW ? Math.min(min, index) : min),
+    Infinity,
+  );
+  const last = parts.reduce((max, { index, date }) => (date <= limit ? Math.max(max, index) : max), -1);
+  if (last >= first)
+    throw new InvalidArgumentError(
+      `the dates in ${location} are out of order from entry ${first} to ${last}, because a clock was wrong: ` +
+        'find the entry with "raftctl archive log", and restore to before it',
+    );
 }
 
 /** An older backup leads to the same state, by a longer replay. The result has its true size. */
@@ -158,6 +169,8 @@ interface Scan {
   /** The intact segments that lead to it. */
   readonly chain: readonly Segment[];
   readonly isReached: boolean;
+  /** The next command, if its date has ended the scan. */
+  readonly later?: Point;
   /** What is wrong with a segment that has the next entry. */
   readonly damage?: string | undefined;
 }
@@ -173,7 +186,7 @@ async function scan(
   const point = { index, date };
   const chain: Segment[] = [];
   let damaged: { readonly index: number; readonly message: string } | undefined;
-  const needed = segments.filter(({ first }) => first <= limits.index);
+  const needed = segments.filter((segment) => segment.index > index && segment.first <= limits.index);
   for await (const [segment, read] of readSegments(archive, needed, signal)) {
     if (segment.first > point.index + 1) break;
     if (segment.index <= point.index) continue;
@@ -188,7 +201,7 @@ async function scan(
       const isCommand = batch.kind(next) === EntryKind.Command;
       const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
       if (entryDate <= limits.date) point.date = entryDate;
-      else if (isCommand) return { point, chain, isReached: true };
+      else if (isCommand) return { point, chain, isReached: true, later: { index: next, date: entryDate } };
     }
   }
   const damage = damaged !== undefined && damaged.index > point.index ? damaged.message : undefined;

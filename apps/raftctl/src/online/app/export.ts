@@ -13,6 +13,7 @@ import {
   WAIT_MS,
   writeAtomically,
 } from '@lolraft/cli/backup';
+import { isArchive } from '@lolraft/node/internal';
 import { AbortedError, InvalidArgumentError, openResource } from '@lolraft/raft-core';
 import type { Call, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
@@ -80,7 +81,10 @@ async function write(
 }
 
 export function fromBackup(call: Call<Flags>, file: string): Promise<number> {
-  return write(call, file, () => readFile(call.options.from as string));
+  const from = call.options.from as string;
+  if (isArchive(from))
+    throw new InvalidArgumentError('--from needs a backup file: restore an archive as a drill, and export from that');
+  return write(call, file, () => readFile(from));
 }
 
 export function fromCluster(call: OnlineCall<Flags>, file: string): Promise<number> {
