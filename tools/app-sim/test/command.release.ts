@@ -1,0 +1,13 @@
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+
+const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
+
+describe('the command of the simulator of apps', () => {
+  it('passes more seeds in memory and in SQLite', () => {
+    const { stdout, stderr } = spawnSync(process.execPath, [MAIN, '--seeds', '21..55'], { encoding: 'utf8' });
+    expect(stdout, stderr).to.equal('35 passed, 0 failed\n');
+  });
+});
