@@ -56,12 +56,9 @@ describe('a restore from an archive', function () {
     await until(async () => (await cluster.backups()).length > 1, 'another backup');
     await cluster.loseDisks();
     expect(await cluster.restored({ at })).to.deep.equal(rows);
-    const redate = ({ name, date }: { name: string; date: number }, to: number): void =>
-      renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, `-${to}-`)));
-    // The mistake is made a minute later. Then the clock goes back, which brings a backup.
-    for (const segment of await cluster.segments(node))
-      if (segment.index >= before) redate(segment, segment.date + 60_000);
-    for (const backup of (await cluster.backups()).slice(0, -1)) redate(backup, 1_000);
+    // The clock goes back, which brings a backup.
+    for (const { name, date } of (await cluster.backups()).slice(0, -1))
+      renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, '-1000-')));
     await rejects(cluster.restored({ at }), /dates .* are out of order from entry \d+ to \d+/);
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });

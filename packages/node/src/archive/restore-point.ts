@@ -132,14 +132,15 @@ export async function findRestorePoint(
 
 /** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */
 function checkOrder(location: string, dates: readonly Point[], parts: readonly Point[], limit: number): void {
-  const first = dates.reduce(
-    (min, { index, date }) => (date > limit + MAX_SKEW ? Math.min(min, index) : min),
-    Infinity,
-  );
-  const last = parts.reduce((max, { index, date }) => (date <= limit ? Math.max(max, index) : max), -1);
-  if (last >= first)
+  const last = parts.reduce((top, part) => (part.date <= limit && part.index > top.index ? part : top), {
+    index: -1,
+    date: limit,
+  });
+  const later = dates.filter(({ date }) => date > Math.max(limit, last.date + MAX_SKEW));
+  const first = later.reduce((min, { index }) => Math.min(min, index), Infinity);
+  if (last.index >= first)
     throw new InvalidArgumentError(
-      `the dates in ${location} are out of order from entry ${first} to ${last}, because a clock was wrong: ` +
+      `the dates in ${location} are out of order from entry ${first} to ${last.index}, after a wrong clock or a crash: ` +
         'find the entry with "raftctl archive log", and restore to before it',
     );
 }

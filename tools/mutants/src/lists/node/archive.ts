@@ -34,6 +34,13 @@ export const ARCHIVE: readonly Mutant[] = [
     'if (!hasShards && !isReached && point.index < 0) {',
   ),
   one(
+    'a-date-is-restored-despite-a-wrong-clock',
+    RULE,
+    'restore-point',
+    'if (last.index >= first)',
+    'if (last.index < -1)',
+  ),
+  one(
     'a-replay-ignores-the-logged-digests',
     RULE,
     'replay',
