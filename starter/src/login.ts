@@ -38,6 +38,7 @@ export const isOwnOrigin = ({ headers: { origin, host } }: IncomingMessage) =>
 /** Returns null if the cookie is missing, forged or expired. */
 export async function loginOf({ headers }: IncomingMessage): Promise<Login | null> {
   const token = /(?:^|; )login=([^;]*)/.exec(headers.cookie ?? '')?.[1] ?? '';
+  // An invalid or expired token is no login.
   return (await jwtVerify<Login>(token, secret, { algorithms: ['HS256'] }).catch(() => null))?.payload ?? null;
 }
 

@@ -55,7 +55,7 @@ export { watchService } from './live/watch-service.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';
 export { inspectService } from './inspect/inspect-service.js';
 // For raftctl.
-export { commandOf, readEntry } from './inspect/logged-command.js';
+export { commandOf, dateOfEntry, readEntry } from './inspect/logged-command.js';
 export {
   type AppDescription,
   type GroupReport,

@@ -14,6 +14,11 @@ export interface LoggedCommand {
   readonly shardKey?: string | undefined;
 }
 
+/** The date of an entry of a declared app, in milliseconds since 1970. Undefined as for `readEntry`. */
+export function dateOfEntry(payload: Uint8Array): number | undefined {
+  return readEntry(payload)?.header.now;
+}
+
 /** Undefined for the payload of another kind of app or of a newer build, and for a damaged one. */
 export function readEntry(payload: Uint8Array): Message<Entry> | undefined {
   if (!isMessage(payload)) return undefined;

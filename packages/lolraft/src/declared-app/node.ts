@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, hasDatabase, readEntry } from '@lolraft/app/internal';
+import { type DatabaseDeclaration, dateOfEntry, hasDatabase } from '@lolraft/app/internal';
 import { type ReplayApp, RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -102,7 +102,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   };
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     openApp,
-    dateOf: (payload) => readEntry(payload)?.header.now,
+    dateOf: dateOfEntry,
     importFile: async (file) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');

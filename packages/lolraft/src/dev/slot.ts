@@ -51,7 +51,7 @@ export class Slot {
       return await next;
     });
     this.#queue = Promise.allSettled([started]).then(() => this.#gap);
-    return this.#follower(await started, start, OwnError) as DeclaredNode<A>;
+    return this.#proxy(await started, start, OwnError) as DeclaredNode<A>;
   }
 
   async #replace(start: () => Promise<Node>): Promise<Node> {
@@ -71,7 +71,7 @@ export class Slot {
     return this.#node;
   }
 
-  #follower(own: Node, start: () => Promise<Node>, OwnError: typeof AppError): Node {
+  #proxy(own: Node, start: () => Promise<Node>, OwnError: typeof AppError): Node {
     const call =
       (select: (node: Node) => Method): Method =>
       (...parameters) =>

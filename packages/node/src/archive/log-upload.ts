@@ -36,13 +36,16 @@ export class LogUpload {
     await barrier();
     const { appliedIndex } = group.status();
     const newest = endOf(backup, segments.at(-1));
-    // The data directories may be old copies, whose log has since gone another way.
+    // The data directories may be old copies, whose log has since diverged from the archive's.
     if ((newest?.index ?? 0) > appliedIndex || (await this.#differs(segments, backup))) throw otherHistory(history);
     report.newestEntry = newest;
     this.end = end ?? appliedIndex;
   }
 
-  /** At a shutdown, in any role, because the other members may be stopping too. It leaves a gap to the next leader. */
+  /**
+   * The last upload at a shutdown. Followers run it too, because all members may be stopping. A node that lacks the
+   * next entry stores nothing, since the next leader may have it.
+   */
   async flush(): Promise<void> {
     const { segments, backup, end = Infinity } = await this.#list();
     if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return;

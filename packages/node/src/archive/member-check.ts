@@ -2,9 +2,14 @@ import { membersOf } from '@lolraft/raft-core';
 import { type ArchiveDeps, checkIntervalOf, otherHistory, repeat } from './deps.js';
 import { endOf, lastSegments, listBackups } from './parts.js';
 
+/** The longest pause after a failed check, in milliseconds. */
+const MAX_RETRY = 10_000;
+/** The most milliseconds between two looks at the members, which send no request unless a check is due. */
+const POLL_INTERVAL = 500;
+
 /**
- * Each member leaves the id of its data directory in the archive. So the leader sees whether all members share it. And
- * a new cluster with the id of a lost one finds none of its own there, and stays out.
+ * Each member stores the id of its data directory in the archive, so the leader sees whether all members share it. A
+ * new cluster with the id of a lost one finds none of its own directories there, and stores nothing.
  */
 export class MemberCheck {
   /** Whether the history in the archive is that of this cluster. */
@@ -28,7 +33,9 @@ export class MemberCheck {
 
   run(): Promise<void> {
     const { logInterval } = this.#deps.schedule;
-    return repeat(this.#deps, 'access', 10_000, () => this.#check().then(() => Math.min(logInterval, 500)));
+    return repeat(this.#deps, 'access', MAX_RETRY, () =>
+      this.#check().then(() => Math.min(logInterval, POLL_INTERVAL)),
+    );
   }
 
   async #check(): Promise<void> {

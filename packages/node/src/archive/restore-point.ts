@@ -31,7 +31,7 @@ export interface RestorePoint {
   readonly description: string;
   /** The approximate bytes of `read`. */
   readonly size: number;
-  /** A backup, or a bundle. Each restore takes both. */
+  /** A backup, or a bundle if entries follow it. A restore accepts either. */
   read(): AsyncIterable<Uint8Array>;
 }
 

@@ -69,6 +69,7 @@ class Run {
         for (let n = 0; !this.#isOver; n++) {
           const key = `${WRITERS[i]}${n}`;
           this.writes.push({ ...(await writer.write(key)), key, time: performance.now() });
+          // This sets the rate of writes.
           await sleep(writePause);
         }
       } catch (error) {

@@ -1,5 +1,5 @@
 // The imports are static and named, so that the bundle of the online commands has only these parts of the packages.
-import { readEntry } from '@lolraft/app/internal';
+import { dateOfEntry } from '@lolraft/app/internal';
 import { wholeNumber } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
 import { findRestorePoint, isArchive, openArchive } from '@lolraft/node/internal';
@@ -23,7 +23,7 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
     opened.archive,
     { at, before: before === undefined ? undefined : wholeNumber(before, '--before'), cluster },
     {
-      dateOf: (payload) => readEntry(payload)?.header.now,
+      dateOf: dateOfEntry,
       onProgress: (text) => terminal.progress(text),
       warn(text) {
         terminal.progress(undefined);
