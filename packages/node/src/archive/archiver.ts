@@ -60,8 +60,9 @@ export class Archiver {
   start(host: RaftHost): void {
     const { group: id, app } = this.#options;
     if (app.saveShards === undefined)
-      host.events.on('batchApplied', ({ index, entries }) => {
-        const batch = host.groups.get(id as RaftGroup['id'])?.log.cached(index - entries + 1, index, Infinity);
+      host.events.on('batchApplied', ({ group, index, entries }) => {
+        if (group !== id) return;
+        const batch = host.groups.get(group)?.log.cached(index - entries + 1, index, Infinity);
         if (batch !== undefined) this.#tail.add(batch, Date.now());
       });
     this.#timer = setInterval(() => this.#update(host), POLL_INTERVAL).unref();
