@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import { FsArchive } from '@lolraft/snapshot-fs';
 
@@ -13,7 +13,7 @@ export type OpenBucket = (options: BucketOptions) => Promise<Archive>;
 
 /** Whether a location names an archive, and no file. */
 export function isArchive(location: string): boolean {
-  return /^(s3:\/\/|dir:)/.test(location) || existsSync(`${location}/.`);
+  return /^(s3:\/\/|dir:)/.test(location) || (existsSync(location) && statSync(location).isDirectory());
 }
 
 /** Sends no request. Disposal closes an archive unless it is the caller's. @throws {InvalidArgumentError} */
