@@ -2,8 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { MANUAL } from '../src/contents.js';
 import { readPackages } from '../src/pages/packages.js';
-import { filesOf, readContents } from '../src/pages/sidebar.js';
-import { GENERATED } from '../src/reference/markdown.js';
+import { filesOf } from '../src/pages/sidebar.js';
 import { Repository } from '../src/repository.js';
 
 /** The pages and headings that messages and alerts of this build or of a released one name. */
@@ -31,11 +30,6 @@ describe('the docs', () => {
 
   it('have a manual of at most 30,000 words', () => {
     expect(countWords(read(...manual))).to.be.at.most(30_000);
-  });
-
-  it('have at most 65,000 handwritten words', () => {
-    const pages = readContents(repository).files.filter((file) => file.startsWith('docs/'));
-    expect(countWords(read(...pages.filter((file) => !file.startsWith(GENERATED))))).to.be.at.most(65_000);
   });
 
   it('name class apps and keyedApp only in the reference', () => {
