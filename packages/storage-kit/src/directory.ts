@@ -20,17 +20,22 @@ const ALLOWED_IN_EMPTY = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTE
 export async function resolveDirectory(directory: string, create: boolean): Promise<string> {
   const absolute = path.resolve(directory);
   try {
-    const created = create ? await mkdir(absolute, { recursive: true, mode: OWNER_ONLY }) : undefined;
-    // Sync the parent of each new directory.
-    for (let at = absolute; created !== undefined && at !== path.dirname(created); at = path.dirname(at)) {
-      await syncDirectory(path.dirname(at));
-    }
+    if (create) await createDurably(absolute);
     return await realpath(absolute);
   } catch (error) {
     if (errorCode(error) === 'ENOENT')
       throw new StorageFormatError(`${absolute} does not exist: name the data directory of a node`);
     throw explain(absolute, error);
   }
+}
+
+/** Creates a directory and its parents, and syncs the parent of each new one. */
+async function createDurably(absolute: string): Promise<void> {
+  const first = await mkdir(absolute, { recursive: true, mode: OWNER_ONLY });
+  if (first === undefined) return;
+  // Windows returns `first` in another spelling, so the root ends the loop too.
+  for (let at = absolute; at !== path.dirname(first) && at !== path.dirname(at); at = path.dirname(at))
+    await syncDirectory(path.dirname(at));
 }
 
 export async function listDirectory(root: string): Promise<ReadonlySet<string>> {
