@@ -12,4 +12,5 @@ export { Random } from './random.js';
 export { type Exit, ServerProcess } from './server-process.js';
 export { prepareSqlite, SQLITE_BINDING } from './sqlite-binding.js';
 export { type Condition, ends, until } from './wait.js';
+export { imitateWindows } from './windows.js';
 export { type CommandInfo, describeProgram } from './describe-program.js';

@@ -106,8 +106,8 @@ export class ServerProcess {
     this.#stopping = true;
     if (this.#exit !== undefined) return;
     this.#child.kill(signal);
-    // A paused process handles the signal only once it resumes.
-    this.#child.kill('SIGCONT');
+    // A paused process handles the signal only once it resumes. Windows cannot pause one.
+    if (process.platform !== 'win32') this.resume();
     const timer = setTimeout(() => this.#child.kill('SIGKILL'), KILL_AFTER_MS);
     await this.exited;
     clearTimeout(timer);

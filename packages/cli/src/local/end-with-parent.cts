@@ -4,7 +4,10 @@
 // Node loads this into each thread, and the standard input of a worker ends at once.
 if (process.getBuiltinModule('node:worker_threads').isMainThread) {
   process.stdin.on('error', () => undefined);
-  process.stdin.on('close', () => process.kill(process.pid, 'SIGTERM'));
+  process.stdin.on('close', () => {
+    // As `raise` of signals.ts, which is an ES module.
+    if (!process.emit('SIGTERM', 'SIGTERM')) process.kill(process.pid, 'SIGTERM');
+  });
   process.stdin.resume();
   process.stdin.unref();
 }

@@ -3,7 +3,7 @@ import { onKey } from './keyboard.js';
 import { LocalCluster } from './local-cluster.js';
 import type { LocalApp } from './local-app.js';
 import type { LocalOptions } from './options.js';
-import { onEndingSignal } from './signals.js';
+import { onEndingSignal, raise } from './signals.js';
 import { EventReporter } from './event-reporter.js';
 import { clock, instructions, nodeCount, nodeTable, seconds, statusPageList } from './text.js';
 
@@ -42,7 +42,7 @@ export async function runInteractive(app: LocalApp, options: LocalOptions): Prom
       console.log(`\n${instructions(cluster)}\n`);
       const restart = (): void => void reporter.restart();
       process.on('SIGUSR2', restart);
-      const endKeys = onKey({ r: restart, q: () => process.kill(process.pid, 'SIGTERM') });
+      const endKeys = onKey({ r: restart, q: () => raise('SIGTERM') });
       await ended;
       endKeys();
       process.off('SIGUSR2', restart);

@@ -1,3 +1,5 @@
+import { raise } from './signals.js';
+
 /**
  * Handles single key presses if stdin is a TTY. Ctrl-C still sends SIGINT. Returns a function that stops listening.
  */
@@ -6,7 +8,7 @@ export function onKey(keys: Readonly<Record<string, () => void>>): () => void {
   if (!stdin.isTTY) return () => undefined;
   const listener = (data: Buffer): void => {
     for (const key of data.toString()) {
-      if (key === '\u0003') process.kill(process.pid, 'SIGINT');
+      if (key === '\u0003') raise('SIGINT');
       else keys[key]?.();
     }
   };

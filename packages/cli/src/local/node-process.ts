@@ -54,6 +54,7 @@ export class NodeProcess {
       const child = spawn(process.execPath, ['--require', preloadPath(), ...imports, program, 'serve', ...args], {
         stdio: ['pipe', log, log],
         detached: true,
+        windowsHide: true,
       });
       // The pipe only lets the child detect this process's exit, so a closed reader is not an error.
       child.stdin?.on('error', () => undefined);
@@ -80,9 +81,13 @@ export class NodeProcess {
 
   /** Sends SIGTERM, then SIGKILL after `grace` milliseconds. */
   async stop(grace: number): Promise<Exit> {
-    this.kill('SIGTERM');
-    // A stopped process handles SIGTERM only after it resumes.
-    this.kill('SIGCONT');
+    // On Windows, every signal kills at once. The preloaded module turns the end of the input into SIGTERM.
+    if (process.platform === 'win32') this.#child.stdin?.destroy();
+    else {
+      this.kill('SIGTERM');
+      // A stopped process handles SIGTERM only after it resumes.
+      this.kill('SIGCONT');
+    }
     const timer = setTimeout(() => {
       this.kill('SIGKILL');
     }, grace);

@@ -1,5 +1,6 @@
 import process from 'node:process';
 import { LocalFailure } from './local-failure.js';
+import { raise } from './signals.js';
 
 /** Sets the exit code to the result of `run`. Prints a `LocalFailure` without a stack trace. */
 export async function runLocal(run: () => Promise<number>): Promise<void> {
@@ -7,7 +8,7 @@ export async function runLocal(run: () => Promise<number>): Promise<void> {
   let hasReader = true;
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', () => {
-      if (hasReader) process.kill(process.pid, 'SIGHUP');
+      if (hasReader) raise('SIGHUP');
       hasReader = false;
     });
   }
