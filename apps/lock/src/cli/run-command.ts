@@ -28,6 +28,8 @@ Signals are forwarded to the command. If the lock is lost, the command gets SIGT
 terminal, all processes that it has started get them too. If lock itself gets SIGKILL, the command keeps running,
 and the lock is free after --ttl. A signal before the command starts cancels the wait.
 
+Windows has no signals: the command and the processes below it are killed at once. Start a batch file with cmd /c.
+
 Exit codes: that of the command, or 128 plus the number of the signal that ended it;
    2  wrong usage
   69  the cluster did not respond, or refused

@@ -44,7 +44,9 @@ export async function runAndRelease(
   // Last check before the command starts: reading `token` throws if the lock is lost.
   const env = { LOL_LOCK_NAME: lock.name, LOL_LOCK_TOKEN: String(lock.token) };
   interruptions.signal.throwIfAborted();
-  const child = await Child.start(command, env);
+  const child = await Child.start(command, env, (warning) => {
+    printNote(options.json === true ? JSON.stringify({ warning }) : `lock: ${warning}`);
+  });
   interruptions.forwardTo(child);
   const lost = new Promise<'lost'>((resolve) => onAbort(signal, () => resolve('lost')));
   const end = await Promise.race([child.ended, lost]);
