@@ -220,7 +220,8 @@ class CallInput {
     if (this.#isStreaming) this.#stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     else {
       this.#call.sendStatus(failureOf(new OverloadedError(reason)));
-      this.#stream.close();
+      // On Node 26, a reset during a read discards the status, which is not sent yet.
+      setImmediate(() => this.#stream.close());
     }
   }
 
