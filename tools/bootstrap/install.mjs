@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { npmCommand } from './npm-command.mjs';
 import { projectFolders, root } from './projects.mjs';
 
 function readJson(file) {
@@ -37,8 +38,7 @@ export function installIfNeeded() {
   // npm 10 ignores `allowScripts`, so it may try to compile better-sqlite3. No command needs an install script.
   for (const args of [['ci'], ['ci', '--ignore-scripts']]) {
     console.error(`installing dependencies: npm ${args.join(' ')}`);
-    if (spawnSync('npm', args, { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' }).status === 0)
-      return;
+    if (spawnSync(...npmCommand(args), { cwd: root, stdio: 'inherit' }).status === 0) return;
   }
   console.error('npm ci failed');
   process.exit(1);

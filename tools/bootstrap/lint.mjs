@@ -7,9 +7,10 @@ import { root } from './projects.mjs';
 
 const all = process.argv.includes('--all');
 const cwd = all ? root : process.cwd();
-const bin = (name) => path.join(root, 'node_modules', '.bin', process.platform === 'win32' ? `${name}.cmd` : name);
-const run = (name, args) =>
-  spawnSync(bin(name), args, { cwd, stdio: 'inherit', shell: process.platform === 'win32' }).status ?? 1;
+// Not through node_modules/.bin, which needs a shell on Windows.
+const SCRIPTS = { oxlint: 'oxlint/bin/oxlint', biome: '@biomejs/biome/bin/biome' };
+const bin = (name) => path.join(root, 'node_modules', SCRIPTS[name]);
+const run = (name, args) => spawnSync(process.execPath, [bin(name), ...args], { cwd, stdio: 'inherit' }).status ?? 1;
 
 const files = (ofRoot) =>
   all ? ['packages', 'apps', 'tools', 'examples', ...readdirSync(root).filter((name) => ofRoot.test(name))] : ['.'];

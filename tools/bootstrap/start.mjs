@@ -63,9 +63,11 @@ if (!isBuilt || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== state) {
 
 const child = spawn(process.execPath, ['--enable-source-maps', main, ...process.argv.slice(2)], { stdio: 'inherit' });
 // The terminal signals the child too. Forward signals that are sent only to this process.
-for (const signal of ['SIGTERM', 'SIGHUP', 'SIGUSR2']) process.on(signal, () => child.kill(signal));
+// On Windows, all signals come from the terminal, and `kill` would give the child no time to stop its nodes.
+const forward = (signal) => process.platform !== 'win32' && child.kill(signal);
+for (const signal of ['SIGTERM', 'SIGHUP', 'SIGUSR2']) process.on(signal, () => forward(signal));
 process.on('SIGINT', () => {
-  if (!process.stdin.isTTY) child.kill('SIGINT');
+  if (!process.stdin.isTTY) forward('SIGINT');
 });
 child.on('error', (error) => {
   console.error(error.message);

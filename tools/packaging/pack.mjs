@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { root } from '../bootstrap/projects.mjs';
+import { installCommand } from './install-command.mjs';
 import { npm, publishedPackages, withDependencies } from './packages.mjs';
 import { stage } from './stage.mjs';
 
@@ -18,20 +19,21 @@ function refuse(problem) {
 /** The folder as the user's project will name it: relative, if the command was run in that project. */
 function shownPath(folder, cwd) {
   const relative = path.relative(cwd, folder);
-  const isInProject = path.relative(root, cwd).startsWith('..') && !relative.startsWith('..');
+  // The path to another drive is absolute.
+  const leadsOut = (route) => route.startsWith('..') || path.isAbsolute(route);
+  const isInProject = leadsOut(path.relative(root, cwd)) && !leadsOut(relative);
   return (isInProject ? `./${relative}` : folder).replaceAll(path.sep, '/');
 }
 
 function instructions(shown, wanted, names) {
   const tarball = (name) => `${name.replace('@', '').replace('/', '-')}-${packages.get(name).version}.tgz`;
   const files = (list) => Object.fromEntries(list.map((name) => [name, `file:${shown}/${tarball(name)}`]));
-  const quoted = /^[\w./:-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;
   return [
     'With pnpm, Yarn or Bun, add this to the package.json of your project, and install:',
     // Without `resolutions`, these would look in a registry for the packages that the tarballs need.
     JSON.stringify({ dependencies: files(wanted), resolutions: files(names) }, undefined, 2),
     `${names.length} packages are in ${shown}. With npm, run this in your project:`,
-    `  npm install ${quoted}/lolraft-*.tgz`,
+    `  ${installCommand(names.map((name) => `${shown}/${tarball(name)}`))}`,
   ].join('\n\n');
 }
 

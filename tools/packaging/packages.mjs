@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { build } from '../bootstrap/build.mjs';
 import { installIfNeeded } from '../bootstrap/install.mjs';
+import { npmCommand } from '../bootstrap/npm-command.mjs';
 import { publishedFolders, readManifest } from '../bootstrap/projects.mjs';
 
 /** The manifests of all packages that are published, by name, each with its folder. */
@@ -26,8 +27,8 @@ export function withDependencies(names) {
 
 /** Runs npm. Ends the process if it fails: npm has then said why. */
 export function npm(args, cwd, stdout = 'ignore') {
-  const options = { cwd, stdio: ['inherit', stdout, 'inherit'], shell: process.platform === 'win32' };
-  const { status, error } = spawnSync('npm', args, options);
+  const options = { cwd, stdio: ['inherit', stdout, 'inherit'] };
+  const { status, error } = spawnSync(...npmCommand(args), options);
   if (error !== undefined) throw error;
   if (status !== 0) process.exit(status ?? 1);
 }

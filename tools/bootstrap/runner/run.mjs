@@ -23,7 +23,9 @@ function environmentOf(project) {
 /** Kills a job's process, and the servers that it has left running. */
 function killGroup(child) {
   try {
-    process.kill(HAS_GROUPS ? -child.pid : child.pid, 'SIGKILL');
+    // Windows soon reuses the id of an exited process, and ends the children of a Node process with it.
+    if (HAS_GROUPS) process.kill(-child.pid, 'SIGKILL');
+    else child.kill('SIGKILL');
   } catch (error) {
     // macOS reports EPERM for a group of zombies.
     if (error.code !== 'ESRCH' && error.code !== 'EPERM') throw error;
