@@ -1,8 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { ClosedError, StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
+import { errorCode } from '@lolraft/storage-kit';
 import { damage } from '@lolraft/storage-kit/internal';
 import { MountClaim } from '../files/mount-claim.js';
 import type { Handle, Iterator, Operation } from './binding.js';
+import { mayBeMisread, nativePath } from './native-path.js';
 
 export type { Operation } from './binding.js';
 
@@ -41,8 +43,10 @@ export class Database {
    * @throws {StorageLockedError} if the database is already open, in this or another process.
    */
   static async open(path: string, options: DatabaseOptions): Promise<Database> {
-    const handle = (await loadNative())(path);
+    const createHandle = await loadNative();
     if (options.createIfMissing) await mkdir(path, { recursive: true });
+    const location = await nativePath(path);
+    const handle = createHandle(location);
     const claim = await MountClaim.make(path);
     try {
       await settle((done) => {
@@ -62,7 +66,12 @@ export class Database {
     } catch (error) {
       await claim.release();
       // The handle is dropped here: a second use of it could crash the process.
-      throw isLockError(error) ? lockedError(path, error) : error;
+      if (isLockError(error)) throw lockedError(path, error);
+      if (!mayBeMisread(location)) throw error;
+      throw new StorageFailedError(
+        `RocksDB cannot open ${path} (${String(error)}): on Windows, use a path that has only ASCII characters`,
+        error,
+      );
     }
     const database = new Database(handle, claim);
     try {
@@ -159,20 +168,32 @@ export async function loadNative(): Promise<(path: string) => Handle> {
   try {
     return (await import('rocksdb')).default;
   } catch (error) {
-    if (error instanceof Error && 'code' in error && /MODULE_NOT_FOUND$/.test(String(error.code)))
-      throw new StorageFailedError(
-        'RocksDB needs the optional dependency `rocksdb` of @lolraft/storage-rocksdb, which is not installed: ' +
-          'install again with optional dependencies (`npm install --include=optional`), ' +
-          'or use storage wal for a new directory',
-        error,
-      );
-    throw new StorageFailedError(
-      `the native code of rocksdb does not load on ${process.platform}/${process.arch} with Node ${process.version}: ` +
-        'it has binaries for Linux on x64 with glibc, macOS and Windows. There, install the package again; ' +
-        'elsewhere, use another storage. A bundle must leave rocksdb external',
-      error,
-    );
+    throw new StorageFailedError(explainLoadFailure(error, process), error);
   }
+}
+
+/** The cause and the remedy. Windows has no other durable storage to recommend. */
+export function explainLoadFailure(
+  error: unknown,
+  { platform, arch }: Pick<NodeJS.Process, 'platform' | 'arch'>,
+): string {
+  const isWindows = platform === 'win32';
+  if (isWindows && arch !== 'x64')
+    return (
+      `lol has no durable storage for Windows on ${arch}: rocksdb has no binary for it, and wal does not run on ` +
+      'Windows. Use the x64 build of Node, or WSL'
+    );
+  const alternative = isWindows ? '' : ', or use storage wal for a new directory';
+  if (errorCode(error)?.endsWith('MODULE_NOT_FOUND') === true)
+    return (
+      'RocksDB needs the optional dependency `rocksdb` of @lolraft/storage-rocksdb, which is not installed: ' +
+      `install again with optional dependencies (\`npm install --include=optional\`)${alternative}`
+    );
+  return (
+    `the native code of rocksdb does not load on ${platform}/${arch} with Node ${process.version}: ` +
+    'it has binaries for macOS, and on x64 for Windows and Linux with glibc. ' +
+    `Install the package again${alternative}. A bundle must leave rocksdb external`
+  );
 }
 
 function settle<T>(call: (done: (error?: Error | null, value?: T) => void) => void): Promise<T> {
