@@ -1,4 +1,5 @@
 import {
+  killLine,
   type LocalCluster,
   LocalFailure,
   type LocalNode,
@@ -80,14 +81,11 @@ class Demo {
     const stream = this.#writes.until(streaming.signal);
     try {
       await this.#waitForWrites(SEQUENTIAL_WRITES);
-      await this.#steps.run(
-        `the leader is killed (kill -9 ${String(victim.process?.pid)}) under a stream of writes`,
-        async () => {
-          await cluster.kill(victim.id);
-          await this.#waitForWrites(1);
-          return 'until the next acknowledged write';
-        },
-      );
+      await this.#steps.run(`the leader is killed (${killLine(victim)}) under a stream of writes`, async () => {
+        await cluster.kill(victim.id);
+        await this.#waitForWrites(1);
+        return 'until the next acknowledged write';
+      });
       await this.#waitForWrites(SEQUENTIAL_WRITES);
     } finally {
       streaming.abort();

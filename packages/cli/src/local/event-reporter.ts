@@ -49,6 +49,8 @@ export class EventReporter implements LocalEvents {
 
   #howToRestart({ logFile }: LocalNode): string {
     if (this.#cluster?.plan.storage === 'memory') return 'Its data was in memory, so it cannot come back.';
+    // Windows has no SIGUSR2.
+    if (!process.stdin.isTTY && process.platform === 'win32') return `Its log is ${logFile}`;
     const how = process.stdin.isTTY ? 'Press r' : `Run kill -USR2 ${process.pid}`;
     return `${how} to restart it; its log is ${logFile}`;
   }

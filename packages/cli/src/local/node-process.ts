@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync, renameSync, statSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import path from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** A function, because a bundled server loads this module, and may have no `import.meta`. */
 const preloadPath = (): string => fileURLToPath(new URL('./end-with-parent.cjs', import.meta.url));
@@ -50,7 +51,8 @@ export class NodeProcess {
     if ((statSync(logFile, { throwIfNoEntry: false })?.size ?? 0) > MAX_LOG_BYTES) renameSync(logFile, `${logFile}.1`);
     const log = openSync(logFile, 'a');
     try {
-      const imports = preloads.flatMap((each) => ['--import', each]);
+      // Node would take a drive letter for the scheme of a URL.
+      const imports = preloads.flatMap((each) => ['--import', path.isAbsolute(each) ? pathToFileURL(each).href : each]);
       const child = spawn(process.execPath, ['--require', preloadPath(), ...imports, program, 'serve', ...args], {
         stdio: ['pipe', log, log],
         detached: true,

@@ -39,18 +39,25 @@ export function statusPageList({ nodes, statusPages }: LocalCluster): string {
   return `Open a status page in a browser. Each shows the whole cluster:\n\n${lines.join('\n')}`;
 }
 
-export function killLine({ process }: LocalNode): string {
-  return `kill -9 ${String(process?.pid)}`;
+export function killLine(node: LocalNode): string {
+  return `${process.platform === 'win32' ? 'taskkill /f /pid' : 'kill -9'} ${String(node.process?.pid)}`;
+}
+
+function forPowerShell(line: string): string {
+  // PowerShell drops a bare `--` from the arguments of npx.ps1.
+  return line.replace(/^export (\w+)=(\S+)/, "$$env:$1='$2'").replace(/^npx /, 'npx.cmd ');
 }
 
 /** Instructions for the user to follow in another terminal, in the project folder. */
 export function instructions(cluster: LocalCluster): string {
   const { app, leader, endpoints } = cluster;
   const takeover = endpoints.length < 3 ? ': too few are left to go on' : '; another one takes over';
+  const isWindows = process.platform === 'win32';
   const lines = [
-    ...app.lines(endpoints),
+    ...app.lines(endpoints).map((line) => (isWindows ? forPowerShell(line) : line)),
     ...(leader === undefined ? [] : [`${killLine(leader).padEnd(32)} # kill the leader, ${leader.id}${takeover}`]),
   ].map((line) => `  ${line}`);
   const keys = process.stdin.isTTY ? 'r restarts nodes that are gone; q or Ctrl-C ends all.' : 'Ctrl-C ends all.';
-  return `Paste into another terminal, in this folder:\n\n${lines.join('\n')}\n\n${keys}`;
+  const terminal = isWindows ? 'PowerShell window' : 'terminal';
+  return `Paste into another ${terminal}, in this folder:\n\n${lines.join('\n')}\n\n${keys}`;
 }
