@@ -1,6 +1,7 @@
 import { constants, type Stats } from 'node:fs';
 import * as fs from 'node:fs/promises';
 import { freeBytes, syncDirectory } from '@lolraft/storage-kit';
+import { rename } from '@lolraft/storage-kit/internal';
 
 /** The part of a file handle that is used here. */
 export type File = Pick<fs.FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
@@ -34,7 +35,7 @@ export const nodeFileSystem: FileSystem = {
     await fs.mkdir(directory, { mode: 0o700 });
   },
   syncDirectory,
-  rename: (from, to) => fs.rename(from, to),
+  rename,
   link: (from, to) => fs.link(from, to),
   unlink: (file) => fs.unlink(file),
   readdir: (directory) => fs.readdir(directory),

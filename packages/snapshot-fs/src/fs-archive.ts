@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import {
   AbortedError,
@@ -10,6 +10,7 @@ import {
 } from '@lolraft/raft-core';
 import { linkSignal, raceAbort, Semaphore } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
+import { rename } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';
 
 /** The subfolder for files that are being written. */

@@ -20,6 +20,7 @@ import {
 } from '@lolraft/raft-core';
 import { kindOfTag } from '@lolraft/raft-core/internal';
 import { errorCode } from '@lolraft/storage-kit';
+import { lacksHardLinks } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';
 import { nodeFileSystem, type File, type FileSystem } from './file-system.js';
 import { openResource, readResource } from './fs-reader.js';
@@ -44,8 +45,6 @@ export interface FsSnapshotsOptions {
 const DEFAULT_RESERVE = 256 * 1024 * 1024;
 /** The fraction of the reserve that an app's checkpoint leaves free. A full disk needs it to free space. */
 const CHECKPOINT_RESERVE = 1 / 4;
-/** Errors that mean that the file system has no hard links, or refuses this one. */
-const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EXDEV', 'EMLINK']);
 
 /** Stores snapshots as files in a folder. The constructor does no I/O. The folder is created on first use. */
 export class FsSnapshots implements SnapshotStore {
@@ -210,7 +209,7 @@ export class FsSnapshots implements SnapshotStore {
       await this.#fs.link(from.committed, to.committed);
     } catch (error) {
       const code = errorCode(error) ?? '';
-      if (NO_LINK.has(code)) return false;
+      if (lacksHardLinks(error) || code === 'EXDEV' || code === 'EMLINK') return false;
       if (code === 'ENOENT') throw new SnapshotNotFoundError(`there is no snapshot ${from.committed}`);
       if (code === 'EEXIST') throw new SnapshotExistsError(`snapshot ${to.committed} already exists`);
       throw error;

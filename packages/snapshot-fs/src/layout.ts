@@ -100,7 +100,8 @@ export class Layout {
     try {
       await this.#fs.mkdir(directory);
     } catch (error) {
-      if (errorCode(error) === 'ENOENT') {
+      // On Windows, even the root can be missing: a drive that is not connected.
+      if (errorCode(error) === 'ENOENT' && parent !== directory) {
         await this.#makeAll(parent);
         return this.#makeAll(directory);
       }

@@ -13,6 +13,7 @@ import {
 } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { nodeFileSystem } from '../src/file-system.js';
 import { FsSnapshots } from '../src/index.js';
 import { temporaryFolder } from './support/folder.js';
 
@@ -40,6 +41,13 @@ describe('paths', () => {
     expect(files).to.include(path.join(own ?? '', `7-2-${'1'.padStart(32, '0')}`));
     expect(files).to.include(path.join(other ?? '', `7-2-${'2'.padStart(32, '0')}.partial`));
     await writer.abort();
+  });
+
+  it('a folder on a drive that does not exist is an error', async () => {
+    const missing = () => mkdir(path.join(outside(), 'no', 'parent'));
+    const other = new FsSnapshots(inside(), { reserveBytes: 0 }, { ...nodeFileSystem, mkdir: missing });
+    expect(await putSnapshot(other, pattern(10), snapshotName(1)).catch(String)).to.include('ENOENT');
+    await other.close();
   });
 
   it('the folder and its parents are created on first use', async () => {

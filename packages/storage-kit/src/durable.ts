@@ -1,5 +1,6 @@
-import { type FileHandle, open, rename } from 'node:fs/promises';
+import { type FileHandle, open } from 'node:fs/promises';
 import path from 'node:path';
+import { rename } from './rename.js';
 
 /** Opens a file, as `open` of `node:fs/promises` does. A caller may add retries. */
 export type OpenFile = (file: string, flags: string) => Promise<FileHandle>;

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Settings } from '@lolraft/cli/serve';
-import type { RaftError, StoredState } from '@lolraft/raft-core';
+import { InvalidArgumentError, type RaftError, type StoredState } from '@lolraft/raft-core';
 import { errorMessage, parseStoredGroupName } from '@lolraft/raft-core/internal';
 import { SEGMENT_SUFFIX } from '../machine/values/segment.js';
 import { type FolderOptions, MARKS } from '../machine/values/segment-folder.js';
@@ -13,6 +13,8 @@ export class StateFolders {
   /** Undefined if the node has no data directory, or no store for checkpoints. */
   readonly #root: string | undefined;
   readonly #warn: (text: string) => void;
+  /** The group of each folder. */
+  readonly #owners = new Map<string, string>();
   #onDamage: ((error: RaftError) => void) | undefined;
 
   constructor(
@@ -26,8 +28,16 @@ export class StateFolders {
     });
   }
 
+  /** @throws {InvalidArgumentError} if two groups would share a folder, and so delete each other's files. */
   of(group: string): FolderOptions | undefined {
     if (this.#root === undefined) return undefined;
+    const name = ['win32', 'darwin'].includes(process.platform) ? group.toLowerCase() : group;
+    const owner = this.#owners.get(name) ?? group;
+    if (owner !== group)
+      throw new InvalidArgumentError(
+        `the groups ${owner} and ${group} differ only in case, which this system ignores in folder names: rename one`,
+      );
+    this.#owners.set(name, group);
     return { path: path.join(this.#root, group), onWarning: this.#warn, onDamage: (error) => this.#onDamage?.(error) };
   }
 

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import { mock } from 'node:test';
 import { type Command, encodeCommand } from '@lolraft/kvs-client';
-import { until } from '@lolraft/tool-process-kit';
+import { imitateWindows, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { StateFolders } from '../../src/service/state-folders.js';
@@ -78,6 +78,13 @@ describe('the limits of the files of values', function () {
         expect(replica.diskBytes - before).to.be.at.most(100_000);
       }
     }
+  });
+
+  it('groups that differ only in case are refused if they would share a folder', () => {
+    using _ = imitateWindows();
+    const folders = new StateFolders({ dataDir: 'data', storage: 'rocksdb', snapshots: 'snapshots' }, () => undefined);
+    expect(folders.of('eu')?.path).to.equal(folders.of('eu')?.path);
+    expect(() => folders.of('EU')).to.throw('the groups eu and EU differ only in case');
   });
 
   it('a start deletes only files of values from the folders of unknown groups', async () => {

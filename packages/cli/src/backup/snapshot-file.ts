@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type FileHandle, link, open, rename, rm, writeFile } from 'node:fs/promises';
+import { type FileHandle, link, open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import {
   CorruptionError,
@@ -10,6 +10,7 @@ import {
 } from '@lolraft/raft-core';
 import { LocalFileError } from '../client/local-file-error.js';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
+import { lacksHardLinks, rename } from '@lolraft/storage-kit/internal';
 import type { StateCounts, StateReader } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 import { statIfExists, streamTarget, type StreamTarget, resolveLinks } from './stream-target.js';
@@ -140,9 +141,6 @@ function fileExistsError(file: string): InvalidArgumentError {
   return new InvalidArgumentError(`${file} already exists: name another file, or pass --force`);
 }
 
-/** The error codes of file systems without hard links. */
-const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
-
 async function commitFile(temporary: string, file: string, replace: boolean): Promise<void> {
   const context = `${file} cannot be written`;
   if (replace) await withFileError(context, rename(temporary, file));
@@ -158,7 +156,7 @@ async function tryLink(temporary: string, file: string): Promise<boolean> {
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') throw fileExistsError(file);
-    if (NO_LINK.has(code)) return false;
+    if (lacksHardLinks(error)) return false;
     throw new LocalFileError(`${file} cannot be written`, error);
   }
 }

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { lstat, mkdir, readdir, readFile, readlink, realpath, rename, rm, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile, readlink, realpath, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { LocalFileError } from '../client/local-file-error.js';
 import { InvalidArgumentError, type RaftError, type RaftHost, StoreRefusedError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { rename } from '@lolraft/storage-kit/internal';
 import type { Logger } from 'pino';
 import { checkSeatIsLost } from './lost-seat.js';
 import { readSecrets } from '../serve/security.js';

@@ -103,22 +103,23 @@ describe('a snapshot file', () => {
     expect(await inspectFile(file, readPot)).to.deep.include({ index, counts: { drops: 5 } });
   });
 
-  it('replaces no file that was created meanwhile, on a file system without hard links', async () => {
-    const { link } = fs;
-    fs.link = () => Promise.reject(Object.assign(new Error('no links'), { code: 'ENOTSUP' }));
-    syncBuiltinESMExports();
-    try {
-      const saving = saveFile(file, sent(good), readPot, false, () => writeFileSync(file, 'other'));
-      expect(await failure(saving)).to.include({ code: 'INVALID_ARGUMENT' });
-      expect(readFileSync(file, 'utf8')).to.equal('other');
-      rmSync(file);
-      expect((await save(good)).size).to.equal(statSync(file).size);
-      expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
-    } finally {
-      fs.link = link;
+  for (const code of ['ENOTSUP', 'EISDIR'])
+    it(`replaces no file that was created meanwhile, on a file system without hard links (${code})`, async () => {
+      const { link } = fs;
+      fs.link = () => Promise.reject(Object.assign(new Error('no links'), { code }));
       syncBuiltinESMExports();
-    }
-  });
+      try {
+        const saving = saveFile(file, sent(good), readPot, false, () => writeFileSync(file, 'other'));
+        expect(await failure(saving)).to.include({ code: 'INVALID_ARGUMENT' });
+        expect(readFileSync(file, 'utf8')).to.equal('other');
+        rmSync(file);
+        expect((await save(good)).size).to.equal(statSync(file).size);
+        expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
+      } finally {
+        fs.link = link;
+        syncBuiltinESMExports();
+      }
+    });
 
   it('is not created if a byte was corrupted in transit', async () => {
     const size = good[0]?.size ?? 0;

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { lstat, mkdir, rename, rm } from 'node:fs/promises';
+import { lstat, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
@@ -41,6 +41,7 @@ import {
   errorMessage,
 } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { rename } from '@lolraft/storage-kit/internal';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';
