@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { prepareSqlite } from '@lolraft/tool-process-kit';
@@ -10,13 +10,12 @@ import { Project } from './project.js';
  * Those with several nodes or `testCluster` are left out: they cost more, and a busy machine exceeds their timeouts.
  */
 const RUNNABLE = [
+  'docs-sharding/main.mts',
   'docs-snapshots/snapshot.mts',
   'docs-sqlite/bank.mts',
   'docs-state-on-disk/notes.mts',
-  'packages-raft-core/add.ts',
   'packages-raft-core/node.mts',
   'packages-raft-metrics/metrics.ts',
-  'packages-sharding/main.mts',
   'packages-snapshot-fs/folder.mts',
   'packages-storage-rocksdb/rocksdb.mts',
   'packages-storage-wal/wal.mts',
@@ -24,6 +23,8 @@ const RUNNABLE = [
   'packages-transport-ws/ws.mts',
 ];
 const PROGRAMS_AT_ONCE = 4;
+/** A program may import an example that its page links to by name. */
+const LINKED_EXAMPLE = /\[(\w+\/\w+\.ts)\]\(\.\.\/examples\/\1\)/g;
 
 interface Pages {
   readonly pages: () => string[];
@@ -45,12 +46,15 @@ export async function recordDocs(checkout: string, release: string): Promise<voi
   const { AMBIENT_DECLARATIONS } = (await load('ambient-declarations.js')) as { AMBIENT_DECLARATIONS: string };
   const docs = path.join(FIXTURES, release, 'examples/docs');
   for (const { page, line, language, text } of pages().flatMap(blocksOf)) {
-    if (!/^[jt]s\b/.test(language)) continue;
+    // Blocks such as `ts options` and `ts recipe` are excerpts, or need a framework.
+    if (!/^(ts$|js\b)/.test(language)) continue;
     // One folder per page, so that its programs can import each other by the file names in their first lines.
     const name = /^\/\/ (\S+\.m?[jt]s)\n/.exec(text)?.[1] ?? `line-${line}.${language.slice(0, 2)}`;
     const file = path.join(docs, page.replace(/(\/README)?\.md$/, '').replaceAll('/', '-'), name);
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, text);
+    for (const [, linked = ''] of readFileSync(path.join(checkout, page), 'utf8').matchAll(LINKED_EXAMPLE))
+      cpSync(path.join(checkout, 'examples', linked), path.join(path.dirname(file), linked));
   }
   writeFileSync(path.join(docs, 'ambient-declarations.ts'), AMBIENT_DECLARATIONS);
 

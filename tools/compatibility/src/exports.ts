@@ -9,11 +9,16 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | { readonly types: string; readonly default: string }>>;
 }
 
-/**
- * Lists what a built checkout offers to programs, one sorted line each: `command NAME`, `entry SPECIFIER`, and
- * `value`, `type` or `member`, followed by a specifier and a name. The entries `./internal` carry no promise.
- */
-export async function listExports(checkout: string): Promise<string[]> {
+export interface Exports {
+  /** Sorted: `command NAME`, `entry SPECIFIER`, and `value`, `type` or `member` with a specifier and a name. */
+  readonly lines: readonly string[];
+  /** The lines of the values and types that are tagged as internal. */
+  readonly internal: readonly string[];
+}
+
+/** Lists what a built checkout offers to programs. The entries `./internal` carry no promise. */
+export async function listExports(checkout: string): Promise<Exports> {
+  const internal: string[] = [];
   const lines = new Set<string>();
   const declarations = new Map<string, { file: string; values: object }>();
   for (const folder of packageFolders(checkout)) {
@@ -35,10 +40,37 @@ export async function listExports(checkout: string): Promise<string[]> {
     const source = program.getSourceFile(file);
     const module = source && checker.getSymbolAtLocation(source);
     if (module === undefined) throw new Error(`${file} is missing: build ${checkout} first`);
+    const starred = new Set(taggedStarExports(checker, module));
     for (const exported of checker.getExportsOfModule(module))
-      for (const [kind, name] of describe(checker, exported, values)) lines.add(`${kind} ${specifier} ${name}`);
+      for (const [kind, name] of describe(checker, exported, values)) {
+        const line = `${kind} ${specifier} ${name}`;
+        lines.add(line);
+        if (kind !== 'member' && (starred.has(exported) || isInternal(checker, exported))) internal.push(line);
+      }
   }
-  return [...lines].sort();
+  return { lines: [...lines].sort(), internal: internal.sort() };
+}
+
+function hasTag(node: ts.Node): boolean {
+  if (ts.isSourceFile(node)) return false;
+  return ts.getJSDocTags(node).some(({ tagName }) => tagName.text === 'internal') || hasTag(node.parent);
+}
+
+/** What a module exports through a tagged `export *`. */
+function taggedStarExports(checker: ts.TypeChecker, module: ts.Symbol): ts.Symbol[] {
+  const statements = module.exports?.get(ts.InternalSymbolName.ExportStar)?.declarations ?? [];
+  return statements.filter(ts.isExportDeclaration).flatMap((statement) => {
+    const target = statement.moduleSpecifier && checker.getSymbolAtLocation(statement.moduleSpecifier);
+    if (target === undefined) return [];
+    return hasTag(statement) ? checker.getExportsOfModule(target) : taggedStarExports(checker, target);
+  });
+}
+
+/** The tag may be on the declaration, or on any statement that exports it by name. */
+function isInternal(checker: ts.TypeChecker, symbol: ts.Symbol): boolean {
+  if (symbol.declarations?.some(hasTag) === true) return true;
+  const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getImmediateAliasedSymbol(symbol) : undefined;
+  return target !== undefined && isInternal(checker, target);
 }
 
 function packageFolders(checkout: string): string[] {

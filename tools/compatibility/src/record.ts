@@ -62,12 +62,12 @@ const into = path.join(FIXTURES, commit);
 for (const name of ['data', 'backups']) mkdirSync(path.join(into, name), { recursive: true });
 
 // Each part is skipped if its last file exists. So a second run completes the first, and replaces no recording.
-for (const service of SERVICES)
-  for (const storage of service.storages ?? ['wal']) await recordData(checkout, service, storage, into);
 if (!existsSync(path.join(into, 'examples/docs/outputs.json'))) {
   for (const file of git('ls-files', 'examples/*.ts').split('\n'))
     cpSync(path.join(checkout, file), path.join(into, file));
   await recordDocs(checkout, commit);
 }
 if (!existsSync(path.join(into, 'exports.txt')))
-  writeFileSync(path.join(into, 'exports.txt'), `${(await listExports(checkout)).join('\n')}\n`);
+  writeFileSync(path.join(into, 'exports.txt'), `${(await listExports(checkout)).lines.join('\n')}\n`);
+for (const service of SERVICES)
+  for (const storage of service.storages ?? ['wal']) await recordData(checkout, service, storage, into);

@@ -28,7 +28,7 @@ async function check(cluster: Cluster, service: Service, file: string, history =
 const outcome = (service: Service): string =>
   `with all its data, ${service.finish === undefined ? '' : 'runs its timers and effects, '}and takes a write`;
 
-for (const release of releases())
+for (const release of releases('data'))
   describe(`data directories of ${release}`, () => {
     for (const { service, storage, file } of recordings(release, 'data'))
       it(`${service.name} on ${storage} opens ${outcome(service)}`, async () => {

@@ -1,20 +1,91 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
-import { describe, it } from 'mocha';
-import { listExports } from '../src/exports.js';
+import { before, describe, it } from 'mocha';
+import { type Exports, listExports } from '../src/exports.js';
 import { FIXTURES, releases, ROOT } from '../src/fixtures.js';
 
-let listing: Promise<string[]> | undefined;
+const exportsOf = (release: string): string[] =>
+  readFileSync(path.join(FIXTURES, release, 'exports.txt'), 'utf8')
+    .trimEnd()
+    .split('\n');
 
-for (const release of releases())
-  describe(`exports of ${release}`, () => {
-    const file = path.join(FIXTURES, release, 'exports.txt');
-    const recorded = readFileSync(file, 'utf8').trimEnd().split('\n');
+function newInternalNames({ internal }: Exports): string[] {
+  const released = new Set(releases().flatMap(exportsOf));
+  return internal.filter((line) => !released.has(line));
+}
 
-    it('are all still there: commands, entries, values, types and members', async () => {
-      const current = new Set(await (listing ??= listExports(ROOT)));
-      expect(recorded).to.include('value lolraft start');
-      expect(recorded.filter((line) => !current.has(line))).to.deep.equal([]);
-    });
+/** A built package with the tag in each position. Only `StartOptions` is released. */
+const TAGGED_PACKAGE = {
+  'package.json': JSON.stringify({
+    name: 'lolraft',
+    type: 'module',
+    exports: {
+      '.': { types: './index.d.ts', default: './index.js' },
+      './internal': { types: './types.d.ts', default: './index.js' },
+    },
+  }),
+  'index.js': 'export const constant = 1;',
+  'index.d.ts': `
+    export { Declared, Forwarded, Plain } from './types.js';
+    /** @internal */
+    export { Plain as Statement, Plain as StartOptions } from './types.js';
+    export {
+      /** @internal */
+      Plain as Specifier,
+    } from './types.js';
+    /** @internal */
+    export * from './star.js';
+    /** A number. @internal */
+    export declare const constant: number;`,
+  'star.d.ts': 'export interface Starred {}',
+  'types.d.ts': `
+    export interface Plain {}
+    /** @internal */
+    export interface Declared {}
+    /** @internal */
+    export { Plain as Forwarded };`,
+};
+
+describe('the public entries', () => {
+  let current: Exports;
+  before(async () => {
+    current = await listExports(ROOT);
   });
+
+  for (const release of releases())
+    it(`have all commands, entries, values, types and members of ${release}`, () => {
+      const lines = new Set(current.lines);
+      const recorded = exportsOf(release);
+      expect(recorded).to.include('value lolraft start');
+      expect(recorded.filter((line) => !lines.has(line))).to.deep.equal([]);
+    });
+
+  it('have no new name that is tagged @internal', () => {
+    expect(current.internal, 'the build keeps the tags').to.include('value @lolraft/cli AnyClientTransport');
+    const advice = 'a release would freeze these names: export them from an entry ./internal';
+    expect(newInternalNames(current), advice).to.deep.equal([]);
+  });
+});
+
+describe('a new internal name', () => {
+  it('is found by a tag on its declaration or on an export', async () => {
+    const checkout = mkdtempSync(path.join(tmpdir(), 'lol-exports-'));
+    try {
+      const folder = path.join(checkout, 'packages/lolraft');
+      mkdirSync(folder, { recursive: true });
+      for (const [name, text] of Object.entries(TAGGED_PACKAGE)) writeFileSync(path.join(folder, name), text);
+      expect(newInternalNames(await listExports(checkout))).to.deep.equal([
+        'type lolraft Declared',
+        'type lolraft Forwarded',
+        'type lolraft Specifier',
+        'type lolraft Starred',
+        'type lolraft Statement',
+        'value lolraft constant',
+      ]);
+    } finally {
+      rmSync(checkout, { recursive: true });
+    }
+  });
+});
