@@ -3,7 +3,7 @@ import path from 'node:path';
 import { freePorts, quickModules, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
-import { releases } from '../src/fixtures.js';
+import { releases, ROOT } from '../src/fixtures.js';
 import { Project } from '../src/project.js';
 
 /** Starts three nodes on `JournalStorage` three times. */
@@ -20,11 +20,13 @@ for (let round = 0; round < 3; round++) {
 
 for (const release of releases())
   describe(`examples of ${release}`, () => {
+    const hasTests = releases('examples/test').includes(release);
     let project: Project;
     const nodes: ServerProcess[] = [];
 
     before(async () => {
-      project = new Project(await quickModules(), release, 'examples');
+      // Released tests import tools, which the bundled modules lack.
+      project = new Project(hasTests ? path.join(ROOT, 'node_modules') : await quickModules(), release, 'examples');
     });
     afterEach(() => Promise.all(nodes.splice(0).map((node) => node.stop('SIGKILL'))));
     after(() => project[Symbol.dispose]());
@@ -48,7 +50,7 @@ for (const release of releases())
     });
 
     // examples.release.ts runs these with their own tests.
-    if (releases('examples/test').includes(release)) return;
+    if (hasTests) return;
 
     it('counter counts', () => prints('counter', [/the counter is 3\n/]));
 
