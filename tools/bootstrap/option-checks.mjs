@@ -3,7 +3,7 @@ import path from 'node:path';
 import ts from 'typescript';
 import { projectFolders, root, sourcesByName } from './projects.mjs';
 
-const CHECKS = /^(checkOptionNames|warnOfUnknownOptions|checkPolicy)$/;
+const CHECKS = /^(readOptions|checkOptionNames|warnOfUnknownOptions|checkPolicy)$/;
 
 /** The program of all published entry points, and those among them that are for users. */
 export function loadSources() {

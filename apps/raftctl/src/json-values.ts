@@ -1,6 +1,7 @@
 // The values of a declared app as JSON. One that JSON lacks is an object whose only key names its type, in output and
 // in input alike.
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { parseDate, type Warn } from '@lolraft/raft-core/internal';
 
 /** A small encoded value can expand without bounds, because it may refer to one part many times. */
 const MAX_CHARACTERS = 16 * 1024 * 1024;
@@ -8,8 +9,8 @@ const MAX_CHARACTERS = 16 * 1024 * 1024;
 const MAX_DEPTH = 128;
 
 /** By tag: the value, or undefined if the JSON does not fit. `read` converts the nested values. */
-const READERS: Readonly<Record<string, (json: unknown, read: (json: unknown) => unknown) => unknown>> = {
-  $date: (json) => (typeof json === 'string' && !Number.isNaN(Date.parse(json)) ? new Date(json) : undefined),
+const READERS: Readonly<Record<string, (json: unknown, read: (json: unknown) => unknown, warn: Warn) => unknown>> = {
+  $date: (json, _, warn) => (typeof json === 'string' ? new Date(parseDate(json, '$date', warn)) : undefined),
   $bigint: (json) => (typeof json === 'string' && /^-?\d+$/.test(json) ? BigInt(json) : undefined),
   $number: (json) => (typeof json === 'string' && /^(NaN|-?Infinity)$/.test(json) ? Number(json) : undefined),
   $bytes: (json) =>
@@ -62,9 +63,9 @@ function writeObject(value: object, write: (value: unknown) => unknown): unknown
 }
 
 /** The inverse of `valueToJson`. @throws {InvalidArgumentError} */
-export function valueFromJson(json: unknown, depth = 0): unknown {
+export function valueFromJson(json: unknown, warn: Warn, depth = 0): unknown {
   if (depth > 2 * MAX_DEPTH) throw new InvalidArgumentError('the input is nested too deeply');
-  const read = (inner: unknown): unknown => valueFromJson(inner, depth + 1);
+  const read = (inner: unknown): unknown => valueFromJson(inner, warn, depth + 1);
   if (Array.isArray(json)) return json.map(read);
   // JavaScript prints larger numbers with an exponent, so they do not look exact.
   if (typeof json === 'number' && Math.abs(json) > Number.MAX_SAFE_INTEGER && Math.abs(json) < 1e21)
@@ -72,7 +73,7 @@ export function valueFromJson(json: unknown, depth = 0): unknown {
   if (!isObject(json)) return json;
   const tag = tagOf(json);
   if (tag === undefined) return mapValues(json, read);
-  const value = READERS[tag]?.(json[tag], read);
+  const value = READERS[tag]?.(json[tag], read, warn);
   if (value !== undefined) return value;
   throw new InvalidArgumentError(`the input has an invalid ${tag}: "raftctl app --help" shows its form`);
 }

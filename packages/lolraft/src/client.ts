@@ -3,6 +3,7 @@
 // Connects to a cluster.
 export { connect } from './connect.js';
 export type { ConnectOptions } from './open-client.js';
+export type { OptionsInput } from '@lolraft/raft-core';
 
 // Declares an app.
 export type {

@@ -3,9 +3,10 @@ import type { ClientTransport } from '@lolraft/raft-core';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** @throws {InvalidArgumentError} */
-export function checkClusterName(name: string): void {
+export function checkClusterName(name: unknown): string {
   if (typeof name !== 'string' || !/^[\w-]{1,63}$/.test(name))
     throw new InvalidArgumentError(`cluster ${JSON.stringify(name)} is invalid: use 1 to 63 letters, digits, - or _`);
+  return name;
 }
 
 /** A transport that connects only to nodes of the cluster with this name. */

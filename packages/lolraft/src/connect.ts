@@ -1,8 +1,9 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { DeclaredClient, isDeclaredApp } from '@lolraft/app/client/internal';
+import type { OptionsInput } from '@lolraft/raft-core';
 import { type AppClient, connectClassApp } from './legacy/class-app/client.js';
 import type { App } from './legacy/class-app/types.js';
-import { clientOptions, type ConnectOptions, openClient } from './open-client.js';
+import { clientOptions, type ConnectOptions, openClient, readConnectOptions } from './open-client.js';
 import { type ConnectableApp, isShardedApp } from './sharded-app/sharded-app.js';
 
 type Addresses = string | readonly string[];
@@ -16,20 +17,32 @@ type Addresses = string | readonly string[];
 export function connect<A extends DeclaredApp>(
   app: A,
   addresses: Addresses,
-  options?: ConnectOptions,
+  options?: OptionsInput<ConnectOptions>,
 ): DeclaredClient<A>;
 /** The same for the result of `shardApp`. Returns a `ShardedAppClient`. */
-export function connect<Client>(app: ConnectableApp<Client>, addresses: Addresses, options?: ConnectOptions): Client;
+export function connect<Client>(
+  app: ConnectableApp<Client>,
+  addresses: Addresses,
+  options?: OptionsInput<ConnectOptions>,
+): Client;
+/** The compiler explains only the last overload. This one fits both kinds of app, so it names the wrong option. */
+export function connect(
+  app: DeclaredApp | ConnectableApp<unknown>,
+  addresses: Addresses,
+  options: OptionsInput<ConnectOptions>,
+): unknown;
 /** The same for the class app `A`. */
-export function connect<A extends App>(addresses: Addresses, options?: ConnectOptions): AppClient<A>;
+export function connect<A extends App>(addresses: Addresses, options?: OptionsInput<ConnectOptions>): AppClient<A>;
 export function connect(
   app: DeclaredApp | ConnectableApp<unknown> | Addresses,
-  second?: Addresses | ConnectOptions,
-  options: ConnectOptions = {},
+  second?: Addresses | OptionsInput<ConnectOptions>,
+  input?: OptionsInput<ConnectOptions>,
 ): unknown {
+  if (!isDeclaredApp(app) && !isShardedApp(app))
+    return connectClassApp(app, readConnectOptions(second as OptionsInput<ConnectOptions> | undefined));
+  const options = readConnectOptions(input);
   const { cluster, timeout } = options;
   if (isDeclaredApp(app))
     return new DeclaredClient(app, openClient(second as Addresses, options), { cluster, timeout });
-  if (isShardedApp(app)) return app.createClient({ ...clientOptions(second as Addresses, options), cluster });
-  return connectClassApp(app, (second as ConnectOptions | undefined) ?? {});
+  return app.createClient({ ...clientOptions(second as Addresses, options), cluster });
 }

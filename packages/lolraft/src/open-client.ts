@@ -1,6 +1,18 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import type { ClientTransport, OptionNames } from '@lolraft/raft-core';
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import type { ClientTransport, OptionsInput } from '@lolraft/raft-core';
+import {
+  aClientTransport,
+  aDuration,
+  anObject,
+  aString,
+  InvalidArgumentError,
+  isNull,
+  lenient,
+  type LineLog,
+  type OptionRules,
+  readLog,
+  readOptions,
+} from '@lolraft/raft-core/client/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import { WsClientTransport } from '@lolraft/transport-ws/client/internal';
 import { checkClusterName, onlyClusterNamed } from './cluster-check.js';
@@ -12,9 +24,9 @@ export interface ConnectOptions {
    * checked at each call instead.
    */
   readonly cluster?: string;
-  /** Timeout in milliseconds of calls that have none of their own. Default: 10,000. */
+  /** Timeout of calls that have none of their own. Default: `'10s'`. */
   readonly timeout?: number;
-  /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
+  /** Time after which a query is sent again. Raise it for slower queries. Default: `'3s'`. */
   readonly attemptTimeout?: number;
   /**
    * For `wss:` addresses: `ca` is the authority of the nodes, and `cert` and `key` are the client's own certificate, if
@@ -25,19 +37,29 @@ export interface ConnectOptions {
   readonly credential?: string;
   /** Another transport, like the `clientTransport` of the nodes. Pass `tls` to it instead. Default: WebSockets. */
   readonly transport?: ClientTransport;
-  /** Called with each warning of the client. Default: prints to standard error. */
+  /** A function, `console` or a pino logger, for the warnings of the client. Default: prints to standard error. */
   readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<ConnectOptions> = {
-  cluster: true,
-  transport: true,
-  log: true,
-  timeout: true,
-  attemptTimeout: true,
-  tls: true,
-  credential: true,
-};
+export interface CheckedConnectOptions extends ConnectOptions {
+  readonly log: LineLog;
+}
+
+/** @throws {InvalidArgumentError} */
+export function readConnectOptions(input: OptionsInput<ConnectOptions> | undefined): CheckedConnectOptions {
+  const log = readLog(input?.log, warnOnConsole);
+  const rules: OptionRules<ConnectOptions, CheckedConnectOptions> = {
+    cluster: checkClusterName,
+    transport: lenient(aClientTransport, isNull),
+    log: () => log,
+    timeout: lenient(aDuration, isNull),
+    attemptTimeout: lenient(aDuration, isNull),
+    // The address decides whether TLS is used. The transport checks the contents.
+    tls: lenient(anObject),
+    credential: lenient(aString),
+  };
+  return { ...readOptions('connect', input, rules, { warn: log, only: true }), log };
+}
 
 /** The default of the option `log`. */
 export function warnOnConsole(line: string): void {
@@ -48,20 +70,24 @@ export function warnOnConsole(line: string): void {
  * Creates the Raft client that `connect` uses for an app without shards. It connects at its first call.
  * @throws {InvalidArgumentError} if an address or option is invalid.
  */
-export function openClient(addresses: string | readonly string[], options: ConnectOptions): RaftClient {
+export function openClient(addresses: string | readonly string[], options: CheckedConnectOptions): RaftClient {
   return new RaftClient(clientOptions(addresses, options));
 }
 
 /** @throws {InvalidArgumentError} if an address or option is invalid. */
-export function clientOptions(addresses: string | readonly string[], options: ConnectOptions): RaftClientOptions {
-  checkOptionNames('connect', options, NAMES, { only: true });
-  const { cluster, tls, timeout, attemptTimeout, credential, log = warnOnConsole } = options;
-  if (cluster !== undefined) checkClusterName(cluster);
+export function clientOptions(
+  addresses: string | readonly string[],
+  options: CheckedConnectOptions,
+): RaftClientOptions {
+  const { cluster, tls, timeout, attemptTimeout, credential, log } = options;
   if (options.transport !== undefined && tls !== undefined)
     throw new InvalidArgumentError('tls is for the default transport: give it to your own transport instead');
   const plain = options.transport ?? new WsClientTransport(tls === undefined ? {} : { tls });
   const transport = cluster === undefined ? plain : onlyClusterNamed(cluster, plain, credential);
-  if (typeof addresses !== 'string' && !Array.isArray(addresses))
+  if (
+    typeof addresses !== 'string' &&
+    !(Array.isArray(addresses) && addresses.every((each) => typeof each === 'string'))
+  )
     throw new InvalidArgumentError('connect needs the address of a node, or a list of them');
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
   for (const endpoint of endpoints) transport.checkAddress?.(endpoint);

@@ -1,13 +1,25 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { checkRuntime, isDeclaredApp } from '@lolraft/app/internal';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
 import { type DevStartOptions, startDevelopment } from './dev/start.js';
-import { checkStartOptions } from './node/options.js';
+import { readStartOptions } from './node/read-options.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
+
+type ClassApp<A> = A extends App ? A : App;
+type OptionsFor<A> = A extends DeclaredApp
+  ? DeclaredStartOptions<A> | DevStartOptions<A>
+  : A extends StartableApp
+    ? ShardedStartOptions<A>
+    : StartOptions<ClassApp<A>>;
+type NodeFor<A> = A extends DeclaredApp
+  ? DeclaredNode<A>
+  : A extends StartableApp
+    ? ShardedNode<A>
+    : AppNode<ClassApp<A>>;
 
 /**
  * Starts a node of a replicated app. By default it talks over WebSockets, and keeps its log and its snapshots in a
@@ -15,34 +27,29 @@ import { isShardedApp } from './sharded-app/sharded-app.js';
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
 export function start<A extends DeclaredApp>(
-  options: DeclaredStartOptions<A> | DevStartOptions<A>,
+  options: OptionsInput<DeclaredStartOptions<A> | DevStartOptions<A>>,
 ): Promise<DeclaredNode<A>>;
 /** The same for the result of `shardApp`. */
-export function start<S extends StartableApp>(options: ShardedStartOptions<S>): Promise<ShardedNode<S>>;
+export function start<S extends StartableApp>(options: OptionsInput<ShardedStartOptions<S>>): Promise<ShardedNode<S>>;
 /** The same for a class with `state` and `apply`. */
-export function start<A extends App>(options: StartOptions<A>): Promise<AppNode<A>>;
-export async function start(
-  options:
-    | DeclaredStartOptions<DeclaredApp>
-    | DevStartOptions<DeclaredApp>
-    | ShardedStartOptions<StartableApp>
-    | StartOptions<App>,
-): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+export function start<A extends App>(options: OptionsInput<StartOptions<A>>): Promise<AppNode<A>>;
+/** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
+export function start<A>(options: { readonly app: A } & NoInfer<OptionsInput<OptionsFor<A>>>): Promise<NodeFor<A>>;
+export async function start(input: {
+  readonly app: unknown;
+}): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+  const options = input as OptionsFor<DeclaredApp | StartableApp | App>;
   const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };
   if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
   if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
   if (dev) return await startDevelopment(options as DevStartOptions<DeclaredApp>);
-  // `checkStartOptions` requires `id` and `members`.
+  // `readStartOptions` requires `id` and `members`.
   const member = options as Exclude<typeof options, DevStartOptions<DeclaredApp>>;
   if (hasShardedApp(member)) return await startShardedApp(member);
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
-  if (isDeclaredApp(app)) {
-    const declared = { ...member, app, cluster: member.cluster ?? app.name };
-    checkStartOptions(declared);
-    return await startDeclaredApp(declared);
-  }
-  checkStartOptions(options as StartOptions<App>);
-  return await startClassApp(options as StartOptions<App>);
+  if (isDeclaredApp(app))
+    return await startDeclaredApp(readStartOptions({ ...member, app, cluster: member.cluster ?? app.name }));
+  return await startClassApp(readStartOptions(options as StartOptions<App>));
 }
 
 function hasShardedApp(options: { readonly app: unknown } | undefined): options is ShardedStartOptions<StartableApp> {

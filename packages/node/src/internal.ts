@@ -1,8 +1,8 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export { openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
-export { isArchive, openArchive, type OpenBucket } from './archive/location.js';
-export { parseDate, scheduleOf } from './archive/options.js';
+export { checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
+export { type CheckedBackup, checkRestore, readBackup } from './archive/options.js';
 export {
   type Backup,
   listBackups,
@@ -21,6 +21,7 @@ export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
 export { certificateOf } from './http/responder.js';
+export { parseLocation, warnIfNotLocal } from './location.js';
 export { textLog } from './log/text-log.js';
 export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';

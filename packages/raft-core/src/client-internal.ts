@@ -89,3 +89,5 @@ export { settleEnd } from './ports/call-handler.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { eraOf } from './model/era.js';
 export { printable, printableLog } from './internal/printable.js';
+export * from './input/index.js';
+export { warnOnce } from './internal/warn-once.js';

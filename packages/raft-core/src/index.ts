@@ -279,6 +279,7 @@ export { checkGroupSettings, DEFAULT_GROUP_SETTINGS, GROUP_SETTING_NAMES } from 
 export type { SettingUnit } from './model/setting-definition.js';
 /** @internal */
 export { checkOptionNames, REQUIRED, type OptionNames } from './model/option-names.js';
+export type { OptionsInput } from './input/options-input.js';
 /** @internal */
 export { goalOf, leave, nextStep, type MembershipStep } from './model/membership.js';
 /** @internal */

@@ -73,3 +73,5 @@ export type { Reason } from './model/reason.js';
 export { COMMIT } from './model/commit.js';
 export { FULL_VERSION } from './model/versions.js';
 export { isRevocation } from './node/host/revocations.js';
+export * from './input/index.js';
+export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';

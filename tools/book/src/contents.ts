@@ -95,6 +95,7 @@ export const REFERENCE: Parts = {
   Operations: {
     'docs/reference/server.md': 'Servers',
     'docs/reference/security.md': 'Security',
+    'docs/reference/input.md': 'Durations, dates and locations',
     'docs/reference/files.md': 'Files and variables',
     'docs/reference/membership.md': 'Members',
     'docs/reference/recovery.md': 'Recovery',

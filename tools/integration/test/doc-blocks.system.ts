@@ -13,6 +13,7 @@ import { AMBIENT_DECLARATIONS } from './support/pages/ambient-declarations.js';
 import { type Block, blocksOf, pages, read, spansOf } from './support/pages/pages.js';
 import { root } from './support/pages/root.js';
 import { commandsIn } from './support/pages/shell-commands.js';
+import { compile } from './support/pages/compile.js';
 
 const run = promisify(execFile);
 const PROGRAMS = ['kvs', 'lock', 'raftctl'];
@@ -188,7 +189,7 @@ describe('code in the docs', function () {
       expect(of(language), `${language} in ${page}`).to.have.length(blocks);
   });
 
-  it('compiles if it is TypeScript', () => {
+  it('compiles with the settings of tsc --init if it is TypeScript', () => {
     // One folder per page, so that its programs can import each other by the file names in their first lines.
     const home = path.join(root, 'tools/integration/pages');
     const sources = new Map([[path.join(home, 'ambient-declarations.ts'), AMBIENT_DECLARATIONS]]);
@@ -203,24 +204,7 @@ describe('code in the docs', function () {
       for (const [, linked = ''] of read(block.page).matchAll(/\[(\w+\/\w+\.ts)\]\(\.\.\/examples\/\1\)/g))
         sources.set(path.join(path.dirname(file), linked), read(`examples/${linked}`));
     }
-    const options: ts.CompilerOptions = {
-      ...{ strict: true, noEmit: true, skipLibCheck: true, allowImportingTsExtensions: true, types: ['node'] },
-      ...{ target: ts.ScriptTarget.ES2023, lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'] },
-      ...{ module: ts.ModuleKind.NodeNext, moduleResolution: ts.ModuleResolutionKind.NodeNext },
-    };
-    const disk = ts.createCompilerHost(options);
-    const host: ts.CompilerHost = {
-      ...disk,
-      jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors,
-      fileExists: (file) => sources.has(file) || disk.fileExists(file),
-      readFile: (file) => sources.get(file) ?? disk.readFile(file),
-      directoryExists: (folder) => folder.startsWith(home) || ts.sys.directoryExists(folder),
-      getSourceFile: (file, version) => {
-        const text = sources.get(file);
-        return text === undefined ? disk.getSourceFile(file, version) : ts.createSourceFile(file, text, version);
-      },
-    };
-    const faults = ts.getPreEmitDiagnostics(ts.createProgram([...sources.keys()], options, host)).map((fault) => {
+    const faults = compile(home, sources).map((fault) => {
       const why = ts.flattenDiagnosticMessageText(fault.messageText, ' ');
       const block = blocks.get(fault.file?.fileName ?? '');
       const line = fault.file?.getLineAndCharacterOfPosition(fault.start ?? 0).line ?? 0;

@@ -101,11 +101,16 @@ describe('settings of kvs serve', () => {
     const backupTo = 's3://bucket/prefix?region=r';
     const settings = checkSettings({ ...base, backupTo, backupEvery: '2h', backupKeep: '3' });
     expect(settings).to.include({ backupTo, backupEvery: 7_200_000, backupKeep: 3 });
+    expect(checkSettings({ ...base, backupTo, backupEvery: '1d', drainDelay: '1.5s' })).to.include({
+      backupEvery: 86_400_000,
+      drainDelay: 1_500,
+    });
     expect(checkSettings({ ...base, restore: 'a', restoreBefore: '9', restoreCluster: '12' })).to.include({
       restoreBefore: 9,
       restoreCluster: '12',
     });
     for (const [input, message] of [
+      [{ backupTo: 's3:bucket' }, /two slashes must follow s3:/],
       [{ backupEvery: '1h' }, /backupEvery needs backupTo/],
       [{ backupTo, backupEvery: 'daily' }, /backupEvery/],
       [{ backupTo, backupEvery: 24 }, /backupEvery must be a time with a unit/],
@@ -142,8 +147,8 @@ describe('settings of kvs serve', () => {
       [{ statusPage: 'yes', httpListen: 9464 }, /statusPage must be one of true, false/],
       [{ httpTls: 'server' }, /httpTls needs tlsCert/],
       [{ httpTls: 'mutual', ...tls }, /mutual needs tlsCa/],
-      [{ shutdownTimeout: 0 }, /shutdownTimeout must be an integer from 1/],
-      [{ drainDelay: -1 }, /drainDelay must be an integer from 0/],
+      [{ shutdownTimeout: 0 }, /shutdownTimeout must be a time from 1/],
+      [{ drainDelay: -1 }, /drainDelay must be a time from 0/],
     ] as const)
       expect(() => checkSettings({ ...base, ...input }), JSON.stringify(input)).to.throw(InvalidArgumentError, message);
     const document = readFileSync(new URL('../../../../../docs/reference/generated/kvs.md', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 import { appendLine, EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, parseDate, parseDuration, type Warn } from '@lolraft/raft-core/internal';
 import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';
 import { Command } from 'commander';
 import type { Call, Calls } from '../command.js';
@@ -10,7 +10,7 @@ Prints the token, and then the line to add to the access file of each node. The 
 the line is added to that file, and only the token is printed. A node reads its file again when it changes. See docs/security.md.
 `;
 
-const DAY = 86_400_000;
+const MAX_LIFETIME = 100_000 * 86_400_000;
 
 interface TokenOptions {
   readonly role: string;
@@ -26,7 +26,7 @@ export function tokenCommand(calls: Calls): Command {
         .description('create a new token')
         .argument('<id>', 'its name in logs and in the access file')
         .requiredOption('--role <role>', 'read, write or admin')
-        .requiredOption('--expires <when>', 'days from now, as in 90d, a time like 2027-01-31T00:00:00Z, or never')
+        .requiredOption('--expires <when>', 'a time from now, as in 90d, a date like 2027-01-31T00:00:00Z, or never')
         .option('--append <file>', 'add the token to this access file')
         .addHelpText('after', HELP)
         .action(calls.offline(create)),
@@ -35,7 +35,8 @@ export function tokenCommand(calls: Calls): Command {
 
 function create(call: Call<TokenOptions>, id: string): Promise<number> {
   const { options } = call;
-  const { token, record } = createToken(id, checkRole(options.role), expiryOf(options.expires));
+  const expires = expiryOf(options.expires, (text) => call.terminal.note(`raftctl: warning: ${text}`));
+  const { token, record } = createToken(id, checkRole(options.role), expires);
   const line = formatToken(record);
   if (options.append !== undefined) append(options.append, line);
   call.show(
@@ -46,14 +47,17 @@ function create(call: Call<TokenOptions>, id: string): Promise<number> {
 }
 
 /** @throws {InvalidArgumentError} */
-function expiryOf(text: string): number {
+function expiryOf(text: string, warn: Warn): number {
   if (text === 'never') return Infinity;
-  const days = /^(\d{1,5})d$/.exec(text)?.[1];
-  const time = days === undefined ? Date.parse(text) : Date.now() + Number(days) * DAY;
-  if (time > Date.now()) return time;
-  throw new InvalidArgumentError(
-    `expires must be days from now, as in 90d, a time to come like 2027-01-31T00:00:00Z, or never, not ${text}`,
-  );
+  // A date has a year, which no unit follows.
+  if (/\b\d{4,6}\b(?!\s*[a-z]+$)|:/i.test(text)) {
+    const date = parseDate(text, 'expires', warn);
+    if (date > Date.now()) return date;
+  } else {
+    const lifetime = parseDuration(text, 'expires', { needsUnit: true });
+    if (lifetime > 0 && lifetime < MAX_LIFETIME) return Date.now() + lifetime;
+  }
+  throw new InvalidArgumentError(`expires must be a time below 100000d, a date in the future, or never, not ${text}`);
 }
 
 /** @throws {InvalidArgumentError} */

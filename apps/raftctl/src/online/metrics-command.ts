@@ -136,7 +136,7 @@ export function metricsCommand(calls: Calls): Command {
     .option('--node <id>', 'the node (default: the leader)')
     .option('--all', 'every node')
     .option('--watch', 'repeat, with rates, until you interrupt it or a node ends')
-    .option('--interval <milliseconds>', 'time between two samples of --watch, at least 100 (default: 1000)')
+    .option('--interval <time>', 'time between two samples of --watch, at least 100ms (default: 1s)')
     .option('--count <number>', 'end --watch after this many samples of each node')
     .addHelpText('after', HELP)
     .action(calls.online(metrics, { showsNodes: true, anyGroup: true }));

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Setting, type SettingValue } from '@lolraft/raft-core';
+import { parseDuration } from '@lolraft/raft-core/internal';
 
 /** Parses `NAME=VALUE` arguments. @throws {InvalidArgumentError} */
 export function parseAssignments(texts: readonly string[]): ReadonlyMap<string, string> {
@@ -49,6 +50,7 @@ function valueOf(name: string, text: string, known: ReadonlyMap<string, Setting>
     return text === 'true';
   }
   const value = Number(text);
+  if (setting.unit === 'ms' && Number.isNaN(value)) return parseDuration(text, name);
   if (text.trim() === '' || Number.isNaN(value))
     throw new InvalidArgumentError(`${name} takes a number or Infinity, not ${JSON.stringify(text)}`);
   return value;

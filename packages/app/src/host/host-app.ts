@@ -1,5 +1,5 @@
-import { checkOptionNames, type CodedApp, InvalidArgumentError } from '@lolraft/raft-core';
-import { printableLog } from '@lolraft/raft-core/internal';
+import { checkOptionNames, type CodedApp, InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
+import { readLog } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
@@ -37,7 +37,10 @@ export interface SqliteOptions {
  * Prepares a declared app for a node that you compose yourself. Call it once for each node.
  * @throws {InvalidArgumentError}
  */
-export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions & SqliteOptions = {}): HostedApp<A> {
+export function hostApp<A extends DeclaredApp>(
+  app: A,
+  options: OptionsInput<HostAppOptions> & SqliteOptions = {},
+): HostedApp<A> {
   checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
   return hostedApp(app, options).hosted;
 }
@@ -45,9 +48,9 @@ export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions &
 /** The result of `hostApp`, with its state machine. */
 export function hostedApp<A extends DeclaredApp>(
   app: A,
-  options: HostAppOptions & SqliteOptions,
+  options: OptionsInput<HostAppOptions> & SqliteOptions,
 ): { readonly hosted: HostedApp<A>; readonly machine: Replica['machine'] } {
-  const log = printableLog(options.log ?? ((line) => console.error(`${app.name}: ${line}`)));
+  const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
   const { sqlite, folder } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);

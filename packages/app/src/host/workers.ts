@@ -1,5 +1,6 @@
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { toMilliseconds } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
@@ -37,12 +38,12 @@ export interface RetryOptions {
    */
   readonly attempts?: number | undefined;
   /**
-   * Milliseconds after which an attempt counts as failed. Default: 30,000 for an effect, and an hour for a cron job.
+   * Time after which an attempt counts as failed. Default: 30 seconds for an effect, and an hour for a cron job.
    */
   readonly timeout?: number | undefined;
   /**
-   * Milliseconds for which a stopping node, or a transfer of leadership, waits for a running attempt and its result.
-   * After that, the next leader repeats it. Default: 5,000.
+   * Time for which a stopping node, or a transfer of leadership, waits for a running attempt and its result.
+   * After that, the next leader repeats it. Default: `'5s'`.
    */
   readonly drainTimeout?: number | undefined;
 }
@@ -57,7 +58,7 @@ export interface CronOptions extends RetryOptions {
   readonly timeZone?: string | undefined;
   /** Whether all missed runs are made up, in order. If false, only the first is. Default: true. */
   readonly catchUp?: boolean | undefined;
-  /** Milliseconds, at least 1,000. A run that cannot start this soon after its date is skipped. Default: no limit. */
+  /** At least a second. A run that cannot start this soon after its date is skipped. Default: no limit. */
   readonly catchUpWindow?: number | undefined;
 }
 
@@ -82,14 +83,14 @@ export interface Background<A extends DeclaredApp> {
   handle<N extends keyof A['effects'] & string>(
     effect: N,
     handler: (input: EffectInput<A, N>, run: EffectRun) => unknown,
-    options?: EffectOptions,
+    options?: OptionsInput<EffectOptions>,
   ): void;
   /**
    * Runs `job` at least once for each date of a cron pattern, such as `0 3 * * *`. Each run waits for the previous
    * one.
    * @throws {InvalidArgumentError}
    */
-  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options?: CronOptions): void;
+  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options?: OptionsInput<CronOptions>): void;
   /** Calls `work` whenever this node becomes the leader, and again after a pause if it throws. */
   lead(work: (lead: Lead) => unknown): void;
 }
@@ -122,6 +123,8 @@ const DRAIN_TIMEOUT = 5_000;
 /** The longest delay of a timer of Node, in milliseconds. */
 const MAX_OPTION = 2 ** 31 - 1;
 
+type TimeOption = 'timeout' | 'drainTimeout';
+
 /** The effects of the newest version that has this one. */
 function effectsWith(latest: Version, name: string): DeclaredApp['effects'] | undefined {
   return historyOf(latest).findLast(({ app }) => Object.hasOwn(app.effects, name))?.app.effects;
@@ -149,7 +152,7 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   handle<N extends keyof A['effects'] & string>(
     name: N,
     handler: (input: EffectInput<A, N>, run: EffectRun) => unknown,
-    options: EffectOptions = {},
+    options: OptionsInput<EffectOptions> = {},
   ): void {
     checkOptionNames('handle', options, EFFECT_OPTIONS, { only: true });
     checkFunction(`the handler of ${name}`, handler);
@@ -163,13 +166,14 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
     this.#add('effect', { name, run, attempts, timeout, drainTimeout, concurrency });
   }
 
-  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options: CronOptions = {}): void {
+  cron(name: string, pattern: string, job: (run: CronRun) => unknown, options: OptionsInput<CronOptions> = {}): void {
     checkOptionNames('cron', options, CRON_OPTIONS, { only: true });
     checkFunction(`the cron job ${name}`, job);
     if (!NAME.test(name))
       throw new InvalidArgumentError(`the name of a cron job has 1 to 63 letters, digits, - or _, not "${name}"`);
     const { attempts = 10, timeout = 3_600_000, drainTimeout = DRAIN_TIMEOUT } = options;
-    const { catchUp = true, catchUpWindow = Infinity } = options;
+    const { catchUp = true, catchUpWindow: window = Infinity } = options;
+    const catchUpWindow = toMilliseconds(window, `catchUpWindow of ${name}`);
     if (typeof catchUpWindow !== 'number' || !(catchUpWindow >= 1_000))
       throw new InvalidArgumentError(`catchUpWindow of ${name} must be at least 1000 ms, not ${catchUpWindow}`);
     // For Croner, an empty zone is that of the machine, which would change with the leader.
@@ -186,8 +190,10 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
     for (const listener of this.listeners) listener();
   }
 
-  #add(kind: 'effect' | 'cron', handler: Handler): void {
-    const { name } = handler;
+  #add(kind: 'effect' | 'cron', input: Omit<Handler, TimeOption> & Record<TimeOption, number | string>): void {
+    const { name } = input;
+    const time = (option: TimeOption): number => toMilliseconds(input[option], `${option} of ${name}`);
+    const handler: Handler = { ...input, timeout: time('timeout'), drainTimeout: time('drainTimeout') };
     for (const option of ['attempts', 'timeout', 'drainTimeout', 'concurrency'] as const) {
       const value = handler[option];
       const min = option === 'drainTimeout' ? 0 : 1;

@@ -21,7 +21,7 @@ export function healthCommand({ name, variables }: Pick<NodeApp, 'name' | 'varia
     .addOption(option('--tls-cert <file>', 'PEM client certificate'))
     .addOption(option('--tls-key <file>', 'PEM key of the certificate'))
     .addOption(option('--tls-ca <file>', 'PEM certificate of the authority'))
-    .option('--timeout <ms>', 'how long to wait', '3000')
+    .option('--timeout <time>', 'how long to wait', '3000')
     .addHelpText('after', '\nExit codes: 0 if it is; 1 if it is not, or does not respond.\n')
     .action(async (endpoint: 'livez' | 'readyz') => {
       const { runHealth } = await import('./run-health.js');

@@ -13,6 +13,7 @@ import { markRemoved } from '../cluster/removed-mark.js';
 import { checkFiles } from './security.js';
 import { serve } from './serve.js';
 import type { Settings } from '../settings/settings.js';
+import { backupPeriodOf, checkLocations } from '../settings/check-locations.js';
 
 const EXIT = { ended: 0, failed: 1, settings: 2, removedBefore: 3, cutShort: 4 } as const;
 
@@ -111,7 +112,10 @@ export async function runServe<Own extends object>(
   let settings: Settings & Own;
   try {
     settings = readSettings(app, values, environment);
-    if (values['checkConfig'] === true) checkFiles(settings);
+    if (values['checkConfig'] === true) {
+      checkFiles(settings);
+      checkLocations(settings, (text) => process.stderr.write(`${app.name}: warning: ${text}\n`));
+    }
   } catch (error) {
     if (!(error instanceof InvalidArgumentError) && !(error instanceof UnavailableError)) throw error;
     process.stderr.write(`${app.name}: ${error.message}\n`);
@@ -122,6 +126,6 @@ export async function runServe<Own extends object>(
     process.umask(0o077);
     return await run(app, settings);
   }
-  process.stdout.write(`${JSON.stringify(settings, undefined, 2)}\n`);
+  process.stdout.write(`${JSON.stringify({ ...settings, backupEvery: backupPeriodOf(settings) }, undefined, 2)}\n`);
   return EXIT.ended;
 }

@@ -30,6 +30,7 @@ import type { Composition, NodeApp } from './node-app.js';
 import { readSecrets } from './security.js';
 import { openSnapshots, s3Client } from './snapshots.js';
 import { abortStartOn, openTransport, usesGrpc } from './transport.js';
+import { checkLocations } from '../settings/check-locations.js';
 
 /** A running server. */
 export interface Server {
@@ -56,8 +57,8 @@ export async function serve<Own extends object>(
   usesGrpc(initialSettings);
   parseListen(initialSettings.listen);
   const { id, groups, restore: file, restoreIndex, drainDelay, drainTimeout } = initialSettings;
-  const { backupTo: to, backupEvery: every, backupKeep: keep } = initialSettings;
   const warn = (text: string): void => log.warn(text);
+  const archive = checkLocations(initialSettings, warn);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
   const opened = await openResources(initialSettings, security, log);
@@ -96,7 +97,7 @@ export async function serve<Own extends object>(
         return restoreSource({ ...settings, restore: madeFile ?? file }, app.backup, warn, hasShards);
       },
     },
-    archive: to === undefined ? undefined : { to, every, keep },
+    archive,
     async compose({ cluster, initial, members }, restore) {
       if (isManual(settings) && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
       // An app that places its groups opens the backup itself.

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { milliseconds } from '../client/input/numbers.js';
+import { parseDuration } from '@lolraft/raft-core/internal';
+import { checkArchive } from '@lolraft/node/internal';
 import { fail, integer, pathOf, type RawSettings, text } from './raw-settings.js';
 import type { Settings } from './settings.js';
 
@@ -14,12 +15,15 @@ export function backupSettings(raw: RawSettings): BackupSettings {
         throw new InvalidArgumentError(`${key} needs ${needed}, which names the archive`);
   const count = (key: string): number | undefined =>
     raw[key] === undefined ? undefined : integer(raw, key, 0, Number.MAX_SAFE_INTEGER);
-  const every = text(raw, 'backupEvery');
+  const period = text(raw, 'backupEvery');
   // As milliseconds, 24 would delete all but the last moments of an archive.
-  if (every !== undefined && /^\d+$/.test(every)) fail('backupEvery', 'a time with a unit, such as 24h', every);
+  const every = period === undefined ? undefined : parseDuration(period, 'backupEvery', { needsUnit: true });
+  if (every === 0) fail('backupEvery', 'above 0', period);
+  const to = pathOf(raw, 'backupTo');
+  if (to !== undefined) checkArchive(to, 'backupTo');
   return {
-    backupTo: pathOf(raw, 'backupTo'),
-    backupEvery: every === undefined ? undefined : milliseconds(every, 'backupEvery'),
+    backupTo: to,
+    backupEvery: every,
     backupKeep: count('backupKeep'),
     restoreAt: text(raw, 'restoreAt'),
     restoreBefore: count('restoreBefore'),

@@ -1,3 +1,4 @@
+import { toMilliseconds } from '@lolraft/raft-core/internal';
 import { commaList } from '../client/input/comma-list.js';
 import { fileNamed } from '../client/input/text-file.js';
 import { SCHEMES } from '../client/client-transport.js';
@@ -38,6 +39,13 @@ export function integer(raw: RawSettings, key: string, defaultValue: number, max
   if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < min || number > max)
     fail(key, `an integer from ${String(min)} to ${String(max)}`, value);
   return number;
+}
+
+/** A time, with or without a unit. The arguments and the result are in milliseconds. */
+export function duration(raw: RawSettings, key: string, defaultValue: number, max: number, min = 1): number {
+  const value = raw[key] === undefined ? defaultValue : toMilliseconds(raw[key], key);
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
+  return fail(key, `a time from ${min} to ${max} milliseconds`, raw[key]);
 }
 
 export function choice<T extends string>(raw: RawSettings, key: string, defaultValue: T, choices: readonly T[]): T {

@@ -44,7 +44,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   },
   {
     key: 'joinTimeout',
-    flag: '--join-timeout <ms>',
+    flag: '--join-timeout <time>',
     description: `how long to try to reach one of them (default: ${DEFAULT_JOIN_TIMEOUT})`,
   },
   {
@@ -83,21 +83,21 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   },
   {
     key: 'heartbeatInterval',
-    flag: '--heartbeat-interval <ms>',
+    flag: '--heartbeat-interval <time>',
     description:
       'time between heartbeats of the leader; same value on all nodes (default: ' +
       `${DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval})`,
   },
   {
     key: 'electionTimeoutMin',
-    flag: '--election-timeout-min <ms>',
+    flag: '--election-timeout-min <time>',
     description:
       'shortest silence of the leader before an election; same value on all nodes (default: ' +
       `${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMin})`,
   },
   {
     key: 'electionTimeoutMax',
-    flag: '--election-timeout-max <ms>',
+    flag: '--election-timeout-max <time>',
     description: `upper bound of the election timeout (default: ${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMax})`,
   },
   { key: 'tlsCert', flag: '--tls-cert <file>', description: 'PEM certificate; with it the node speaks wss: or grpcs:' },
@@ -226,17 +226,17 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   },
   {
     key: 'drainDelay',
-    flag: '--drain-delay <ms>',
+    flag: '--drain-delay <time>',
     description: 'after SIGTERM, keep serving for this long, but report "not ready" (default: 0)',
   },
   {
     key: 'drainTimeout',
-    flag: '--drain-timeout <ms>',
+    flag: '--drain-timeout <time>',
     description: `then hand over leadership, and give open calls this long to end (default: ${DEFAULT_DRAIN_TIMEOUT})`,
   },
   {
     key: 'shutdownTimeout',
-    flag: '--shutdown-timeout <ms>',
+    flag: '--shutdown-timeout <time>',
     description: `after this long in all, end at once with exit code 4 (default: ${DEFAULT_SHUTDOWN_TIMEOUT})`,
   },
   {

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { parseLocation } from '@lolraft/node/internal';
 import type { Settings } from './settings.js';
 
 /** Where snapshots go: `none`, a folder, or a bucket with a prefix. */
@@ -11,10 +12,14 @@ export type SnapshotLocation =
 /** `none`, `dir:PATH` or `s3://BUCKET/PREFIX`. @throws {InvalidArgumentError} */
 export function parseSnapshotLocation(text: string): SnapshotLocation {
   if (text === 'none') return { type: 'none' };
-  if (text.startsWith('dir:') && text.length > 4) return { type: 'dir', path: text.slice(4) };
-  const [, bucket, prefix = ''] = /^s3:\/\/([^/]+)(?:\/(.*))?$/.exec(text) ?? [];
-  if (bucket !== undefined) return { type: 's3', bucket, prefix };
-  throw new InvalidArgumentError(`snapshots must be none, dir:PATH or s3://BUCKET/PREFIX, not ${JSON.stringify(text)}`);
+  const expected = 'none, dir:PATH or s3://BUCKET/PREFIX';
+  const location = parseLocation(text, 'snapshots', expected);
+  if (location.type === 'dir') return { type: 'dir', path: location.path };
+  if (location.type !== 's3')
+    throw new InvalidArgumentError(`snapshots must be ${expected}, not ${JSON.stringify(text)}`);
+  const { bucket, prefix, query } = location;
+  // Released versions store snapshots under such a prefix.
+  return { type: 's3', bucket, prefix: query === undefined ? prefix : `${prefix}?${query}` };
 }
 
 /** A folder in the data directory, or `none` with memory storage. */

@@ -34,7 +34,7 @@ describe('numbers', () => {
     expect(milliseconds('250', 'x')).to.equal(250);
     const units = ['500ms', '5s', '2m', '1h'].map((text) => milliseconds(text, 'x'));
     expect(units).to.deep.equal([500, 5_000, 120_000, 3_600_000]);
-    for (const text of ['0s', '5 s', '1.5s', '5d', 's', '9007199254740991h'])
+    for (const text of ['0s', '5 x', '1,5s', '5y', 's', '9007199254740991h'])
       expect(() => milliseconds(text, 'timeout'), text).to.throw(InvalidArgumentError, /^timeout/);
     for (const text of ['', '-1', '1.5', '1e3', ' 1', '9007199254740993'])
       expect(() => wholeNumber(text, 'limit'), text).to.throw(InvalidArgumentError, /limit must be an integer/);

@@ -9,7 +9,7 @@ import { type ReplayApp, RESTORE_FOLDER } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
 import { idOf } from '../node/network.js';
-import { logOf, type NodeOptions } from '../node/options.js';
+import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 import { dataDirectoryOf } from '../node/stores.js';
 import { appOverview } from './local-app.js';
@@ -82,7 +82,7 @@ interface Development<A extends DeclaredApp> {
 
 /** `start` for a declared app. */
 export async function startDeclaredApp<A extends DeclaredApp>(
-  options: DeclaredStartOptions<A> & NodeOptions,
+  options: CheckedOptions & { readonly app: A },
   development?: Development<A>,
 ): Promise<DeclaredNode<A>> {
   const isTemporary = options.storage === 'memory';
@@ -90,10 +90,10 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const folder = isTemporary
     ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
     : path.join(dataDirectory, 'state', DEFAULT_GROUP);
-  const app = development?.app ?? hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
+  const app = development?.app ?? hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder });
   if (options.drill === true) app.pauseWork();
   const openApp = (scratch: string): ReplayApp => {
-    const other = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder: scratch });
+    const other = hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder: scratch });
     return { app: other, close: () => other.close() };
   };
   let importFolder: string | undefined;

@@ -5,11 +5,11 @@ import { carryOver, encodeBackup, errorMessage, hasDevelopmentState, hostDevelop
 import { openStorage } from '@lolraft/data-directory';
 import { AppError, CorruptionError, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from '../declared-app/node.js';
-import { logOf, type NodeOptions } from '../node/options.js';
+import { type DeclaredNode, startDeclaredApp } from '../declared-app/node.js';
+import type { CheckedOptions } from '../node/options.js';
 import { moveAside, moveBack, numbersOf, removeRuns, runFolder, supersede } from './folder.js';
 
-type Options<A extends DeclaredApp> = DeclaredStartOptions<A> & NodeOptions & { readonly folder: string };
+type Options<A extends DeclaredApp> = CheckedOptions & { readonly app: A; readonly folder: string };
 
 /** Each run has this many indexes. Clients remember indexes and terms, so both must grow from run to run. */
 const RUN_INDEXES = 2 ** 30;
@@ -21,8 +21,7 @@ const BACKUP = 'backup';
  */
 export async function startRun<A extends DeclaredApp>(options: Options<A>): Promise<DeclaredNode<A>> {
   const { restore: backup, ...others } = options;
-  const { app, folder, sqlite } = options;
-  const log = logOf(options);
+  const { app, folder, sqlite, log } = options;
   // An open storage locks its folder, and the lock ends with the process.
   const lock = await openStorage(path.join(folder, 'lock'));
   let node: DeclaredNode<A> | undefined;
@@ -75,8 +74,7 @@ async function writeBackup(
   run: number,
   scratch: string,
 ): Promise<string | undefined> {
-  const { app, folder, sqlite } = options;
-  const log = logOf(options);
+  const { app, folder, sqlite, log } = options;
   const write: Parameters<typeof carryOver>[2] = (contents) =>
     writeFile(path.join(scratch, BACKUP), encodeBackup({ ...contents, index: run * RUN_INDEXES, term: run }));
   await mkdir(scratch);

@@ -3,7 +3,7 @@ import type { DeclaredApp } from '@lolraft/app';
 import { errorMessage, isDeclaredApp } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import type { DeclaredNode, DeclaredStartOptions } from '../declared-app/node.js';
-import { checkStartOptions } from '../node/options.js';
+import { readStartOptions } from '../node/read-options.js';
 import { claimFolder } from './folder.js';
 import { startRun } from './run.js';
 import { Slot } from './slot.js';
@@ -28,8 +28,7 @@ export async function startDevelopment<A extends DeclaredApp>(input: DevStartOpt
     throw new InvalidArgumentError('dev needs the result of defineApp as app: with shards, pass the app itself');
   const id = input.id ?? Object.keys(input.members ?? {})[0] ?? 'dev';
   const { cluster = app.name, members = { [id]: 'ws://127.0.0.1:0' } } = input;
-  const options = { ...input, id, cluster, members };
-  checkStartOptions(options);
+  const options = readStartOptions({ ...input, id, cluster, members });
   const conflicts = {
     'several members': Object.keys(members).length > 1,
     'the manual bootstrap': options.bootstrap === 'manual',
@@ -44,7 +43,7 @@ export async function startDevelopment<A extends DeclaredApp>(input: DevStartOpt
   if (conflict !== undefined)
     throw new InvalidArgumentError(`dev runs one node with a storage of its own, so leave out ${conflict}`);
   const wanted = options.folder ?? path.join('.lol', cluster);
-  if (typeof wanted !== 'string' || wanted === '') throw new InvalidArgumentError('folder must be a path');
+  if (wanted === '') throw new InvalidArgumentError('folder must be a path');
   try {
     const folder = await claimFolder(wanted);
     return await Slot.of(folder).takeOver(() => startRun({ ...options, folder }), AppError);

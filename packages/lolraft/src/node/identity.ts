@@ -18,7 +18,7 @@ import {
 import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
 import { checkFolderName } from './folder-name.js';
 import type { Network } from './network.js';
-import { logOf, type NodeOptions, restoreName } from './options.js';
+import { type CheckedOptions, restoreName } from './options.js';
 import { DIRECTORY, hasJoinedShards, hasShards } from './stored-shards.js';
 import type { Stores } from './stores.js';
 
@@ -46,13 +46,13 @@ export class ClusterIdentity implements ClusterRule {
   readonly name: string;
   readonly members: readonly MemberOption[];
   readonly #group: string;
-  readonly #options: NodeOptions;
+  readonly #options: CheckedOptions;
   readonly #network: Network;
   readonly #stores: Stores;
   /** The cluster id derived from the options. */
   readonly #ownId: string;
 
-  constructor(options: NodeOptions, network: Network, stores: Stores, group: string) {
+  constructor(options: CheckedOptions, network: Network, stores: Stores, group: string) {
     this.name = options.cluster;
     this.members = network.members;
     this.#group = group;
@@ -121,7 +121,7 @@ export class ClusterIdentity implements ClusterRule {
     const hasJoined = hasJoinedShards(stored) || (hasShards(stored) && !isEmpty(stored));
     // Of all shards, only the first shows a restore, and it may be on other nodes.
     if (hasJoined && !stored.groups.some(({ group, lastIndex }) => group === DEFAULT_GROUP && lastIndex > 0)) {
-      logOf(this.#options)(`${file} is not read: ${this.#stores.name} is in use. Remove the option restore`);
+      this.#options.log(`${file} is not read: ${this.#stores.name} is in use. Remove the option restore`);
       return;
     }
     // After `raftctl init`, a follower has no members until the leader has sent it the state.
@@ -131,12 +131,12 @@ export class ClusterIdentity implements ClusterRule {
     if (waitsForState) return;
     if (!wasRestored(stored))
       throw new InvalidArgumentError(`restore needs a new folder, but ${this.#stores.name} is in use by a cluster`);
-    logOf(this.#options)(`${file} is not read: ${this.#stores.name} was restored before. Remove the option restore`);
+    this.#options.log(`${file} is not read: ${this.#stores.name} was restored before. Remove the option restore`);
   }
 
   /** `members` may name any hosts, so only they know the cluster id. */
   async #joinShards(signal: AbortSignal): Promise<Membership> {
-    const peer = await findCluster({ ...this.#search, signal }, JOIN_TIMEOUT, textLog(logOf(this.#options)));
+    const peer = await findCluster({ ...this.#search, signal }, JOIN_TIMEOUT, textLog(this.#options.log));
     const refusal = this.refusalOf(peer);
     if (refusal !== undefined) throw new IdentityMismatchError(`${peer.address} ${refusal}`);
     return this.#existing(peer.clusterId);
@@ -237,7 +237,7 @@ export class ClusterIdentity implements ClusterRule {
     if (this.#group === DIRECTORY) return this.#existing(id);
     const first = this.#initialMembersOf(id) ?? [];
     const added = this.members.filter((member) => !first.includes(member));
-    logOf(this.#options)(
+    this.#options.log(
       `this cluster began with ${first.map((member) => member.id).join(', ')}, ` +
         'and the option members adds no node to it. ' +
         'If you have not done so, run: ' +

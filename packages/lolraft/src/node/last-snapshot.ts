@@ -1,6 +1,6 @@
 import type { RaftGroup, RaftHost } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { logOf, type NodeOptions } from './options.js';
+import type { CheckedOptions } from './options.js';
 
 /** Milliseconds that a shutdown waits for its snapshots. */
 const SNAPSHOT_TIMEOUT = 10_000;
@@ -8,7 +8,7 @@ const SNAPSHOT_TIMEOUT = 10_000;
 /** Returns the function that takes the snapshots of a graceful shutdown. If they fail, the logs still have all data. */
 export function snapshotsOnClose(
   host: RaftHost,
-  options: NodeOptions,
+  options: CheckedOptions,
   isWanted: (group: RaftGroup) => boolean,
 ): () => Promise<void> {
   // A snapshot would make a divergence permanent. Without one, a replay with the correct code may repair it.
@@ -27,7 +27,7 @@ export function snapshotsOnClose(
         Promise.all(groups.map((group) => group.checkpoint())).then(resolve, reject);
       });
     } catch (error) {
-      logOf(options)(`no snapshot at this shutdown, so the next start may take longer: ${errorMessage(error)}`);
+      options.log(`no snapshot at this shutdown, so the next start may take longer: ${errorMessage(error)}`);
     } finally {
       clearTimeout(timer);
     }

@@ -8,7 +8,7 @@ import {
   type Transport,
 } from '@lolraft/raft-core';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
-import type { NodeOptions } from './options.js';
+import type { CheckedOptions } from './options.js';
 
 /** The ids, addresses and transports of a node. Nothing listens yet. */
 export interface Network {
@@ -25,7 +25,7 @@ export interface Network {
 }
 
 /** @throws {InvalidArgumentError} on an id or address that can never work. */
-export function networkOf(options: NodeOptions): Network {
+export function networkOf(options: CheckedOptions): Network {
   const { transport: own } = options;
   const security = new NodeSecurity({ ...options, handlesSignals: options.endOnSignals });
   const { tls, access } = security;
@@ -68,7 +68,7 @@ function reloadable<T extends object>(transport: T): T & { reload(options: objec
  */
 export function ownClientTransport(
   { transport, clientTransport, security }: Network,
-  options: NodeOptions,
+  options: CheckedOptions,
 ): ClientTransport {
   const needsCertificate =
     security.tls !== undefined && security.access !== undefined && options.credential === undefined;

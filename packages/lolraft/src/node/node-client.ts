@@ -10,7 +10,7 @@ import {
 import type { RaftHost } from '@lolraft/raft-core';
 import { onlyClusterWithId } from '@lolraft/raft-client/client/internal';
 import { hasPortZero, type Network, ownClientTransport } from './network.js';
-import type { NodeOptions } from './options.js';
+import type { CheckedOptions } from './options.js';
 
 /** Milliseconds; the longest that timers can wait. */
 const NO_TIMEOUT = 2 ** 31 - 1;
@@ -57,7 +57,7 @@ export class NodeClient extends RaftClient {
 export function ownClientOptions(
   { address, clusterId }: RaftHost,
   network: Network,
-  options: NodeOptions,
+  options: CheckedOptions,
   others: readonly string[] = network.members.map((member) => member.address),
 ): RaftClientOptions {
   const { timeout, attemptTimeout, credential } = options;

@@ -1,23 +1,17 @@
 import type { StorageName } from '@lolraft/data-directory';
-import {
-  checkOptionNames,
-  clusterId,
-  InvalidArgumentError,
-  REQUIRED,
-  type ClientTransport,
-  type HostOptions,
-  type Mounting,
-  type OptionNames,
-  type RaftNode,
-  type RaftStorage,
-  type SnapshotStore,
-  type Transport,
+import type {
+  ClientTransport,
+  HostOptions,
+  Mounting,
+  RaftNode,
+  RaftStorage,
+  SnapshotStore,
+  Transport,
 } from '@lolraft/raft-core';
 import type { BackupOptions, RestoreOptions } from '@lolraft/node';
-import { scheduleOf } from '@lolraft/node/internal';
-import { printableLog } from '@lolraft/raft-core/internal';
+import type { CheckedBackup } from '@lolraft/node/internal';
+import type { LineLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
-import { checkClusterName } from '../cluster-check.js';
 
 /** The options of `start` that are common to declared apps and class apps. */
 export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'settings'> {
@@ -93,11 +87,11 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** Serves a web page at `/status` of `http`, to all who may read `/metrics`. Default: false. */
   readonly statusPage?: boolean;
   /**
-   * Timeout in milliseconds of calls that have none of their own. Unless you set it, calls made before this node has
-   * seen its first leader wait until the cluster is up. Default: 10,000.
+   * Timeout of calls that have none of their own. Unless you set it, calls made before this node has
+   * seen its first leader wait until the cluster is up. Default: `'10s'`.
    */
   readonly timeout?: number;
-  /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
+  /** Time after which a query is sent again. Raise it for slower queries. Default: `'3s'`. */
   readonly attemptTimeout?: number;
   /**
    * Address at which others reach this node. A cluster of one node with the automatic bootstrap may use port 0:
@@ -160,127 +154,19 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly endOnSignals?: boolean;
   /**
-   * Called with each warning and error of the node, as one line of text, even with a stack.
-   * Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
+   * A function, `console` or a pino logger. It gets each warning and error of the node as one line of text, even with a
+   * stack. Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
    */
   readonly log?: (line: string) => void;
 }
 
-const NAMES: OptionNames<NodeOptions & { readonly app: unknown; readonly shards?: unknown; readonly dev?: unknown }> = {
-  id: REQUIRED,
-  cluster: REQUIRED,
-  members: REQUIRED,
-  app: REQUIRED,
-  dev: true,
-  bootstrap: true,
-  autoRenew: true,
-  signal: true,
-  folder: true,
-  clusterId: true,
-  storage: true,
-  address: true,
-  listen: true,
-  join: true,
-  tls: true,
-  tlsCert: true,
-  tlsKey: true,
-  tlsCa: true,
-  tlsRequire: true,
-  tlsNodeName: true,
-  accessFile: true,
-  access: true,
-  credential: true,
-  endOnSignals: true,
-  log: true,
-  snapshots: true,
-  transport: true,
-  clientTransport: true,
-  services: true,
-  restore: true,
-  backup: true,
-  drill: true,
-  shards: true,
-  sqlite: true,
-  http: true,
-  statusPage: true,
-  timeout: true,
-  attemptTimeout: true,
-  consensus: true,
-  compaction: true,
-  limits: true,
-  settings: true,
-};
-
-/**
- * Checks the options of `start`, with `app` among them. Call it before you read any of them.
- * @throws {InvalidArgumentError}
- */
-export function checkStartOptions(options: NodeOptions & { readonly app: unknown }): void {
-  checkOptionNames('start', options, NAMES, { only: true });
-  const { cluster, members, bootstrap = 'auto', signal, restore, timeout, transport, clientTransport } = options;
-  checkClusterName(cluster);
-  if (!isAddressMap(members))
-    throw new InvalidArgumentError("members must map ids to addresses, such as { n1: 'ws://10.0.0.1:7001' }");
-  if (!['auto', 'manual'].includes(bootstrap))
-    throw new InvalidArgumentError(`bootstrap must be 'auto' or 'manual', not ${JSON.stringify(bootstrap)}`);
-  if (signal !== undefined && !(signal instanceof AbortSignal))
-    throw new InvalidArgumentError('signal must be an AbortSignal');
-  if (options.clusterId !== undefined) {
-    clusterId(options.clusterId);
-    if (restore !== undefined) throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
-  }
-  if (restore !== undefined && (restore === '' || (typeof restore !== 'string' && Object(restore) !== restore)))
-    throw new InvalidArgumentError(
-      'restore must be the path of a file from "raftctl snapshot save", of an archive, or of a SQLite database',
-    );
-  if (options.backup !== undefined) scheduleOf(options.backup);
-  if (options.drill !== undefined && typeof options.drill !== 'boolean')
-    throw new InvalidArgumentError('drill must be true or false');
-  for (const [name, value] of Object.entries({ timeout, attemptTimeout: options.attemptTimeout }))
-    if (value !== undefined && !(Number.isFinite(value) && value > 0))
-      throw new InvalidArgumentError(`${name} must be a number of milliseconds above 0, not ${value}`);
-  if (options.statusPage !== undefined && typeof options.statusPage !== 'boolean')
-    throw new InvalidArgumentError('statusPage must be true or false');
-  if (options.statusPage === true && options.http === undefined)
-    throw new InvalidArgumentError('statusPage needs http, which says where to serve it, such as http: 9464');
-  if ((transport === undefined) !== (clientTransport === undefined))
-    throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
-  if (bootstrap === 'manual' && typeof transport === 'object')
-    throw new InvalidArgumentError(
-      'the manual bootstrap listens twice, so transport must be a function, such as () => new GrpcTransport(options)',
-    );
-  const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
-  if (transport !== undefined && ignored !== undefined)
-    throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);
-  checkFileOptions(options);
-}
-
-function checkFileOptions(options: NodeOptions): void {
-  const { tls, tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName, access, accessFile } = options;
-  // A key that is passed by mistake must not appear in an error, as the name of a missing file.
-  for (const [name, value] of Object.entries({ tlsCert, tlsKey, tlsCa, accessFile }))
-    if (value !== undefined && (typeof value !== 'string' || value === '' || value.includes('-----BEGIN')))
-      throw new InvalidArgumentError(`${name} must be the path of a file`);
-  const usesFiles = (tlsCert ?? tlsKey ?? tlsCa ?? tlsRequire ?? tlsNodeName) !== undefined;
-  if (usesFiles && (tls !== undefined || tlsCert === undefined || tlsKey === undefined))
-    throw new InvalidArgumentError('give either tls alone, or both tlsCert and tlsKey');
-  if (![undefined, 'peers', 'everybody', 'nobody'].includes(tlsRequire))
-    throw new InvalidArgumentError("tlsRequire must be 'peers', 'everybody' or 'nobody'");
-  if (access !== undefined && accessFile !== undefined)
-    throw new InvalidArgumentError('give either access or accessFile');
-}
-
-function isAddressMap(members: unknown): boolean {
-  if (typeof members !== 'object' || members === null || Array.isArray(members)) return false;
-  return Object.values(members).every((address) => typeof address === 'string');
+/** The options after `readStartOptions`. Times are in milliseconds. */
+export interface CheckedOptions extends NodeOptions {
+  readonly backup?: CheckedBackup;
+  readonly log: LineLog;
 }
 
 /** Names the option `restore` in messages. */
-export function restoreName({ restore }: NodeOptions): string | undefined {
+export function restoreName({ restore }: CheckedOptions): string | undefined {
   return typeof restore === 'object' ? 'the archive' : restore;
-}
-
-/** The logger of a node: that of the options, or standard error. */
-export function logOf({ id, log }: NodeOptions): (line: string) => void {
-  return printableLog(log ?? ((line) => console.error(`${id}: ${line}`)));
 }

@@ -17,7 +17,7 @@ import { recordFolderName } from './folder-name.js';
 import { ClusterIdentity } from './identity.js';
 import { type Network, networkOf } from './network.js';
 import { openBucket } from './open-bucket.js';
-import { logOf, type NodeOptions, restoreName } from './options.js';
+import { type CheckedOptions, restoreName } from './options.js';
 import { Shutdown } from './shutdown.js';
 import { hasJoinedShards } from './stored-shards.js';
 import { DIRECTORY } from './stored-shards.js';
@@ -72,10 +72,10 @@ export interface StartedHost {
 }
 
 /**
- * Turns the options of `start` into those of `runNode`. The caller has passed them through `checkStartOptions`.
+ * Turns the options of `start` into those of `runNode`. The caller has passed them through `readStartOptions`.
  * @throws {RaftError} that says what to do. Nothing is left running then.
  */
-export async function startHost(kind: AppKind, options: NodeOptions): Promise<StartedHost> {
+export async function startHost(kind: AppKind, options: CheckedOptions): Promise<StartedHost> {
   const {
     cluster: name,
     restore: source,
@@ -87,9 +87,9 @@ export async function startHost(kind: AppKind, options: NodeOptions): Promise<St
     limits = {},
     settings,
   } = options;
-  const print = logOf(options);
+  const print = options.log;
   const log = textLog(
-    (line) => print(line.replace('with --join', 'with join: true')),
+    (line, level) => print(line.replace('with --join', 'with join: true'), level),
     kind.group === DIRECTORY ? undefined : kind.group,
   );
   const network = networkOf(options);
@@ -183,10 +183,10 @@ function throwWithAdvice(error: unknown): never {
 function watchBootstrap(
   host: RaftHost,
   identity: ClusterIdentity,
-  options: NodeOptions,
+  options: CheckedOptions,
   close: () => Promise<void>,
 ): void {
-  const log = logOf(options);
+  const { log } = options;
   const onBlocked = async (): Promise<void> => {
     const block = await identity.explainBlock(host.clusterId);
     if (block === undefined || host.status().some(({ leader, failure }) => (leader ?? failure) !== undefined)) return;

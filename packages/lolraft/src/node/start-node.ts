@@ -14,7 +14,7 @@ import type { MetricSource } from '@lolraft/raft-metrics';
 import { PROBE_QUERY } from '../probe-query.js';
 import { snapshotsOnClose } from './last-snapshot.js';
 import { NodeClient, ownClientOptions } from './node-client.js';
-import type { NodeOptions } from './options.js';
+import type { CheckedOptions } from './options.js';
 import { type AppKind, type StartedHost, startHost } from './start-host.js';
 
 /** A running node with one group, and a client of its cluster. */
@@ -56,7 +56,7 @@ const barrier: Barrier = async (group, options) => {
 /** `startHost` for an app without shards. */
 export async function startNode<C, R, Q, A>(
   app: CodedApp<C, R, Q, A>,
-  options: NodeOptions,
+  options: CheckedOptions,
   lifecycle: AppLifecycle = {},
 ): Promise<RunningNode<C, R, Q, A>> {
   const { services = [] } = options;

@@ -3,11 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openStorage } from '@lolraft/data-directory';
-import { STORAGE_NAMES } from '@lolraft/data-directory/names';
 import { InvalidArgumentError, type RaftStorage, type SnapshotStore } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import type { NodeOptions } from './options.js';
+import type { CheckedOptions } from './options.js';
 
 /** The log and the snapshots of a node. */
 export interface Stores {
@@ -24,12 +23,12 @@ export interface Stores {
 /** The file that marks a folder of the development mode. */
 export const DEVELOPMENT_MARKER = 'lol-development';
 
-export function dataDirectoryOf({ folder, cluster }: NodeOptions, id: string): string {
+export function dataDirectoryOf({ folder, cluster }: CheckedOptions, id: string): string {
   return folder ?? path.join('data', cluster, id);
 }
 
 /** @throws {RaftError} */
-export async function openStores(options: NodeOptions, id: string): Promise<Stores> {
+export async function openStores(options: CheckedOptions, id: string): Promise<Stores> {
   const { storage: choice } = options;
   const folder = dataDirectoryOf(options, id);
   if (existsSync(path.join(folder, DEVELOPMENT_MARKER)))
@@ -49,13 +48,7 @@ export async function openStores(options: NodeOptions, id: string): Promise<Stor
   };
 }
 
-async function storageOf(choice: NodeOptions['storage'], folder: string): Promise<RaftStorage> {
+async function storageOf(choice: CheckedOptions['storage'], folder: string): Promise<RaftStorage> {
   if (choice === 'memory') return new MemoryStorage();
-  if (isStorage(choice)) return choice;
-  if (choice === undefined || STORAGE_NAMES.includes(choice)) return await openStorage(folder, { storage: choice });
-  throw new InvalidArgumentError(`storage must be ${STORAGE_NAMES.join(', ')}, memory, or a storage that is open`);
-}
-
-function isStorage(value: unknown): value is RaftStorage {
-  return typeof value === 'object' && value !== null && 'load' in value && typeof value.load === 'function';
+  return typeof choice === 'object' ? choice : await openStorage(folder, { storage: choice });
 }

@@ -15,10 +15,11 @@ import { appNotes } from '../declared-app/notes.js';
 import { snapshotsOnClose } from '../node/last-snapshot.js';
 import { hasPortZero } from '../node/network.js';
 import { ownClientOptions } from '../node/node-client.js';
-import { checkStartOptions, logOf, type NodeOptions } from '../node/options.js';
+import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import { type AppKind, startHost } from '../node/start-host.js';
 import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
+import { readStartOptions } from '../node/read-options.js';
 
 /** See `NodeParts` of `@lolraft/sharding`. */
 interface NodeParts extends LocalApp {
@@ -66,16 +67,12 @@ export type ShardedNode<S extends StartableApp> = ReturnType<S['createClient']> 
   };
 
 /** `start` for a sharded app. */
-export async function startShardedApp({
-  shards,
-  services = [],
-  ...rest
-}: ShardedStartOptions<StartableApp>): Promise<ShardedNode<StartableApp>> {
-  const { app } = rest;
-  const options = { ...rest, cluster: rest.cluster ?? app.app.name };
-  checkStartOptions(options);
+export async function startShardedApp(input: ShardedStartOptions<StartableApp>): Promise<ShardedNode<StartableApp>> {
+  const { app, shards } = input;
+  const options = readStartOptions({ ...input, cluster: input.cluster ?? app.app.name });
+  const services = (options.services ?? []) as Mounting<RaftHost>;
   checkForShards(options);
-  const parts = app.createNodeParts(shards, logOf(options));
+  const parts = app.createNodeParts(shards, options.log);
   if (options.drill === true) parts.pauseWork();
   // Shards can be numerous and mostly idle, so they may become quiescent.
   const consensus = { ...options.consensus, rest: options.consensus?.rest ?? true };
@@ -115,7 +112,7 @@ export async function startShardedApp({
   }
 }
 
-function checkForShards(options: NodeOptions): void {
+function checkForShards(options: CheckedOptions): void {
   const { members, sqlite, credential } = options;
   const { access } = new NodeSecurity(options);
   if (sqlite !== undefined) throw noSqlite();
@@ -129,7 +126,7 @@ function checkForShards(options: NodeOptions): void {
     );
 }
 
-function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>, options: NodeOptions): AppKind {
+function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>, options: CheckedOptions): AppKind {
   const { credential } = options;
   /** As it was saved: the runtime converts it itself. */
   let saved: RestoreSource | undefined;

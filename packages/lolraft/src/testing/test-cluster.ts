@@ -1,19 +1,21 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { isDeclaredApp, type KeyFunctions, queueOf, refuseLead } from '@lolraft/app/internal';
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
+import { aLog, parseDate, readLog, toMilliseconds } from '@lolraft/raft-core/internal';
 import { AppClient } from '../legacy/class-app/client.js';
 import type { App } from '../legacy/class-app/types.js';
 import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
 import { checkCode, type Code } from './instance.js';
+import { warnOnConsole } from '../open-client.js';
 
 export interface TestClusterOptions {
   /** The initial date. A number is in milliseconds since 1970. Default: 2030-01-01T00:00:00Z. */
   readonly now?: Date | number | undefined;
   /** The seed for the context's `random()` and `uuid()`. Their values may change with lol's version. Default: 0. */
   readonly seed?: number | string | undefined;
-  /** Real milliseconds that one call may take, including its handlers. Default: 4,000. */
+  /** Real time that one call may take, including its handlers. Default: `'4s'`. */
   readonly timeout?: number | undefined;
   /** Gets the log lines of the app on all nodes. Default: they are dropped. */
   readonly log?: ((line: string) => void) | undefined;
@@ -35,17 +37,28 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
  * or if a command has used a function such as `Date.now()`.
  * @throws {InvalidArgumentError | AppTestError}
  */
-export function testCluster<A extends DeclaredApp>(app: A, options?: TestClusterOptions): Promise<TestCluster<A>>;
+export function testCluster<A extends DeclaredApp>(
+  app: A,
+  options?: OptionsInput<TestClusterOptions>,
+): Promise<TestCluster<A>>;
 /** The same for the result of `shardApp`. The rules of shards apply, and one node moves its keys after each write. */
 export function testCluster<A extends DeclaredApp>(
   app: AppWithKeys<A>,
-  options?: Omit<TestClusterOptions, 'sqlite'>,
+  options?: OptionsInput<Omit<TestClusterOptions, 'sqlite'>>,
 ): Promise<ShardedTestCluster<A>>;
 /** The same for a class with `state` and `apply`. `create` returns a new instance for each start of a node. */
-export function testCluster<A extends App>(create: () => A, options?: TestClusterOptions): Promise<ClassTestCluster<A>>;
+export function testCluster<A extends App>(
+  create: () => A,
+  options?: OptionsInput<TestClusterOptions>,
+): Promise<ClassTestCluster<A>>;
+/** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
+export function testCluster<A>(
+  app: A extends DeclaredApp | AppWithKeys ? A : () => App,
+  options?: OptionsInput<A extends AppWithKeys ? Omit<TestClusterOptions, 'sqlite'> : TestClusterOptions>,
+): Promise<A extends DeclaredApp | AppWithKeys ? ShardedTestCluster<DeclaredApp> : ClassTestCluster<App>>;
 export async function testCluster(
   app: Code | AppWithKeys,
-  options: TestClusterOptions = {},
+  options: OptionsInput<TestClusterOptions> = {},
 ): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp> | ClassTestCluster<App>> {
   const { app: code, keys } = isShardedApp(app) ? app : { app, keys: undefined };
   if (keys !== undefined && options.sqlite !== undefined) throw noSqlite();
@@ -55,16 +68,18 @@ export async function testCluster(
   return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster, keys);
 }
 
-function settingsOf(options: TestClusterOptions): ClusterSettings {
+function settingsOf(options: OptionsInput<TestClusterOptions>): ClusterSettings {
   checkOptionNames('testCluster', options, OPTIONS, { only: true });
-  const { now = DEFAULT_NOW, seed = 0, timeout = DEFAULT_TIMEOUT, log = () => undefined } = options;
-  if (typeof now === 'string' || !isDate(Number(now)))
+  const { now: date = DEFAULT_NOW, seed = 0, timeout: time = DEFAULT_TIMEOUT, log: logger = () => undefined } = options;
+  const now = typeof date === 'string' ? parseDate(date, 'now') : date;
+  const timeout = toMilliseconds(time, 'timeout');
+  if (!isDate(Number(now)))
     throw new InvalidArgumentError(`now must be a Date, or milliseconds since 1970, not ${String(now)}`);
   if (typeof seed !== 'number' && typeof seed !== 'string')
     throw new InvalidArgumentError('seed must be a number or a string');
   if (!Number.isInteger(timeout) || timeout < 1 || timeout > MAX_TIMEOUT)
     throw new InvalidArgumentError(`timeout must be an integer from 1 to ${MAX_TIMEOUT}, not ${timeout}`);
-  if (typeof log !== 'function') throw new InvalidArgumentError('log must be a function');
+  const log = typeof logger === 'function' ? logger : readLog(aLog(logger, 'log', warnOnConsole), warnOnConsole);
   return { now: Number(now), seed: String(seed), timeout, log, sqlite: options.sqlite };
 }
 
@@ -126,7 +141,8 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
    * they have ended. `advance(0)` waits for the work that is due now.
    * @throws {AppTestError}
    */
-  async advance(milliseconds: number): Promise<void> {
+  async advance(time: number | string): Promise<void> {
+    const milliseconds = toMilliseconds(time, 'advance');
     if (!Number.isInteger(milliseconds) || milliseconds < 0 || !isDate(this.#cluster.clock.date() + milliseconds))
       throw new InvalidArgumentError(`advance needs milliseconds as a non-negative integer, not ${milliseconds}`);
     await this.#cluster.advance(milliseconds);

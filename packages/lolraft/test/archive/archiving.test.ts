@@ -111,7 +111,7 @@ describe('continuous backup', function () {
 
   it('deletes old backups with their log, and only after it has verified a new one', async () => {
     await using cluster = new ArchivedCluster();
-    const node = await cluster.start('n1', { backup: { ...cluster.backup, every: 50, keep: 2 } });
+    const node = await cluster.start('n1', { backup: { ...cluster.backup, every: '50ms', keep: 2 } });
     const first = await cluster.add(node, 'a');
     await until(async () => {
       await cluster.add(node, 'b');
@@ -130,6 +130,31 @@ describe('continuous backup', function () {
     await cluster.loseDisks();
     expect((await cluster.backups()).length).to.be.within(2, 4);
     expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
+  it('keeps the existing history if a short period has no unit', async () => {
+    await using cluster = new ArchivedCluster();
+    let node = await cluster.start();
+    await cluster.add(node, 'a');
+    const rows = await node.queries.all();
+    const before = await cluster.add(node, 'b');
+    await cluster.archived(node);
+    await cluster.stop('n1');
+    const lines: string[] = [];
+    node = await cluster.start('n1', {
+      backup: { ...cluster.backup, every: 24, keep: 1 },
+      log: (line) => lines.push(line),
+    });
+    expect(lines[0]).to.include('it means 24 milliseconds');
+    await cluster.archived(node);
+    const later = await cluster.add(node, 'c');
+    await cluster.archived(node);
+    await until(async () => {
+      await cluster.add(node, 'd');
+      return !(await cluster.segments(node)).some(({ first, index }) => first <= later && later <= index);
+    }, 'newer segments are deleted');
+    await cluster.loseDisks();
+    expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
 
   it('refuses the archive of a lost cluster with the same id, and of a log that has gone another way', async () => {
@@ -165,8 +190,8 @@ describe('continuous backup', function () {
     for (const [backup, message] of [
       ['/backups', /must be an object/],
       [{}, /needs to/],
-      [{ to: 5 }, /an archive is a folder/],
-      [{ to: 'x', every: '1h' }, /every must be an integer/],
+      [{ to: 5 }, /backup.to must be a folder/],
+      [{ to: 'x', every: 'daily' }, /every must be a time/],
       [{ to: 'x', keep: 0 }, /keep must be an integer/],
       [{ to: 's3://key:secret@bucket' }, /^(?!.*secret).*s3:\/\/BUCKET/],
       [{ to: 'https://bucket' }, /s3:\/\/BUCKET/],

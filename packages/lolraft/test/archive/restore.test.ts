@@ -32,7 +32,7 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({ at })).to.deep.equal(rows.slice(0, 1));
     for (const [target, message] of [
       [{ at: '2001-01-01T00:00:00Z' }, /begins later, at entry/],
-      [{ at: '2001-01-01T00:00:00' }, /not a date with a time zone/],
+      [{ at: '2001-01-01T00:00:00' }, /it has no time zone/],
       [{ at: new Date(Date.now() + 3_600_000) }, /in the future/],
       [{ before: before + 1_000 }, /ends earlier, at entry/],
       [{ before, at }, /either at or before/],
@@ -52,7 +52,7 @@ describe('a restore from an archive', function () {
     const before = await cluster.add(node, 'mistake');
     await cluster.archived(node);
     await cluster.stop('n1');
-    node = await cluster.start('n1', { backup: { ...cluster.backup, every: 1, keep: 1_000 } });
+    node = await cluster.start('n1', { backup: { ...cluster.backup, every: '1ms', keep: 1_000 } });
     await until(async () => (await cluster.backups()).length > 1, 'another backup');
     await cluster.loseDisks();
     expect(await cluster.restored({ at })).to.deep.equal(rows);
@@ -82,7 +82,7 @@ describe('a restore from an archive', function () {
       await cluster.archived(node);
     }
     await cluster.stop('n1');
-    node = await cluster.start('n1', { backup: { ...cluster.backup, every: 1, keep: 1_000 } });
+    node = await cluster.start('n1', { backup: { ...cluster.backup, every: '1ms', keep: 1_000 } });
     await until(async () => (await cluster.backups()).length > 1, 'another backup');
     const rows = await node.queries.all();
     const segment = (await cluster.segments(node)).find(({ index }) => index >= indexes[1]!)!;
@@ -132,7 +132,7 @@ describe('a restore from an archive', function () {
     await cluster.add(old, 'mistake');
     await cluster.loseDisks();
     const oldBackups = await cluster.backups();
-    const backup = { ...cluster.backup, every: 1, keep: 1 };
+    const backup = { ...cluster.backup, every: '1ms', keep: 1 };
     const node = await cluster.start('n1', { restore: { from: cluster.archive, before: before + 1 }, backup });
     await cluster.add(node, 'b');
     await cluster.archived(node);

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { listBackups, newestSegments, type Segment } from '@lolraft/node/internal';
-import { type Archive, SnapshotStoreError } from '@lolraft/raft-core';
+import { type Archive, SnapshotStoreError, type OptionsInput } from '@lolraft/raft-core';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePort, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { type DeclaredNode, defineApp, effect, type NodeOptions, start, Table } from '../../src/index.js';
@@ -47,7 +47,11 @@ export class ArchivedCluster extends LocalCluster<Notes> {
     return this;
   }
 
-  async start(id = 'n1', options: Partial<NodeOptions> = {}, app = notes): Promise<Notes> {
+  async start(
+    id = 'n1',
+    options: OptionsInput<Partial<Omit<NodeOptions, 'id' | 'members'>>> & Partial<Pick<NodeOptions, 'members'>> = {},
+    app = notes,
+  ): Promise<Notes> {
     const consensus = { checkInterval: 20 };
     return this.adopt(await start({ ...this.options(id), consensus, backup: this.backup, app, ...options }));
   }

@@ -112,11 +112,11 @@ export class Backups {
       ({ index, date }, position) => position + 1 >= schedule.keep && date <= since && index <= verified.index,
     );
     const oldest = backups.at(last) ?? verified;
-    for (const { name } of backups.slice(backups.indexOf(oldest) + 1).reverse())
-      if (name !== verified.name) await archive.delete(name, signal);
+    for (const { name, date } of backups.slice(backups.indexOf(oldest) + 1).reverse())
+      if (name !== verified.name && date > schedule.keepUntil) await archive.delete(name, signal);
     const names: string[] = [];
-    for await (const { name, index } of newestSegments(archive, history, signal))
-      if (index <= oldest.index) names.push(name);
+    for await (const { name, index, date } of newestSegments(archive, history, signal))
+      if (index <= oldest.index && date > schedule.keepUntil) names.push(name);
     while (names.length > 0)
       await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
   }

@@ -1,4 +1,18 @@
-import { type Archive, checkOptionNames, InvalidArgumentError, REQUIRED } from '@lolraft/raft-core';
+import path from 'node:path';
+import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
+import {
+  aDuration,
+  isBareNumber,
+  isObject,
+  type OptionRules,
+  parseDate,
+  readOptions,
+  type Rule,
+  rule,
+  type Warn,
+} from '@lolraft/raft-core/internal';
+import { parseLocation } from '../location.js';
+import { checkArchive } from './location.js';
 
 /** Continuous backup. Give all members the same. */
 export interface BackupOptions {
@@ -7,11 +21,11 @@ export interface BackupOptions {
    * `@lolraft/snapshot-s3`. Its URL may end with `?endpoint=URL&region=NAME&pathStyle=true`.
    */
   readonly to: string | Archive;
-  /** Milliseconds between two complete backups. A long log or a new version brings one sooner. Default: 86,400,000. */
+  /** Time between two complete backups. A long log or a new version brings one sooner. Default: `'24h'`. */
   readonly every?: number | undefined;
   /** The archive keeps this many backups, and all that the last `keep` times `every` needs. Default: 7. */
   readonly keep?: number | undefined;
-  /** The most milliseconds between two uploads of the log. Default: 2,000. */
+  /** The longest time between two uploads of the log. Default: `'2s'`. */
   readonly logInterval?: number | undefined;
 }
 
@@ -30,38 +44,70 @@ export interface RestoreOptions extends RestoreTarget {
   readonly from: string | Archive;
 }
 
-export type BackupSchedule = { readonly [N in 'every' | 'keep' | 'logInterval']: number };
-
-/** @throws {InvalidArgumentError} */
-export function scheduleOf(options: BackupOptions): BackupSchedule {
-  if (Object(options) !== options)
-    throw new InvalidArgumentError("backup must be an object, such as { to: '/backups' }");
-  checkOptionNames('backup', options, { to: REQUIRED, every: true, keep: true, logInterval: true }, { only: true });
-  const { every = 86_400_000, keep = 7, logInterval = 2_000 } = options;
-  for (const [name, value] of Object.entries({ every, keep, logInterval }))
-    if (!Number.isSafeInteger(value) || value < 1)
-      throw new InvalidArgumentError(`backup.${name} must be an integer of at least 1, not ${String(value)}`);
-  if (logInterval > 3_600_000) throw new InvalidArgumentError('backup.logInterval must be at most an hour');
-  return { every, keep, logInterval };
+/** Times are in milliseconds. */
+export interface BackupSchedule {
+  readonly every: number;
+  readonly keep: number;
+  readonly logInterval: number;
+  /** The date up to which nothing is pruned. */
+  readonly keepUntil: number;
 }
 
-/** Without a zone, each machine would read another date. */
-const ISO_DATE = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)$/;
+export interface CheckedBackup extends BackupSchedule, Pick<BackupOptions, 'to'> {}
 
-/** Milliseconds since 1970. @throws {InvalidArgumentError} */
-export function parseDate(date: Date | string): number {
-  const value = date instanceof Date || ISO_DATE.test(date) ? new Date(date).getTime() : NaN;
-  if (!Number.isNaN(value)) return value;
-  throw new InvalidArgumentError(`${String(date)} is not a date with a time zone, such as 2030-01-31T12:00:00Z`);
+/** A smaller number without a unit may mean hours or seconds: a week has 604,800. */
+const MIN_BARE_PERIOD = 900_000;
+
+const isPositiveInteger = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
+const aCount = rule<number>('an integer of at least 1', isPositiveInteger);
+const aPeriod: Rule<number> = (value, name, warn) => aCount(aDuration(value, name, warn), name, warn);
+
+const BACKUP_RULES: OptionRules<BackupOptions> = {
+  to: { required: checkArchive },
+  every: aPeriod,
+  keep: aCount,
+  logInterval: aPeriod,
+};
+
+/** Checks the options of continuous backup, and fills in the defaults. @throws {InvalidArgumentError} */
+export function readBackup(value: unknown, warn: Warn): CheckedBackup {
+  const input = rule<BackupOptions>("an object, such as { to: '/backups' }", isObject)(value, 'backup', warn);
+  const checked = readOptions('backup', input, BACKUP_RULES, { warn, only: true, prefix: 'backup.' });
+  const { to, every = 86_400_000, keep = 7, logInterval = 2_000 } = checked;
+  if (logInterval > 3_600_000) throw new InvalidArgumentError('backup.logInterval must be at most an hour');
+  if (typeof to === 'string' && parseLocation(to, 'backup.to').type === 'path' && !path.isAbsolute(to))
+    warn(
+      `the archive has a relative path, so it is the local folder ${path.resolve(to)}. ` +
+        'Give the absolute path of a folder that all members share, or s3://BUCKET/PREFIX',
+    );
+  const mayLackUnit = every < MIN_BARE_PERIOD && isBareNumber(input.every ?? every);
+  if (mayLackUnit)
+    warn(
+      `backup.every has no unit, so it means ${every} milliseconds. Write a unit, as in '24h' or '${every}ms'. ` +
+        'Until then, the history from before this start is not pruned',
+    );
+  return { to, every, keep, logInterval, keepUntil: mayLackUnit ? Date.now() : -Infinity };
+}
+
+const RESTORE_RULES: OptionRules<RestoreOptions> = {
+  from: { required: checkArchive },
+  at: (value, name) => new Date(parseDate(value, name)),
+  before: rule('the index of an entry', isPositiveInteger),
+  cluster: rule('an id', (value) => typeof value === 'string'),
+};
+
+/** Checks what to restore, without reading it. @throws {InvalidArgumentError} */
+export function checkRestore(source: unknown, warn: Warn): void {
+  if (typeof source === 'string') checkArchive(source, 'restore');
+  else limitsOf(readOptions('restore', source, RESTORE_RULES, { warn, only: true, prefix: 'restore.' }));
 }
 
 /** The limits of the entries to restore. @throws {InvalidArgumentError} */
-export function limitsOf({ at, before, cluster }: RestoreTarget): { readonly date: number; readonly index: number } {
+export function limitsOf({ at, before }: RestoreTarget): { readonly date: number; readonly index: number } {
   if (at !== undefined && before !== undefined) throw new InvalidArgumentError('give either at or before');
-  if (before !== undefined && !(Number.isSafeInteger(before) && before > 0))
+  if (before !== undefined && !isPositiveInteger(before))
     throw new InvalidArgumentError(`before must be the index of an entry, not ${String(before)}`);
-  if (cluster !== undefined && typeof cluster !== 'string') throw new InvalidArgumentError('cluster must be an id');
-  const date = at === undefined ? Infinity : parseDate(at);
+  const date = at === undefined ? Infinity : parseDate(at, 'at');
   if (at !== undefined && date > Date.now())
     throw new InvalidArgumentError(`${new Date(date).toISOString()} is in the future: check its time zone`);
   return { date, index: (before ?? Infinity) - 1 };

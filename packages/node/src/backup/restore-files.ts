@@ -1,11 +1,11 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { checkOptionNames, InvalidArgumentError, type MaybePromise, REQUIRED } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
 import { durationText, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
-import type { RestoreOptions } from '../archive/options.js';
+import { checkRestore, type RestoreOptions } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
 import { findRestorePoint, type SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
@@ -46,11 +46,11 @@ export class RestoreFiles {
 
   /** Returns the path of a backup. @throws {RaftError} */
   async fetch(source: string | RestoreOptions): Promise<string> {
+    checkRestore(source, (text) => this.#log.warn({}, text));
     this.progress('verifying the backup');
-    if (typeof source === 'string' && !isArchive(source)) return source;
+    if (typeof source === 'string' && !isArchive(source, 'restore')) return source;
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
-    checkOptionNames('restore', target, { from: REQUIRED, at: true, before: true, cluster: true }, { only: true });
-    if (typeof target.from === 'string' && !isArchive(target.from))
+    if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
     const point = await findRestorePoint(opened.archive, target, {

@@ -16,7 +16,7 @@ import {
 import { isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
-import { type BackupOptions, type RestoreOptions, scheduleOf } from '../archive/options.js';
+import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
 import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
@@ -63,7 +63,7 @@ export interface RunOptions {
     ): MaybePromise<RestoreSource | undefined>;
   };
   /** Continuous backup. */
-  readonly archive?: BackupOptions | undefined;
+  readonly archive?: CheckedBackup | undefined;
   readonly compose: (membership: Membership, restore: RestoreSource | undefined) => Promise<Composition>;
   /** Milliseconds that a shutdown waits before its handover, and at most for pending calls after it. */
   readonly drainDelay: number;
@@ -90,7 +90,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   let files: RestoreFiles | undefined;
   let opened: Awaited<ReturnType<typeof openArchive>> | undefined;
   try {
-    const schedule = options.archive && scheduleOf(options.archive);
+    const schedule = options.archive;
     if (schedule !== undefined && (snapshots === undefined || options.groups.length > 1))
       throw new InvalidArgumentError('continuous backup needs a snapshot store, and one group or shards');
     opened = options.archive && (await openArchive(options.archive.to, backup.openBucket));

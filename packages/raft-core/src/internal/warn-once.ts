@@ -3,8 +3,8 @@ const MAX_WARNINGS = 1000;
 const printed = new Set<string>();
 
 /** Reports a mistake of the calling program, once for each `subject`. It uses the console, which browsers have too. */
-export function warnOnce(subject: string, advice: string): void {
+export function warnOnce(subject: string, advice?: string): void {
   if (printed.has(subject) || printed.size >= MAX_WARNINGS) return;
   printed.add(subject);
-  console.warn(`lol: ${subject}: ${advice}`);
+  console.warn(advice === undefined ? `lol: ${subject}` : `lol: ${subject}: ${advice}`);
 }

@@ -1,8 +1,11 @@
+import { isObject, type OptionRules, readOptions, rule } from '../input/option-rules.js';
+import { warnOnce } from '../internal/warn-once.js';
+import type { RaftApp } from '../ports/app.js';
 import { DEFAULT_GROUP, type ClusterId, type NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
 import type { MountedService, Mounting } from '../ports/mounted-service.js';
-import type { AppCodec } from './app/codec.js';
+import { type AppCodec, bytesCodec } from './app/codec.js';
 import type { Events, HostEvents } from './events.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './group/administration.js';
 import type {
@@ -15,22 +18,43 @@ import type {
   WriteOptions,
 } from './calls/call-options.js';
 import type { RaftGroup } from './group/group.js';
-import type { HostOptions } from './host/host-options.js';
 import { RaftHost } from './host/host.js';
 import type { WriteResult } from './group/proposals.js';
 import type { ReadResult } from './group/read-queue.js';
-import type { RestoreSource } from './bootstrap/restore.js';
 import type { TakenSnapshot } from './snapshots/snapshot-waiters.js';
+import type { HostOptions } from './host/host-options.js';
+import type { RestoreSource } from './bootstrap/restore.js';
 import type { CodedApp } from './app/typed-app.js';
+import { closeAdapters } from './host/checked-options.js';
+import { HOST_RULES, restoreRule } from './host/host-rules.js';
+import type { OptionsInput } from '../input/options-input.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
-  /** The state machine: a `RaftApp` with a `codec`, such as the result of `typedApp`. */
+  /** The state machine: a `RaftApp`, such as the result of `typedApp`. Without a `codec`, its calls take bytes. */
   readonly app: CodedApp<C, R, Q, A>;
-  /** A backup to bootstrap from. It must be the same on each initial member, and is ignored after the bootstrap. */
+  /**
+   * A backup to bootstrap from, such as `() => createReadStream(file)`. It must be the same on each initial member, and
+   * is ignored after the bootstrap.
+   */
   readonly restore?: RestoreSource;
   /** Services of the app; a function is called before the node listens. */
   readonly services?: Mounting<RaftNode<C, R, Q, A>>;
 }
+
+/** An app whose calls are bytes needs no codec. */
+type StartOptions<C, R, Q, A> = Omit<NodeOptions<C, R, Q, A>, 'app'> & {
+  readonly app: RaftApp & Partial<Pick<CodedApp<C, R, Q, A>, 'codec'>>;
+};
+type AnyOptions = StartOptions<unknown, unknown, unknown, unknown>;
+
+const BYTES = { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec };
+
+const RULES: OptionRules<AnyOptions> = {
+  ...HOST_RULES,
+  // The host checks its methods.
+  app: { required: rule('a RaftApp, such as the result of typedApp or hostApp', isObject) },
+  restore: restoreRule,
+};
 
 /** A host with one group, and calls in the app's own types. */
 export class RaftNode<C, R, Q = C, A = R> {
@@ -50,15 +74,25 @@ export class RaftNode<C, R, Q = C, A = R> {
   }
 
   /** See `RaftHost.start`. */
-  static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
-    const { app, restore, services = [], ...hostOptions } = options;
+  static async start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
+    options: OptionsInput<StartOptions<C, R, Q, A>>,
+  ): Promise<RaftNode<C, R, Q, A>> {
+    let checked: AnyOptions;
+    try {
+      checked = readOptions('a node', options, RULES, { warn: warnOnce });
+    } catch (error) {
+      await closeAdapters(options);
+      throw error;
+    }
+    const { app, restore, services = [], ...hostOptions } = checked;
+    const codec = (app.codec ?? BYTES) as AppCodec<C, R, Q, A>;
     const group = { app, restore };
     const mounting = (host: RaftHost): readonly MountedService[] => [
-      ...(typeof services === 'function' ? services(new RaftNode(host, app.codec)) : services),
+      ...(typeof services === 'function' ? services(new RaftNode(host, codec)) : services),
       ...(app.servicesToMount ?? []),
     ];
     const host = await RaftHost.start({ ...hostOptions, groups: { [DEFAULT_GROUP]: group }, services: mounting });
-    return new RaftNode(host, app.codec);
+    return new RaftNode(host, codec);
   }
 
   get id(): NodeId {

@@ -10,7 +10,7 @@ import {
   Workers,
 } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
-import { onAbort, printableLog } from '@lolraft/raft-core/internal';
+import { onAbort, readLog } from '@lolraft/raft-core/internal';
 import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
@@ -44,7 +44,7 @@ export function hostShardedApp<A extends DeclaredApp>(
 ): HostedShardedApp<A> {
   checkOptionNames('hostShardedApp', options, { log: true }, { only: true });
   const { app, keys } = checkSharded(sharded);
-  const log = printableLog(options.log ?? ((line) => console.error(`${app.name}: ${line}`)));
+  const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
   const samples: ReplicaOptions['samples'] = new Map();

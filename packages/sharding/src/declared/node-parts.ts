@@ -13,7 +13,7 @@ import { tlsOnly } from '../host/tls-only.js';
 import { namesText } from '../survey/diagnose.js';
 import { hostShardedApp } from './host-sharded-app.js';
 import type { AppWithKeys } from './shard-keys.js';
-import { checkShardOptions, type ShardOptions } from './shard-options.js';
+import { readShardOptions, type ShardOptions } from './shard-options.js';
 
 interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members' | 'restore'> {
   readonly clients: ClientTransport;
@@ -45,8 +45,7 @@ export function nodeParts<A extends DeclaredApp>(
   options: ShardOptions,
   log: (line: string) => void,
 ): NodeParts<A> {
-  checkShardOptions(options);
-  const { replicas, zone, policy } = options;
+  const { replicas, zone, policy } = readShardOptions(options, log);
   const splitAt = [...(options.splitAt ?? [])];
   const app = hostShardedApp(sharded, { log });
   const failures = new FailureReporter(log);

@@ -1,4 +1,12 @@
-import { checkOptionNames, InvalidArgumentError, type OptionNames } from '@lolraft/raft-core';
+import {
+  anObject,
+  lenient,
+  type OptionRules,
+  readOptions,
+  rule,
+  toMilliseconds,
+  type Warn,
+} from '@lolraft/raft-core/internal';
 import { MAX_BOUNDARY, MAX_GROUPS, MAX_ZONE } from '../directory/limits.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 
@@ -11,30 +19,37 @@ export interface ShardOptions {
   /** The keys at which the initial shards begin, in ascending order, such as `['h', 'p']`. Default: one shard. */
   readonly splitAt?: readonly string[] | undefined;
   /**
-   * When a new service repairs, balances, splits and merges, such as `{ replaceAfter: 600_000 }`. Times are in
-   * milliseconds. Later, use `raftctl shards policy`. Default: it does all four automatically.
+   * When a new service repairs, balances, splits and merges, such as `{ replaceAfter: '10m' }`.
+   * Later, use `raftctl shards policy`. Default: it does all four automatically.
    */
   readonly policy?: Partial<ShardPolicy> | undefined;
 }
 
-const NAMES: OptionNames<ShardOptions> = { replicas: true, zone: true, splitAt: true, policy: true };
+/** The directory and the first shard are groups too. */
+const MAX_SPLITS = MAX_GROUPS - 2;
 
-/** The directory would refuse such values only in the background. @throws {InvalidArgumentError} */
-export function checkShardOptions(options: ShardOptions): void {
-  if (typeof options !== 'object') throw new InvalidArgumentError('shards must be an object, such as { replicas: 3 }');
-  checkOptionNames('shards', options, NAMES, { only: true });
-  const { replicas = 1, zone, splitAt = [], policy = {} } = options;
-  if (!Number.isSafeInteger(replicas) || replicas < 1)
-    throw new InvalidArgumentError(
-      `shards.replicas must be a positive integer, not ${typeof replicas === 'string' ? 'a string' : replicas}`,
-    );
-  if (zone !== undefined && !isText(zone, MAX_ZONE))
-    throw new InvalidArgumentError(`shards.zone must be a string of 1 to ${MAX_ZONE} characters`);
-  const isInOrder = (key: unknown, i: number): boolean => isText(key, MAX_BOUNDARY) && key > (splitAt[i - 1] ?? '');
-  // The directory and the first shard are groups too.
-  if (!Array.isArray(splitAt) || splitAt.length > MAX_GROUPS - 2 || !splitAt.every(isInOrder))
-    throw new InvalidArgumentError(`shards.splitAt must list up to ${MAX_GROUPS - 2} shard keys in ascending order`);
-  checkPolicy(policy);
+const RULES: OptionRules<ShardOptions> = {
+  replicas: rule('a positive integer', (value) => Number.isSafeInteger(value) && Number(value) > 0),
+  zone: rule(`a string of 1 to ${MAX_ZONE} characters`, (value) => isText(value, MAX_ZONE)),
+  splitAt: rule(
+    `a list of up to ${MAX_SPLITS} shard keys in ascending order`,
+    (keys) =>
+      Array.isArray(keys) &&
+      keys.length <= MAX_SPLITS &&
+      keys.every((key, i) => isText(key, MAX_BOUNDARY) && key > String(keys[i - 1] ?? '')),
+  ),
+  policy(value, name, warn) {
+    const policy = { ...lenient(anObject, (each) => typeof each !== 'string')(value, name, warn) };
+    for (const key of Object.keys(policy))
+      if (key.endsWith('After')) policy[key] = toMilliseconds(policy[key], `${name}.${key}`);
+    checkPolicy(policy);
+    return policy;
+  },
+};
+
+/** The directory would refuse wrong values only in the background. @throws {InvalidArgumentError} */
+export function readShardOptions(options: ShardOptions, warn: Warn): ShardOptions {
+  return readOptions('shards', options, RULES, { warn, only: true, prefix: 'shards.' });
 }
 
 function isText(value: unknown, maxLength: number): value is string {

@@ -1,4 +1,5 @@
 import { ACCESS_ROLES, InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
+import { readDate, warnOnce } from '@lolraft/raft-core/client/internal';
 import { checkPolicy, checkRole, type AccessPolicy, type CertificateRule } from './access-policy.js';
 import type { TokenRecord } from './token.js';
 
@@ -12,6 +13,19 @@ type Rule =
 
 /** Matches the line endings of all platforms. */
 const LINE_END = /\r\n?|\n/;
+
+/** NaN if it is no date. A doubtful one is only a warning, because a node must start with the file of a release. */
+function expiryOf(text: string, lineIndex: number): number {
+  const { value, problem } = readDate(text);
+  if (problem === undefined) return value;
+  const released = Date.parse(text);
+  if (!Number.isNaN(released))
+    warnOnce(
+      `the expiry in line ${lineIndex + 1} of the access file counts as ${new Date(released).toISOString()}`,
+      `${problem}. Write it like 2027-01-31T00:00:00Z`,
+    );
+  return released;
+}
 
 /** Parses one line; undefined if it has no rule. @throws {InvalidArgumentError} that does not quote the line. */
 function parseRule(line: string, lineIndex: number): Rule | undefined {
@@ -34,7 +48,7 @@ function parseRule(line: string, lineIndex: number): Rule | undefined {
   if (kind === 'token' && rest.length === 4) {
     const [id = '', role, expiry = '', digest = ''] = rest;
     if (!/^sha256:[0-9a-f]{64}$/.test(digest)) fail('a token is kept as sha256: and 64 hexadecimal digits');
-    const expires = expiry === 'never' ? Infinity : Date.parse(expiry);
+    const expires = expiry === 'never' ? Infinity : expiryOf(expiry, lineIndex);
     if (Number.isNaN(expires)) fail('the expiry must be a time like 2027-01-31T00:00:00Z, or never');
     return { type: 'token', token: { id, role: roleOf(role), expires, hash: digest.slice('sha256:'.length) } };
   }

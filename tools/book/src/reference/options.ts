@@ -58,7 +58,8 @@ export function optionsPage(sources: Sources): string[] {
   });
   return [
     '# Options',
-    'Times are in milliseconds. [Settings](settings.md) has `consensus`, `compaction` and `limits` of a node.',
+    'A time is a number of milliseconds. Many options also take [a unit](../input.md#durations).',
+    '[Settings](settings.md) has `consensus`, `compaction` and `limits` of a node.',
     ...sections,
   ];
 }

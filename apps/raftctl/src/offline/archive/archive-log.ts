@@ -5,12 +5,12 @@ import {
   type History,
   listHistories,
   openArchive,
-  parseDate,
   readSegments,
   SHARDS,
   segmentsAfter,
 } from '@lolraft/node/internal';
 import { type Archive, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
+import { parseDate } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import { describeCommand } from './describe-command.js';
 
@@ -24,8 +24,8 @@ export interface LogFlags {
 /** Prints the commands of each cluster, the oldest first. It holds only a few segments at a time. */
 export async function archiveLog(call: Call<LogFlags>, location: string): Promise<number> {
   const { terminal, json, options } = call;
-  const since = options.since === undefined ? -Infinity : parseDate(options.since);
-  const until = options.until === undefined ? Infinity : parseDate(options.until);
+  const since = options.since === undefined ? -Infinity : parseDate(options.since, '--since');
+  const until = options.until === undefined ? Infinity : parseDate(options.until, '--until');
   if (since > until) throw new InvalidArgumentError('--since must not be later than --until');
   using opened = await openArchive(location, openBucket);
   const histories = await listHistories(opened.archive, options.cluster);

@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import path from 'node:path';
 import { EXIT, LocalFileError, readPemFile } from '@lolraft/cli';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, parseDuration } from '@lolraft/raft-core/internal';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { type Issuer, sign, type Subject } from './sign.js';
@@ -13,7 +13,6 @@ type CertCall = Call<{ readonly dir: string; readonly validFor: string; readonly
 
 /** Authorities and clients are valid from this much earlier, for machines whose clock is behind. */
 const CLOCK_SKEW_MS = 300_000;
-const UNITS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const MAX_VALIDITY_MS = 36_500 * 86_400_000;
 const MAX_HOSTS = 100;
 const HOST_NAME = /^(?=.{1,253}$)(\*\.)?[\w-]{1,63}(\.[\w-]{1,63})*$/;
@@ -57,10 +56,9 @@ function filesOf({ options }: CertCall, name: string): { key: string; cert: stri
 
 function validity({ options }: CertCall, backdate: number): Pick<Subject, 'notBefore' | 'notAfter'> {
   // The unit is required: a bare number means milliseconds in other options, and days in other programs.
-  const [, count, unit = ''] = /^(\d+)([smhd])$/.exec(options.validFor) ?? [];
-  const duration = Number(count) * (UNITS[unit] ?? 0);
-  if (!(duration > 0 && duration <= MAX_VALIDITY_MS))
-    throw new InvalidArgumentError(`--valid-for must be from 1s to 36500d, with its unit, not ${options.validFor}`);
+  const duration = parseDuration(options.validFor, '--valid-for', { needsUnit: true });
+  if (!(duration >= 1_000 && duration <= MAX_VALIDITY_MS))
+    throw new InvalidArgumentError(`--valid-for must be from 1s to 36500d, not ${options.validFor}`);
   const now = new Date().setMilliseconds(0);
   return { notBefore: new Date(now - backdate), notAfter: new Date(now + duration) };
 }

@@ -11,7 +11,7 @@ export const command = action('command');
 
 function action(kind: 'query' | 'command') {
   return async (app: RemoteApp, call: Call, name: string, json: string | undefined): Promise<number> => {
-    const input = json === undefined ? undefined : await readInput(json);
+    const input = json === undefined ? undefined : await readInput(json, call);
     const result = valueToJson(await app.run(kind, name, input));
     call.show(
       () => printableJson(result, 2),
@@ -22,7 +22,7 @@ function action(kind: 'query' | 'command') {
 }
 
 /** @throws {InvalidArgumentError} */
-async function readInput(argument: string): Promise<unknown> {
+async function readInput(argument: string, { terminal }: Call): Promise<unknown> {
   let json: unknown;
   try {
     json = parseJson(argument === '-' ? decodeText(await buffer(commandProcess().stdin)) : argument);
@@ -31,5 +31,5 @@ async function readInput(argument: string): Promise<unknown> {
       `the input is not JSON (${errorMessage(error)}): write it as '{"id": 7}', and a string as '"text"'`,
     );
   }
-  return valueFromJson(json);
+  return valueFromJson(json, (text) => terminal.note(`raftctl: warning: ${text}`));
 }

@@ -82,7 +82,7 @@ async function write(
 
 export function fromBackup(call: Call<Flags>, file: string): Promise<number> {
   const from = call.options.from as string;
-  if (isArchive(from))
+  if (isArchive(from, '--from'))
     throw new InvalidArgumentError('--from needs a backup file: restore an archive as a drill, and export from that');
   return write(call, file, () => readFile(from));
 }

@@ -15,7 +15,7 @@ export interface TargetFlags {
 
 /** Undefined if `from` names a file. */
 export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: string): Promise<InitResult | undefined> {
-  if (!isArchive(from)) return undefined;
+  if (!isArchive(from, '--from')) return undefined;
   const { terminal } = call;
   const { at, before, cluster } = call.options;
   using opened = await openArchive(from, openBucket);

@@ -1,6 +1,7 @@
-import { EXIT, milliseconds, table, wholeNumber } from '@lolraft/cli';
+import { EXIT, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { DEFAULT_POLICY, type ShardAdmin } from '@lolraft/sharding';
+import { parseDuration } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { timeoutOf } from './shard-plans.js';
 
@@ -10,10 +11,7 @@ const TIMES: ReadonlySet<string> = new Set(['replaceAfter', 'balanceAfter', 'mer
 
 /** A unit is required: `replaceAfter=10` as milliseconds would rebuild the replicas of every host that restarts. */
 function duration(text: string, name: string): number {
-  const value = milliseconds(text, name, 0);
-  if (value > 0 && /\d$/.test(text))
-    throw new InvalidArgumentError(`${name} needs a unit (ms, s, m or h), as in ${name}=${text}m`);
-  return value;
+  return parseDuration(text, name, { needsUnit: true });
 }
 
 function durationText(ms: number): string {

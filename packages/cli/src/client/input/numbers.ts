@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { isBareNumber, parseDuration } from '@lolraft/raft-core/internal';
 
 /** @throws {InvalidArgumentError} */
 export function wholeNumber(text: string, what: string): number {
@@ -8,21 +9,14 @@ export function wholeNumber(text: string, what: string): number {
   return value;
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
-
 /**
- * Parses a duration: a number of milliseconds, or a number with a unit, such as `500ms`, `5s`, `2m` or `1h`.
+ * Parses a duration: a number of milliseconds, or a number with a unit, such as `500ms`, `5s`, `1h30m` or `7d`.
  * @param min 0 allows a zero duration.
  * @throws {InvalidArgumentError}
  */
 export function milliseconds(text: string, what: string, min: 0 | 1 = 1): number {
-  const [, digits, unit] = /^(\d+)(ms|s|m|h)$/.exec(text) ?? [];
-  const value =
-    digits === undefined || unit === undefined
-      ? wholeNumber(text, what)
-      : wholeNumber(digits, what) * (UNITS[unit] ?? Number.NaN);
+  const value = parseDuration(text, what);
   if (value < min) throw new InvalidArgumentError(`${what} must be above 0`);
-  if (!Number.isSafeInteger(value)) throw new InvalidArgumentError(`${what} is too long: ${text}`);
   return value;
 }
 
@@ -31,7 +25,7 @@ export function milliseconds(text: string, what: string, min: 0 | 1 = 1): number
  * @internal
  */
 export function missingUnitNote(text: string): string | undefined {
-  if (!/^\d+$/.test(text) || Number(text) === 0) return undefined;
+  if (!isBareNumber(text) || Number(text) === 0) return undefined;
   const value = Number(text);
   return `${text} has no unit, so it means ${value}ms; for seconds write ${value}s (units: ms, s, m, h)`;
 }

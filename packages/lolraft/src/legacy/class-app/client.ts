@@ -1,6 +1,6 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
 import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
-import { openClient, type ConnectOptions, warnOnConsole } from '../../open-client.js';
+import { openClient, type CheckedConnectOptions, warnOnConsole } from '../../open-client.js';
 import { decodeQueryResult, decodeResponse, encodeRequest } from './client-codec.js';
 import type { AnswerOf, App, CommandOf, QueryOf, ReadingOf } from './types.js';
 import { rateLimited, type Warn } from './warnings.js';
@@ -55,7 +55,7 @@ export class AppClient<A extends App> implements AsyncDisposable {
 /** `connect` for a class app. */
 export function connectClassApp<A extends App>(
   addresses: string | readonly string[],
-  options: ConnectOptions,
+  options: CheckedConnectOptions,
 ): AppClient<A> {
   return new AppClient(openClient(addresses, options), options.log);
 }

@@ -8,6 +8,7 @@ import {
   errorMessage,
   TYPED_APP_RULES,
   wrapApp,
+  InvalidArgumentError,
 } from '@lolraft/raft-core/client/internal';
 import { PROBE_QUERY } from '../../probe-query.js';
 import type { AppLifecycle } from '../../node/start-node.js';
@@ -37,6 +38,8 @@ interface Untyped {
  * @throws {InvalidArgumentError} if the app is invalid.
  */
 export function hosted(app: App, log: (line: string) => void): HostedApp {
+  if (isCodedApp(app))
+    throw new InvalidArgumentError('app is a RaftApp: run it with RaftNode.start, or pass what typedApp has wrapped');
   checkAppMethods(app, makesSnapshots(app) ? ['apply', 'query', 'install'] : ['apply']);
   const warn = rateLimited(log);
   const untyped = app as unknown as Untyped;
@@ -85,6 +88,11 @@ export function hosted(app: App, log: (line: string) => void): HostedApp {
     comparison: { format: CANONICAL_FORMAT, ...(state !== undefined && { state: () => state.canonical() }) },
     ...(state !== undefined && { checkBackup: (snapshot) => state.checkBackup(snapshot) }),
   };
+}
+
+/** Whether it is the result of `typedApp` or `hostApp`, whose `apply` takes batches of bytes. */
+function isCodedApp(app: App): boolean {
+  return ['codec', 'apply', 'validate', 'install'].every((name) => Object.hasOwn(app, name));
 }
 
 function makesSnapshots(app: App): app is SnapshotApp {

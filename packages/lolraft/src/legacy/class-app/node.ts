@@ -1,6 +1,6 @@
 import type { RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../../node/start-host.js';
-import { logOf, type NodeOptions } from '../../node/options.js';
+import type { CheckedOptions, NodeOptions } from '../../node/options.js';
 import { startNode, type RunningNode } from '../../node/start-node.js';
 import { AppClient } from './client.js';
 import { hosted } from './hosted.js';
@@ -49,8 +49,8 @@ export class AppNode<A extends App> extends AppClient<A> {
 }
 
 /** `start` for a class app. */
-export async function startClassApp<A extends App>(options: StartOptions<A>): Promise<AppNode<A>> {
-  const log = logOf(options);
+export async function startClassApp<A extends App>(options: CheckedOptions & { readonly app: A }): Promise<AppNode<A>> {
+  const { log } = options;
   const app = hosted(options.app, log);
   return new AppNode(await startNode(app, options, app), log);
 }

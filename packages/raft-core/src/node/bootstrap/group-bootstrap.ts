@@ -8,7 +8,8 @@ import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { GroupWrite, RaftStorage, StoredGroup } from '../../ports/storage.js';
 import type { DiskWriter } from '../disk/disk-writer.js';
 import { bootstrapConfiguration, initialSnapshotRecord, isBootstrapRecord, type MemberOption } from './bootstrap.js';
-import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from '../host/host-options.js';
+import type { CheckedHostOptions } from '../host/checked-options.js';
+import type { GroupOptions, NewGroupOptions } from '../host/host-options.js';
 import { importSnapshot } from './restore.js';
 
 /** A group that is not in the storage yet. */

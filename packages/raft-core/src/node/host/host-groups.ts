@@ -30,7 +30,8 @@ import {
   replicaOf,
   type NewGroup,
 } from '../bootstrap/group-bootstrap.js';
-import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
+import type { CheckedHostOptions } from './checked-options.js';
+import type { GroupOptions, NewGroupOptions } from './host-options.js';
 import type { ConnectedPeer, HostServices } from './host-services.js';
 import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from '../disk/recovery.js';

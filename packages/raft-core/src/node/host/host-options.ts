@@ -1,25 +1,17 @@
-import { withDefaults } from '../../internal/with-defaults.js';
-import { consensusOptions, DEFAULT_CONSENSUS_OPTIONS, type ConsensusOptions } from '../../consensus/options.js';
-import { InvalidArgumentError } from '../../model/errors.js';
-import { checkBootstrapSettings, type BootstrapSettings } from '../../model/group-settings.js';
-import { clusterId, groupId, nodeId, type GroupId, type NodeId } from '../../model/ids.js';
-import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
-import { refuseStoredName } from '../../model/replica-names.js';
-import { MAX_REALM } from '../../model/snapshot-record.js';
+import type { ConsensusOptions } from '../../consensus/options.js';
+import type { BootstrapSettings } from '../../model/group-settings.js';
+import type { GroupId } from '../../model/ids.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SnapshotStore } from '../../ports/snapshots.js';
 import type { RaftStorage } from '../../ports/storage.js';
 import type { Transport } from '../../ports/transport.js';
-import { checkFitsInMessage } from '../message-size.js';
+import type { ClusterOption, MemberOption } from '../bootstrap/bootstrap.js';
+import type { RestoreSource } from '../bootstrap/restore.js';
 import type { ForwardOptions } from '../calls/forwarder.js';
 import type { ProblemCheck } from '../calls/host-problems.js';
-import { bootstrapConfiguration, type ClusterOption, type MemberOption } from '../bootstrap/bootstrap.js';
-import { hostLimits, type HostLimits } from '../limits.js';
-import type { RestoreSource } from '../bootstrap/restore.js';
-import { compactionOptions, type CompactionOptions } from '../snapshots/compaction-options.js';
-import { systemClock } from '../system-clock.js';
-import { warnOfUnknownOptions } from '../../model/unknown-options.js';
+import type { HostLimits } from '../limits.js';
+import type { CompactionOptions } from '../snapshots/compaction-options.js';
 
 export interface GroupOptions {
   readonly app: RaftApp;
@@ -87,7 +79,7 @@ export interface HostOptions {
   readonly settings?: Partial<BootstrapSettings>;
   /**
    * Makes a follower forward writes, membership changes and leadership transfers to the leader. By default they fail
-   * with a `NotLeaderError` that names the leader.
+   * with a `NotLeaderError` that names the leader. Example: `{ transport: new WsClientTransport() }`.
    */
   readonly forward?: ForwardOptions;
   /**
@@ -106,158 +98,4 @@ export interface HostOptions {
   readonly consensus?: Partial<ConsensusOptions>;
   /** The settings `limits.*` of this host. */
   readonly limits?: Partial<HostLimits>;
-}
-
-export interface CheckedHostOptions {
-  readonly id: NodeId;
-  readonly cluster: ClusterOption;
-  readonly initial: 'new' | 'existing';
-  readonly members: readonly MemberOption[];
-  readonly groups: ReadonlyMap<GroupId, GroupOptions>;
-  readonly storedGroups: (group: GroupId) => GroupOptions | undefined;
-  /** Validates the options of a group added later, and fills in the host's defaults. @throws {InvalidArgumentError} */
-  readonly checkGroup: (name: string, options: GroupOptions) => GroupOptions;
-  readonly transport: Transport;
-  readonly storage: RaftStorage;
-  readonly snapshots: SnapshotStore | undefined;
-  readonly forward: ForwardOptions | undefined;
-  readonly problems: readonly ProblemCheck[];
-  readonly autoRenew: boolean | undefined;
-  readonly clock: Clock;
-  readonly consensus: ConsensusOptions;
-  readonly limits: HostLimits;
-}
-
-const GROUP_OPTIONS: OptionNames<GroupOptions> = { app: REQUIRED, compaction: true, settings: true, restore: true };
-
-/** The option names of a group, including those that only `createGroup` uses. */
-const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = {
-  ...GROUP_OPTIONS,
-  initial: true,
-  members: true,
-  replica: true,
-};
-
-/** Includes `services`, which `RaftHost` and `RaftNode` add, so that one object can serve as the options of either. */
-const HOST_OPTIONS: OptionNames<HostOptions & { readonly services?: unknown }> = {
-  id: REQUIRED,
-  cluster: REQUIRED,
-  initial: REQUIRED,
-  members: true,
-  groups: REQUIRED,
-  transport: REQUIRED,
-  storage: REQUIRED,
-  snapshots: true,
-  compaction: true,
-  settings: true,
-  forward: true,
-  problems: true,
-  autoRenew: true,
-  clock: true,
-  consensus: true,
-  limits: true,
-  storedGroups: true,
-  services: true,
-};
-
-function checkCluster(cluster: ClusterOption): void {
-  if ('id' in cluster) {
-    clusterId(cluster.id);
-    return;
-  }
-  const { name, token } = cluster;
-  if (typeof name !== 'string' || name.length === 0 || typeof token !== 'string')
-    throw new InvalidArgumentError('cluster needs a name and a token, both strings, or the id of a cluster to join');
-}
-
-function checkedProblems(checks: readonly ProblemCheck[] = []): readonly ProblemCheck[] {
-  const isCheck = (check?: Partial<ProblemCheck>): boolean =>
-    typeof check?.name === 'string' && typeof check.problem === 'function';
-  const input: unknown = checks;
-  if (!Array.isArray(input) || !checks.every(isCheck))
-    throw new InvalidArgumentError('problems must be a list of objects with a name and a method problem');
-  return checks;
-}
-
-/** Validates a group's options, and fills in the host's defaults. @throws {InvalidArgumentError} */
-function checkedGroup(
-  name: string,
-  group: GroupOptions,
-  host: Pick<HostOptions, 'snapshots' | 'compaction' | 'settings'>,
-): GroupOptions {
-  checkOptionNames(`group ${name}`, group, ANY_GROUP_OPTIONS);
-  refuseStoredName('group', name);
-  const { app, compaction, settings, restore } = group;
-  for (const method of ['apply', 'query', 'install'] as const)
-    if (typeof app[method] !== 'function')
-      throw new InvalidArgumentError(`the app of group ${name} has no method ${method}`);
-  if (host.snapshots !== undefined && app.snapshot === undefined && app.fold === undefined)
-    throw new InvalidArgumentError(
-      `the app of group ${name} makes no snapshots: give it snapshot() or fold(), or the host no snapshot store`,
-    );
-  if (app.durableState !== undefined && (app.snapshot === undefined || host.snapshots === undefined))
-    throw new InvalidArgumentError(
-      `the app of group ${name} has a durable state: it needs snapshot() and a snapshot store`,
-    );
-  if (restore !== undefined && host.snapshots === undefined)
-    throw new InvalidArgumentError(`group ${name} is to be restored, and the host has no snapshot store`);
-  return {
-    app,
-    compaction: compactionOptions(withDefaults(host.compaction ?? {}, compaction)),
-    settings: checkBootstrapSettings(withDefaults(withDefaults({}, host.settings), settings)),
-    restore,
-  };
-}
-
-/** @throws {InvalidArgumentError} that says which option is wrong. */
-export function checkedOptions(options: HostOptions): CheckedHostOptions {
-  checkOptionNames('a node', options, HOST_OPTIONS);
-  warnOfUnknownOptions('forward', options.forward, {
-    transport: true,
-    connectTimeout: true,
-    clients: true,
-    readYourWrites: true,
-  });
-  warnOfUnknownOptions('cluster', options.cluster, { id: true, name: true, token: true });
-  // Copy the options: `checkGroup` reads them later, when the caller may have changed its object.
-  const common = { ...options };
-  const checkGroup = (name: string, group: GroupOptions): GroupOptions => checkedGroup(name, group, common);
-  const groups = new Map<GroupId, GroupOptions>();
-  for (const [name, group] of Object.entries(options.groups)) groups.set(groupId(name), checkGroup(name, group));
-  checkCluster(options.cluster);
-  refuseStoredName('node', options.id);
-  if (typeof (options.autoRenew ?? false) !== 'boolean') throw new InvalidArgumentError('autoRenew must be a boolean');
-  const realm = options.snapshots?.realm;
-  if (realm !== undefined && (realm.length === 0 || realm.length > MAX_REALM))
-    throw new InvalidArgumentError(`the realm of the snapshot store must have 1 to ${MAX_REALM} characters`);
-  // Copy the members: they are read after the storage has loaded, when the caller may have changed them.
-  const members = (options.members ?? []).map((member) => ({ ...member }));
-  const maxMessageBytes = options.transport.capabilities.maxMessageBytes;
-  checkFitsInMessage(maxMessageBytes, options.limits ?? {}, options.consensus ?? {});
-  const initial: string = options.initial;
-  if (initial === 'new') bootstrapConfiguration(members);
-  else if (initial !== 'existing')
-    throw new InvalidArgumentError(`initial must be 'new' or 'existing', not ${initial}`);
-  return {
-    id: nodeId(options.id),
-    cluster: { ...options.cluster },
-    initial: options.initial,
-    members,
-    groups,
-    storedGroups: options.storedGroups ?? (() => undefined),
-    checkGroup,
-    transport: options.transport,
-    storage: options.storage,
-    snapshots: options.snapshots,
-    forward: options.forward,
-    problems: checkedProblems(options.problems),
-    autoRenew: options.autoRenew,
-    clock: options.clock ?? systemClock(),
-    consensus: consensusOptions({
-      ...options.consensus,
-      maxAppendBytes:
-        options.consensus?.maxAppendBytes ?? Math.min(DEFAULT_CONSENSUS_OPTIONS.maxAppendBytes, maxMessageBytes),
-    }),
-    limits: hostLimits(options.limits),
-  };
 }

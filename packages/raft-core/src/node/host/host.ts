@@ -30,13 +30,8 @@ import {
 } from '../../consensus/recovery/forced-recovery.js';
 import { enterEra, fence } from '../group/enter-era.js';
 import { HostGroups, type GroupCallOptions, type HostedGroup } from './host-groups.js';
-import {
-  checkedOptions,
-  type CheckedHostOptions,
-  type GroupOptions,
-  type HostOptions,
-  type NewGroupOptions,
-} from './host-options.js';
+import { checkedOptions, type CheckedHostOptions, closeAdapters } from './checked-options.js';
+import type { GroupOptions, HostOptions, NewGroupOptions } from './host-options.js';
 import { HostLiveness } from './host-liveness.js';
 import type { ServiceDescription } from '../../model/service-description.js';
 import type { HostServices } from './host-services.js';
@@ -246,22 +241,18 @@ export class RaftHost {
       });
       const start = await RecordedStart.record(options.storage, stored, () => options.clock.random());
       host = new RaftHost(options, stored, replicas, cluster, build, start);
-      await host.#begin(stored, input.services);
+      await host.#begin(stored, options.services);
       host.#hasSystemClock = input.clock === undefined;
       await host.#awaitListening();
       return host;
     } catch (error) {
       if (host !== undefined) await host.close();
-      else {
-        // From plain JavaScript, any of them may be missing.
-        const { transport, storage, snapshots } = (input as Partial<MountingHostOptions> | undefined) ?? {};
-        await Promise.all([transport?.close(), storage?.close(), snapshots?.close()]);
-      }
+      else await closeAdapters(input);
       throw error;
     }
   }
 
-  async #begin(stored: StoredState, mounting: Mounting<RaftHost> = []): Promise<void> {
+  async #begin(stored: StoredState, mounting: Mounting<RaftHost>): Promise<void> {
     const { incarnation, shown } = this.#start;
     const { store } = stored;
     const identity = {

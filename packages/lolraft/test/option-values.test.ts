@@ -1,0 +1,144 @@
+import { mkdirSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+import { InvalidArgumentError, type RaftApp } from '@lolraft/raft-core';
+import { MemoryStorage } from '@lolraft/storage-memory';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { connect, defineApp, jsonCodec, RaftNode, start, typedApp, WsTransport } from '../src/index.js';
+import { testCluster } from '../src/testing/index.js';
+import { failure, testNodes } from './support/cluster.js';
+
+const app = defineApp({ name: 'counter', state: () => ({ count: 0 }), commands: { add: (state) => ++state.count } });
+const echo: RaftApp = {
+  apply: (commands) => commands.map(({ payload }) => payload),
+  query: (bytes) => bytes,
+  install() {},
+};
+
+describe('the values of options', function () {
+  this.timeout(60_000);
+  const nodes = testNodes();
+  let lines: string[] = [];
+  const log = { warn: (line: string) => lines.push(line) };
+  const base = () => ({
+    app,
+    id: 'n1',
+    members: { n1: 'ws://127.0.0.1:0' },
+    folder: path.join(nodes.folder, 'n1'),
+    endOnSignals: false,
+    log,
+  });
+  const composed = () => ({
+    id: 'n1',
+    cluster: { name: 'echo', token: '' },
+    initial: 'new' as const,
+    members: [{ id: 'n1', address: 'ws://127.0.0.1:1' }],
+    transport: new WsTransport({ listen: '127.0.0.1:0' }),
+    storage: new MemoryStorage(),
+    app: echo,
+  });
+  beforeEach(() => void (lines = []));
+
+  it('are checked by start before it creates a file', async () => {
+    for (const [options, message] of [
+      [{ folder: 7 }, 'folder must be a string'],
+      [{ autoRenew: 'yes' }, 'autoRenew must be true or false'],
+      [{ snapshots: './snapshots' }, 'snapshots must be a snapshot store'],
+      [{ storage: Promise.resolve() }, 'await it'],
+      [{ access: 'access.txt' }, 'access must be a policy'],
+      [{ services: {} }, 'services must be a list'],
+      [{ http: true }, 'http must be host:port'],
+      [{ timeout: 'soon' }, 'timeout must be a time'],
+      [{ consensus: { heartbeatInterval: '1h' } }, 'twice the heartbeatInterval'],
+      [{ limits: { maxFetches: 0 } }, 'maxFetches must be'],
+      [{ backup: { to: 's3:bucket' } }, 'two slashes must follow s3:'],
+      [{ backup: { to: 'nas:backups' } }, 'the prefix "nas:" is unknown'],
+      [{ backup: { to: 'arn:aws:s3:::bucket' } }, 'the prefix "arn:" is unknown'],
+      [{ backup: { to: 's3://key:secret@bucket' } }, 'without credentials'],
+      [{ restore: { from: '/archive', at: '2026-06-31T12:00Z' } }, 'June 2026 has no day 31'],
+      [{ cluster: 'c', app: typedApp({ apply() {}, query() {}, install() {} }, jsonCodec()) }, 'RaftNode.start'],
+    ] as [object, string][]) {
+      const error = await failure(start({ ...base(), ...options }));
+      expect(error).to.be.instanceOf(InvalidArgumentError);
+      expect(error.message).to.include(message).and.not.include('secret');
+      expect(readdirSync(nodes.folder), message).to.deep.equal([]);
+    }
+  });
+
+  it('only cause a warning if a released version runs with them', async () => {
+    const odd: object = {
+      join: 'false',
+      endOnSignals: 0,
+      snapshots: false,
+      address: null,
+      limits: null,
+      sqlite: false,
+      tls: false,
+    };
+    await using node = await start({ ...base(), ...odd });
+    expect(await node.commands.add()).to.equal(1);
+    expect(lines.map((line) => line.split(' ')[0])).to.include.members(Object.keys(odd));
+  });
+
+  it("bootstrap no cluster with join: 'true'", async () => {
+    await using node = await start({ ...base(), ...({ join: 'true' } as object) });
+    expect(lines[0]).to.include('counts as true');
+    expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
+  });
+
+  it('warn of an archive with a relative path, and keep one whose name has a colon', async function () {
+    // Windows allows no colon in a name.
+    if (process.platform === 'win32') this.skip();
+    const home = process.cwd();
+    process.chdir(nodes.folder);
+    try {
+      mkdirSync('nas:backups');
+      await (await start({ ...base(), backup: { to: 'nas:backups' } })).close();
+      expect(lines[0]).to.include(`the local folder ${path.resolve('nas:backups')}`);
+    } finally {
+      process.chdir(home);
+    }
+  });
+
+  it('may be times with units', async () => {
+    await using node = await start({ ...base(), timeout: '1m', compaction: { interval: '1d' }, listen: undefined });
+    node.cron('nightly', '0 3 * * *', () => undefined, { timeout: '2h', catchUpWindow: '1d' });
+    await using client = connect(app, node.raft.address, { timeout: '1m', attemptTimeout: '30s', log: console });
+    expect(await client.commands.add()).to.equal(1);
+    expect(node.raft.getConfig().find(({ name }) => name === 'compaction.interval')?.value).to.equal(86_400_000);
+    await using cluster = await testCluster(app, { now: '2030-01-01 02:00 +02', timeout: '1m' });
+    await cluster.advance('1d');
+    expect(cluster.now).to.deep.equal(new Date('2030-01-02T00:00Z'));
+  });
+
+  it('are checked by connect', () => {
+    for (const options of [{ transport: 'grpc' }, { timeout: true }, { cluster: 1 }] as object[])
+      expect(() => connect(app, 'ws://127.0.0.1:1', options)).to.throw(InvalidArgumentError, Object.keys(options)[0]);
+  });
+
+  it('are checked by RaftNode.start, which closes the storage', async () => {
+    for (const options of [
+      { forward: true },
+      { forward: {} },
+      { restore: 'file' },
+      { snapshots: 'folder' },
+      { cluster: 'name' },
+      { members: { n1: '' } },
+      { clock: Date },
+      { transport: 'ws' },
+      { app: null },
+    ] as object[]) {
+      const parts = composed();
+      const error = await failure(RaftNode.start({ ...parts, ...options }));
+      expect(error).to.be.instanceOf(InvalidArgumentError);
+      expect(error.message.split(' ')[0]).to.equal(Object.keys(options)[0]);
+      expect((await failure(parts.storage.load())).code).to.equal('CLOSED');
+    }
+  });
+
+  it('need no codec for an app of bytes', async () => {
+    await using node = await RaftNode.start({ ...composed(), limits: { readTimeout: '1m' } });
+    await until(() => node.status().leader !== undefined, 'a leader');
+    expect([...(await node.write(Uint8Array.of(7))).value]).to.deep.equal([7]);
+  });
+});
