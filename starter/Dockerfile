@@ -1,7 +1,8 @@
-FROM node:22-bookworm-slim AS build
+# The full image can compile better-sqlite3 if its prebuilt binary cannot be downloaded.
+FROM node:22-bookworm AS build
 WORKDIR /app
 COPY . .
-RUN npm ci && npm run build && npm prune --omit=dev
+RUN npm_config_nodedir=/usr/local npm ci && npm run build && npm prune --omit=dev
 
 # The image gets only these folders, so that no key, token or data gets into it.
 FROM node:22-bookworm-slim

@@ -7,7 +7,8 @@ WORKDIR /src
 COPY . .
 # The context has no .git. For --version, pass --build-arg LOL_COMMIT=$(git rev-parse HEAD).
 ARG LOL_COMMIT
-RUN npm ci --no-audit --no-fund && npx tsc -b apps/kvs apps/raftctl \
+# No install script is needed, and that of better-sqlite3 may want a compiler.
+RUN npm ci --ignore-scripts --no-audit --no-fund && npx tsc -b apps/kvs apps/raftctl \
     && node tools/packaging/bundle.mjs /app kvs raftctl
 
 FROM node:22-bookworm-slim
