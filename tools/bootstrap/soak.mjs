@@ -256,6 +256,24 @@ function steps(scale) {
       resultLines: /sessions|waiters|keep-alives|\d+ seeds|passed,|FAILED/,
     },
     {
+      name: 'platforms',
+      what:
+        "the README's program, the demo, dev: true, a restore and lock run, on emulated Windows and arm64 (needs " +
+        'x64, and wine, wine64, qemu-user, libstdc++6-arm64-cross and libatomic1-arm64-cross of Debian)',
+      command: npm('tools/packaging/test/platforms/emulated.release.ts'),
+      env: { LOL_PLATFORMS: '1' },
+      resultLines: /passed,|FAILED/,
+    },
+    {
+      name: 'images',
+      what:
+        "builds and runs the images of kvs, lock and the starter, on a rebuilt base instead of Docker Hub's (needs " +
+        'root, buildah and debootstrap)',
+      command: npm('tools/packaging/test/platforms/images.release.ts'),
+      env: { LOL_IMAGES: '1' },
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'release',
       what: 'the release checks, and also every package manager with tarballs, and every npm with the git URL',
       command: npm('--tiers=release'),
