@@ -1,54 +1,104 @@
 import { execFile } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { ProcessCluster, quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { FIXTURES, ROOT } from './fixtures.js';
+import { ProcessCluster, type quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { connect } from 'lolraft';
+import { FIXTURES } from './fixtures.js';
 
 const run = promisify(execFile);
 
 /** The ports are those in the stored data. Nothing listens on them: see `fixtures/programs/map-ports.cjs`. */
-export const MEMBERS = [1, 2, 3].map((i) => ({ id: `n${i}`, port: 14_700 + i, url: `ws://127.0.0.1:${14_700 + i}` }));
+export const MEMBERS = [1, 2, 3].map((i) => ({ id: `n${i}`, port: 14_700 + i }));
 
 /** A command of lol, or a file in `fixtures/programs`. */
 export type Program = 'kvs' | 'lock' | 'raftctl' | `${string}.mjs`;
+
+export interface ClusterOptions {
+  /** Default: 3. */
+  readonly size?: number;
+  /** Whether kvs and raftctl use the certificates in the folder `tls`. */
+  readonly tls?: boolean;
+}
+
+/** The names in a cluster's folder that a recording keeps. */
+const RECORDED = /^(n\d(-former)?|archive|tls|last-token)$/;
 
 /** Server processes and their clients, in a temporary folder. All run the code of one built checkout. */
 export class Cluster implements AsyncDisposable {
   readonly folder: string;
   /** The value of `--members`, with the stored ports. */
   readonly memberList: string;
-  readonly #checkout: string;
+  readonly checkout: string;
+  readonly #hasTls: boolean;
   readonly #variables: readonly string[];
-  readonly #servers: ProcessCluster;
+  readonly servers: ProcessCluster;
 
-  private constructor(checkout: string, servers: ProcessCluster) {
-    this.#checkout = checkout;
-    this.#servers = servers;
+  private constructor(checkout: string, servers: ProcessCluster, hasTls: boolean) {
+    this.#hasTls = hasTls;
+    this.checkout = checkout;
+    this.servers = servers;
     this.folder = servers.folder;
     const members = MEMBERS.slice(0, servers.nodes.length);
-    this.memberList = members.map(({ id, url }) => `${id}=${url}`).join(',');
-    const endpoints = members.map(({ url }) => url).join(',');
+    this.memberList = members.map(({ id }) => `${id}=${this.urlOf(id)}`).join(',');
+    const endpoints = members.map(({ id }) => this.urlOf(id)).join(',');
     const ports = Object.fromEntries(members.map(({ id, port }) => [port, servers.node(id).port]));
     this.#variables = [
+      // Only npm needs this variable, which slows each start of Node 20.
+      '-u',
+      'NODE_EXTRA_CA_CERTS',
       `LOL_PORT_MAP=${JSON.stringify(ports)}`,
       `MEMBERS=${this.memberList}`,
       `LOL_SQLITE=${SQLITE_BINDING}`,
       ...['KVS', 'LOCK', 'RAFTCTL'].flatMap((name) => [`${name}_ENDPOINTS=${endpoints}`, `${name}_TIMEOUT=120000`]),
+      ...(hasTls ? ['KVS', 'RAFTCTL'].map((name) => `${name}_TLS_CA=${this.tlsFile('ca.pem')}`) : []),
     ];
     cpSync(path.join(FIXTURES, 'programs'), this.folder, { recursive: true });
   }
 
-  static async create(checkout: string, size = MEMBERS.length): Promise<Cluster> {
+  static async create(checkout: string, { size = MEMBERS.length, tls = false }: ClusterOptions = {}): Promise<Cluster> {
     const servers = await new ProcessCluster().add(...MEMBERS.slice(0, size).map(({ id }) => id));
-    const modules = checkout === ROOT ? await quickModules() : path.join(checkout, 'node_modules');
-    symlinkSync(modules, path.join(servers.folder, 'node_modules'));
-    return new Cluster(checkout, servers);
+    const url = pathToFileURL(path.join(checkout, 'tools/process-kit/dist/src/index.js'));
+    const kit = (await import(url.href)) as { quickModules: typeof quickModules };
+    symlinkSync(await kit.quickModules(), path.join(servers.folder, 'node_modules'));
+    return new Cluster(checkout, servers, tls);
+  }
+
+  /** With the stored port. */
+  urlOf(id: string): string {
+    return `${this.#hasTls ? 'wss' : 'ws'}://127.0.0.1:${MEMBERS.find((member) => member.id === id)?.port}`;
+  }
+
+  tlsFile(name: string): string {
+    return path.join(this.folder, 'tls', name);
+  }
+
+  /** Creates the certificate of a node, or without an id the authority. Each lasts about a century. */
+  async certify(id?: string): Promise<void> {
+    const folder = this.tlsFile('.');
+    mkdirSync(folder, { recursive: true });
+    const args =
+      id === undefined
+        ? ['create-ca', '--valid-for', '36500d']
+        : ['create-node', id, '--host', '127.0.0.1', '--valid-for', '36000d'];
+    await this.run('raftctl', ['cert', ...args, '--dir', folder]);
+  }
+
+  /** Of the group `main`, without TLS. */
+  async commitIndex(): Promise<number> {
+    await using app = connect(this.servers.addresses, { timeout: 120_000 });
+    return (await app.client.status()).commitIndex;
   }
 
   /** Starts each member, and waits until all are ready. `argsOf` gives its arguments. */
   async start(program: Program, argsOf: (id: string, dataDir: string) => readonly string[]): Promise<void> {
-    await this.#servers.startAll(({ id, dataDir }) => ['env', ...this.#envArgs(program, argsOf(id, dataDir))]);
+    const tlsOf = (id: string): string[] =>
+      this.#hasTls ? ['--tls-cert', this.tlsFile(`${id}.pem`), '--tls-key', this.tlsFile(`${id}.key`)] : [];
+    await this.servers.startAll(({ id, dataDir }) => [
+      'env',
+      ...this.#envArgs(program, [...argsOf(id, dataDir), ...tlsOf(id)]),
+    ]);
   }
 
   /** Runs a client to its end, and returns its standard output. @throws if it fails, or if a server has ended. */
@@ -59,19 +109,20 @@ export class Cluster implements AsyncDisposable {
     try {
       return (await running).stdout;
     } finally {
-      this.#servers.check();
+      this.servers.check();
     }
   }
 
   /** Kills the first member and shuts down the others, so that the data covers both a crash and a clean stop. */
   async stop(): Promise<void> {
-    await this.#servers.kill('n1');
-    for (const { id } of this.#servers.nodes) await this.#servers.terminate(id);
+    await this.servers.kill('n1');
+    for (const { id } of this.servers.nodes) await this.servers.terminate(id);
   }
 
-  /** Writes the data directories, without their lock sockets, into a `.tgz` file. */
+  /** Writes the data into a `.tgz` file, without lock sockets and the key of the authority. */
   async save(archive: string): Promise<void> {
-    await run('tar', ['-czf', archive, '--sort=name', ...MEMBERS.map(({ id }) => id)], { cwd: this.folder });
+    const names = readdirSync(this.folder).filter((name) => RECORDED.test(name));
+    await run('tar', ['-czf', archive, '--sort=name', '--exclude=ca.key', ...names], { cwd: this.folder });
   }
 
   async load(archive: string): Promise<void> {
@@ -79,13 +130,13 @@ export class Cluster implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#servers[Symbol.asyncDispose]();
+    await this.servers[Symbol.asyncDispose]();
   }
 
   #envArgs(program: Program, args: readonly string[]): string[] {
     const file = program.endsWith('.mjs')
       ? path.join(this.folder, program)
-      : path.join(this.#checkout, 'apps', program, 'bin', `${program}.cjs`);
+      : path.join(this.checkout, 'apps', program, 'bin', `${program}.cjs`);
     return [...this.#variables, process.execPath, '--require', path.join(this.folder, 'map-ports.cjs'), file, ...args];
   }
 }

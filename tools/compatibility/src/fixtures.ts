@@ -12,3 +12,10 @@ export function releases(part = '.'): string[] {
     (name) => /^[0-9a-f]{7}$/.test(name) && existsSync(path.join(FIXTURES, name, part)),
   );
 }
+
+/** What a release has recorded in a folder. Each `file` lacks its extension. */
+export function recordings(release: string, part: string): { name: string; file: string }[] {
+  const folder = path.join(FIXTURES, release, part);
+  const names = new Set(readdirSync(folder).map((file) => path.parse(file).name));
+  return [...names].map((name) => ({ name, file: path.join(folder, name) }));
+}

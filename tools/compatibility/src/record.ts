@@ -1,11 +1,13 @@
-// Records the fixtures of a released commit: node tools/compatibility/dist/src/record.js BUILT_CHECKOUT
+// Records the fixtures of a released commit: node tools/compatibility/dist/src/record.js BUILT_CHECKOUT [PATTERN]
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { ARCHIVED, recordArchive } from './archives.js';
 import { Cluster, MEMBERS } from './cluster.js';
 import { recordDocs } from './docs.js';
 import { listExports } from './exports.js';
 import { FIXTURES } from './fixtures.js';
+import { type Scenario, SCENARIOS } from './scenarios.js';
 import { type Service, SERVICES } from './services.js';
 
 /** Has each node take a snapshot of each group, and drop the log before it. */
@@ -16,14 +18,13 @@ async function takeSnapshots(cluster: Cluster, { isSharded, hasOnlyCheckpoints =
     await cluster.run('raftctl', ['tune', '--group', group, '--all', 'compaction.trailingEntries=0']);
     if (hasOnlyCheckpoints) await cluster.run('kvs', ['defrag']);
     else
-      for (const { url } of MEMBERS)
-        await cluster.run('kvs', ['snapshot', 'now', '--wait', '--group', group, '--node', url]);
+      for (const { id } of MEMBERS)
+        await cluster.run('kvs', ['snapshot', 'now', '--wait', '--group', group, '--node', cluster.urlOf(id)]);
   }
 }
 
 async function recordData(checkout: string, service: Service, storage: string, into: string): Promise<void> {
   const file = path.join(into, 'data', `${service.name}-${storage}`);
-  if (existsSync(`${file}.txt`)) return;
   await using cluster = await Cluster.create(checkout);
   await service.start(cluster, { storage });
   await service.fill(cluster);
@@ -50,24 +51,51 @@ async function recordData(checkout: string, service: Service, storage: string, i
   writeFileSync(`${file}.txt`, contents + history);
 }
 
-const [, , checkoutArg] = process.argv;
+async function recordScenario(checkout: string, scenario: Scenario, release: string): Promise<void> {
+  const { name, service, tls = false } = scenario;
+  const file = path.join(FIXTURES, release, 'scenarios', name);
+  await using cluster = await Cluster.create(checkout, scenario);
+  await scenario.install?.(cluster, release);
+  if (tls) {
+    await cluster.certify();
+    await Promise.all(MEMBERS.map(({ id }) => cluster.certify(id)));
+  }
+  await service.start(cluster);
+  await service.fill(cluster);
+  await scenario.arrange(cluster);
+  await service.write(cluster);
+  const contents = await service.contents(cluster);
+  await cluster.stop();
+  await cluster.save(`${file}.tgz`);
+  writeFileSync(`${file}.txt`, contents);
+}
+
+const [, , checkoutArg, pattern = ''] = process.argv;
 if (checkoutArg === undefined) {
-  console.error('usage: node tools/compatibility/dist/src/record.js BUILT_CHECKOUT');
+  console.error('usage: node tools/compatibility/dist/src/record.js BUILT_CHECKOUT [PATTERN]');
   process.exit(2);
 }
 const checkout = path.resolve(checkoutArg);
 const git = (...args: string[]): string => execFileSync('git', args, { cwd: checkout, encoding: 'utf8' }).trimEnd();
 const commit = git('rev-parse', 'HEAD').slice(0, 7);
 const into = path.join(FIXTURES, commit);
-for (const name of ['data', 'backups']) mkdirSync(path.join(into, name), { recursive: true });
+for (const name of ['data', 'backups', 'archives', 'scenarios']) mkdirSync(path.join(into, name), { recursive: true });
 
 // Each part is skipped if its last file exists. So a second run completes the first, and replaces no recording.
-if (!existsSync(path.join(into, 'examples/docs/outputs.json'))) {
+const isDue = (file: string): boolean => new RegExp(pattern).test(file) && !existsSync(path.join(into, file));
+if (isDue('examples/docs/outputs.json')) {
   for (const file of git('ls-files', 'examples/*.ts').split('\n'))
     cpSync(path.join(checkout, file), path.join(into, file));
   await recordDocs(checkout, commit);
 }
-if (!existsSync(path.join(into, 'exports.txt')))
+if (isDue('exports.txt'))
   writeFileSync(path.join(into, 'exports.txt'), `${(await listExports(checkout)).lines.join('\n')}\n`);
 for (const service of SERVICES)
-  for (const storage of service.storages ?? ['wal']) await recordData(checkout, service, storage, into);
+  for (const storage of service.storages ?? ['wal'])
+    if (isDue(`data/${service.name}-${storage}.txt`)) await recordData(checkout, service, storage, into);
+for (const service of ARCHIVED)
+  if (isDue(`archives/${service.name}.json`))
+    await recordArchive(checkout, service, path.join(into, 'archives', service.name));
+if (isDue('starter.tgz')) git('archive', '--output', path.join(into, 'starter.tgz'), 'HEAD:starter');
+for (const scenario of SCENARIOS)
+  if (isDue(`scenarios/${scenario.name}.txt`)) await recordScenario(checkout, scenario, commit);

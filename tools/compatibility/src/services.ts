@@ -1,8 +1,14 @@
+import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { prepareSqlite } from '@lolraft/tool-process-kit';
 import type { Cluster, Program } from './cluster.js';
+
+/** Flags of `serve`, without their dashes. */
+export type Flags = Readonly<
+  Partial<Record<'storage' | 'restore' | 'restore-at' | `backup-${'to' | 'every' | 'keep'}`, string>>
+>;
 
 /** A service whose data directories are kept as fixtures. */
 export interface Service {
@@ -15,7 +21,7 @@ export interface Service {
   /** The command that saves its backup, if one is recorded. */
   readonly backupTool?: Program;
   /** `storage` creates a new cluster, and `restore` does so from a backup. Otherwise each node opens its directory. */
-  start(cluster: Cluster, options?: { readonly storage?: string; readonly restore?: string }): Promise<void>;
+  start(cluster: Cluster, options?: Flags): Promise<void>;
   /** Writes what the snapshots will hold. */
   fill(cluster: Cluster): Promise<void>;
   /** Writes a little more. Each call changes what `contents` returns. */
@@ -122,12 +128,36 @@ const lock: Service = {
   },
 };
 
+const tokenFile = (cluster: Cluster): string => path.join(cluster.folder, 'last-token');
+
+/** Takes a lock, and changes a quota. @throws unless its fencing token is above all earlier ones. */
+async function takeToken(cluster: Cluster): Promise<void> {
+  const last = Number(readFileSync(tokenFile(cluster), 'utf8'));
+  const token = Number(await cluster.run('lock', ['run', 'job', '--', 'printenv', 'LOL_LOCK_TOKEN']));
+  assert(token > last, `the token ${token} is not above ${last}`);
+  writeFileSync(tokenFile(cluster), String(token));
+  await cluster.run('lock', ['quota', `waiters=${1 + (token % 9_999_991)}`]);
+}
+
+/** What outlives a restore or a recovery, which end all sessions. */
+const lockTokens: Service = {
+  name: 'lock-tokens',
+  isSharded: false,
+  storages: [],
+  start: serve('lock'),
+  async fill(cluster) {
+    writeFileSync(tokenFile(cluster), '0');
+    await cluster.run('lock', ['quota', 'sessions=77']);
+  },
+  write: takeToken,
+  contents: (cluster) => cluster.run('lock', ['quota', '--json']),
+};
+
 function app(name: string, program: Program, isSharded: boolean): Service {
   return {
     name,
     isSharded,
-    start: (cluster, { storage } = {}) =>
-      cluster.start(program, (id, dataDir) => ['serve', id, dataDir, ...(storage === undefined ? [] : [storage])]),
+    start: serve(program),
     async fill(cluster) {
       await cluster.run(program, ['write', '40']);
     },
@@ -165,14 +195,50 @@ function declaredApp(name: string, program: Program, isSharded: boolean): Servic
   };
 }
 
+/** See `fixtures/programs/ledger.mjs`. */
+export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev')[]): Service {
+  const call = (cluster: Cluster, ...args: string[]): Promise<string> =>
+    cluster.run('ledger.mjs', [...args, ...variant]);
+  const write = async (cluster: Cluster): Promise<void> => {
+    await call(cluster, 'write', '2');
+  };
+  return {
+    name: ['ledger', ...variant].join('-'),
+    isSharded: variant.includes('shards'),
+    async start(cluster, options) {
+      if (variant.includes('sqlite')) await prepareSqlite();
+      await serve('ledger.mjs', ...variant)(cluster, options);
+    },
+    fill: write,
+    write,
+    contents: (cluster) => call(cluster, 'read'),
+    async finish(cluster) {
+      await call(cluster, 'finish');
+    },
+  };
+}
+
+/** It needs `installStarter`. */
+export const starter = app('starter', 'starter.mjs', false);
+
 export const SERVICES: readonly Service[] = [
   { ...kvs('kvs', false), history: firstValue },
   { ...kvs('kvs-shards', true), backupTool: 'kvs' },
   kvsValues,
   lock,
+  lockTokens,
   app('class-app', 'bank.mjs', false),
   app('keyed-app', 'stock.mjs', true),
   declaredApp('declared-app', 'shop.mjs', false),
   { ...declaredApp('declared-shards', 'shop-shards.mjs', true), storages: ['wal', 'rocksdb'] },
   declaredApp('sqlite-app', 'shop-sqlite.mjs', false),
+  ledger(),
+  ledger('sqlite'),
+  ledger('shards'),
 ];
+
+export function serviceNamed(name: string): Service {
+  const service = SERVICES.find((each) => each.name === name);
+  if (service === undefined) throw new Error(`there is no service ${name}`);
+  return service;
+}

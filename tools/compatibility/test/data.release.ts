@@ -1,0 +1,3 @@
+import { describeData } from './support/data.js';
+
+describeData('release');

@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { Cluster } from '../../src/cluster.js';
+import { recordings, releases, ROOT } from '../../src/fixtures.js';
+import { type Service, serviceNamed } from '../../src/services.js';
+
+type Tier = 'system' | 'release';
+
+/** CI has no time for all recordings. Of 2aeb85e, it opens two with formats that no earlier release has. */
+const IN_CI = /\/(9881a79|121e1bc)\/|\/2aeb85e\/data\/ledger(-sqlite)?-wal$/;
+const tierOf = (file: string): Tier => (IN_CI.test(file) ? 'system' : 'release');
+
+/** Compares what clients read with the recording, writes, and lets the pending work run. */
+export async function check(cluster: Cluster, service: Service, recorded: string, history = ''): Promise<void> {
+  const contents = await service.contents(cluster);
+  expect(contents + history).to.equal(recorded);
+  await service.write(cluster);
+  expect(await service.contents(cluster)).to.not.equal(contents);
+  await service.finish?.(cluster);
+}
+
+const outcome = (service: Service): string =>
+  `with all its data, ${service.finish === undefined ? '' : 'runs its pending work, '}and takes a write`;
+
+export function describeData(tier: Tier): void {
+  for (const release of releases('data'))
+    describe(`data directories of ${release}`, () => {
+      for (const { name, file } of recordings(release, 'data')) {
+        if (tierOf(file) !== tier) continue;
+        const service = serviceNamed(name.replace(/-(wal|rocksdb)$/, ''));
+        it(`${name} opens ${outcome(service)}`, async () => {
+          await using cluster = await Cluster.create(ROOT);
+          await cluster.load(`${file}.tgz`);
+          await service.start(cluster);
+          await check(cluster, service, readFileSync(`${file}.txt`, 'utf8'), await service.history?.(cluster));
+        });
+      }
+    });
+
+  for (const release of releases('backups'))
+    describe(`backups of ${release}`, () => {
+      for (const { name, file } of recordings(release, 'backups')) {
+        if (tierOf(file) !== tier) continue;
+        const service = serviceNamed(name);
+        it(`${name} is restored ${outcome(service)}`, async () => {
+          await using cluster = await Cluster.create(ROOT, { size: 1 });
+          await service.start(cluster, { restore: `${file}.backup` });
+          await check(cluster, service, readFileSync(`${file}.txt`, 'utf8'));
+        });
+      }
+    });
+}
