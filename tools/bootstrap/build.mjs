@@ -7,6 +7,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { writeCommit } from './commit.mjs';
 import { appFolders, projectFolders, root } from './projects.mjs';
+import { sourceState, writeStamp } from './start-stamp.mjs';
 
 /** Runs TypeScript 7, and returns its exit code. The package `typescript` is version 6, for tools that use its API. */
 export function tsc(...args) {
@@ -35,5 +36,9 @@ export function typecheck() {
   return results.find((status) => status !== 0) ?? 0;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  process.exit(process.argv.includes('--types') ? typecheck() : build());
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const state = sourceState();
+  const status = process.argv.includes('--types') ? typecheck() : build();
+  if (status === 0) for (const app of ['kvs', 'lock']) writeStamp(app, state);
+  process.exit(status);
+}

@@ -1,7 +1,6 @@
 // npm start: installs, builds and runs a local cluster of apps/kvs, or with --lock of apps/lock.
 import { spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { build } from './build.mjs';
@@ -9,6 +8,7 @@ import { installIfNeeded } from './install.mjs';
 import { compileSources } from './compile-sources.mjs';
 import { bundlePrograms } from './programs/bundle.mjs';
 import { root, withDependencies } from './projects.mjs';
+import { hasStamp, sourceState, writeStamp } from './start-stamp.mjs';
 
 /** `launcher` is the project whose `main` starts the cluster. */
 const app = process.argv.includes('--lock')
@@ -19,27 +19,6 @@ const launcher = path.join(root, app.launcher);
 /** With raftctl, because users try it on this cluster. */
 const projects = [...new Set([appFolder, launcher, path.join(root, 'apps/raftctl')])];
 const main = path.join(launcher, 'dist/src', app.main);
-const stamp = path.join(root, 'node_modules/.cache/lol', `start-${app.name}`);
-
-/** Changes whenever a source of the packages, the app or its launcher changes. */
-function sourceState() {
-  const hash = createHash('sha256');
-  const add = (file) => {
-    const { mtimeMs, size } = statSync(file);
-    hash.update(`${path.relative(root, file)}\0${mtimeMs}\0${size}\n`);
-  };
-  const walk = (folder) => {
-    for (const entry of readdirSync(folder, { withFileTypes: true })) {
-      if (['node_modules', 'dist', 'reports', 'test'].includes(entry.name)) continue;
-      const name = path.join(folder, entry.name);
-      if (entry.isDirectory()) walk(name);
-      else add(name);
-    }
-  };
-  for (const folder of [path.join(root, 'packages'), ...projects]) walk(folder);
-  for (const file of ['package-lock.json', 'tsconfig.base.json']) add(path.join(root, file));
-  return hash.digest('hex');
-}
 
 /** Uses the incremental build if the checkout has been built before. A new clone skips tests and type checks. */
 async function compile() {
@@ -52,13 +31,12 @@ async function compile() {
 installIfNeeded();
 const state = sourceState();
 const isBuilt = existsSync(main) && existsSync(path.join(appFolder, 'dist/src'));
-if (!isBuilt || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== state) {
+if (!isBuilt || !hasStamp(app.name, state)) {
   // Write to standard error, so that standard output has only the cluster's output.
   console.error(`building ${app.what}`);
   const status = await compile();
   if (status !== 0) process.exit(status);
-  mkdirSync(path.dirname(stamp), { recursive: true });
-  writeFileSync(stamp, state);
+  writeStamp(app.name, state);
 }
 
 const child = spawn(process.execPath, ['--enable-source-maps', main, ...process.argv.slice(2)], { stdio: 'inherit' });
