@@ -37,7 +37,8 @@ describe('raftctl cert', () => {
       expect(certificate(name).verify(certificate('ca').publicKey)).to.equal(true);
       expect(certificate(name).checkPrivateKey(createPrivateKey(read(`${name}.key`)))).to.equal(true);
       expect(certificate(name).ca).to.equal(name === 'ca');
-      expect(statSync(path.join(folder, `${name}.key`)).mode & 0o777).to.equal(0o600);
+      // Windows has no permission bits.
+      if (process.platform !== 'win32') expect(statSync(path.join(folder, `${name}.key`)).mode & 0o777).to.equal(0o600);
     }
     const { subjectAltName, validFrom, validTo } = certificate('n1');
     expect(subjectAltName).to.equal(

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { AppliedPosition, RaftApp } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
+import { DEFAULT_STORAGE } from '@lolraft/data-directory';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import type { Recovered } from '../src/offline/recovery/recover.js';
@@ -52,7 +53,7 @@ describe('recover, for an app with a durable state', () => {
 
   beforeEach(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'lol-raftctl-'));
-    cluster = await TestCluster.start('durable', 1, folder, { storage: 'wal', app: fileApp });
+    cluster = await TestCluster.start('durable', 1, folder, { storage: DEFAULT_STORAGE, app: fileApp });
     [from, into] = [cluster.directory('n1'), path.join(folder, 'recovered')];
     const group = cluster.nodes.get('n1')?.group('main');
     await group?.write(bytes('first '));

@@ -45,7 +45,8 @@ describe('raftctl token create', () => {
     }
     const { tokens } = parseAccessFile(await readFile(file, 'utf8'));
     expect(tokens.map(({ id }) => id)).to.deep.equal(['one', 'two']);
-    expect((await stat(file)).mode & 0o077).to.equal(0);
+    // Windows has no permission bits.
+    if (process.platform !== 'win32') expect((await stat(file)).mode & 0o077).to.equal(0);
   });
 
   it('puts it on a line of its own, in the encoding of the file', async () => {

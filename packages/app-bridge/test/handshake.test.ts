@@ -9,14 +9,14 @@ import { FrameType } from '../src/frame.js';
 import { AppBridge, type AppBridgeOptions } from '../src/index.js';
 import { RefusalCode } from '../src/messages.js';
 import { Pair } from './support/bridge.js';
-import { FakeApp, frame, hello, type HelloParts } from './support/fake-app.js';
+import { DEFAULTS, FakeApp, frame, hello, type HelloParts } from './support/fake-app.js';
 
 describe('the handshake of a bridge', () => {
   let bridge: AppBridge;
   let refused: string[];
 
   async function open(options: AppBridgeOptions = {}): Promise<void> {
-    bridge = await AppBridge.open(options);
+    bridge = await AppBridge.open({ ...DEFAULTS, ...options });
     refused = [];
     bridge.events.on('refused', ({ reason }) => refused.push(reason));
   }
@@ -150,7 +150,9 @@ describe('the endpoint of a bridge', () => {
     listen: { type: 'unix', path: path.join(folder, ...parts) },
   });
 
-  it('is by default a private socket in a temporary folder', async () => {
+  it('is by default a private socket in a temporary folder', async function () {
+    // Node has no Unix sockets on Windows.
+    if (process.platform === 'win32') this.skip();
     const bridge = await AppBridge.open();
     const file = bridge.address.replace(/^unix:/, '');
     expect((await stat(file)).mode & 0o777).to.equal(0o600);
@@ -159,14 +161,18 @@ describe('the endpoint of a bridge', () => {
     expect(await stat(path.dirname(file)).catch(() => undefined)).to.equal(undefined);
   });
 
-  it('can be a custom path, whose folder is created', async () => {
+  it('can be a custom path, whose folder is created', async function () {
+    // Node has no Unix sockets on Windows.
+    if (process.platform === 'win32') this.skip();
     const bridge = await AppBridge.open(at('app', 'socket'));
     expect((await stat(path.join(folder, 'app'))).mode & 0o777).to.equal(0o700);
     await FakeApp.welcomed(bridge.address);
     await bridge.close();
   });
 
-  it('cannot be in a folder that other users can access', async () => {
+  it('cannot be in a folder that other users can access', async function () {
+    // Node has no Unix sockets on Windows.
+    if (process.platform === 'win32') this.skip();
     await mkdir(path.join(folder, 'open'));
     await chmod(path.join(folder, 'open'), 0o750);
     const error = await refusal(AppBridge.open(at('open', 'socket')), 'INVALID_ARGUMENT');
@@ -179,7 +185,9 @@ describe('the endpoint of a bridge', () => {
     await refusal(AppBridge.open(at('long'.repeat(30))), 'INVALID_ARGUMENT');
   });
 
-  it('replaces a stale socket, but never a live one', async () => {
+  it('replaces a stale socket, but never a live one', async function () {
+    // Node has no Unix sockets on Windows.
+    if (process.platform === 'win32') this.skip();
     const file = path.join(folder, 'socket');
     const first = await AppBridge.open(at('socket'));
     await refusal(AppBridge.open(at('socket')), 'STORAGE_LOCKED');
@@ -211,6 +219,6 @@ describe('the endpoint of a bridge', () => {
       { timings: { responseTimeout: 0 } },
       { token: 'x'.repeat(257) },
     ])
-      await refusal(AppBridge.open(options), 'INVALID_ARGUMENT');
+      await refusal(AppBridge.open({ ...DEFAULTS, ...options }), 'INVALID_ARGUMENT');
   });
 });

@@ -3,7 +3,7 @@ import { refusal } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { AppBridge, keepNode, type BridgedApp, type KeepOptions, type Restartable } from '../src/index.js';
-import { FakeApp } from './support/fake-app.js';
+import { DEFAULTS, FakeApp } from './support/fake-app.js';
 
 const codec = { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec };
 
@@ -27,7 +27,7 @@ describe('a kept node', () => {
   let fakes: FakeApp[];
 
   beforeEach(async () => {
-    bridge = await AppBridge.open();
+    bridge = await AppBridge.open(DEFAULTS);
     nodes = [];
     fakes = [];
   });

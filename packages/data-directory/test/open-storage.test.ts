@@ -23,14 +23,18 @@ describe('opening a data directory', () => {
     return (await existingFormat(directory)).name;
   }
 
-  it('creates a new one with the chosen or the default storage', async () => {
+  it('creates a new one with the chosen or the default storage', async function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     expect(await open('a')).to.equal(DEFAULT_STORAGE);
     for (const storage of STORAGE_NAMES) expect(await open(storage, storage)).to.equal(storage);
     await mkdir(path.join(folder, 'empty'));
     expect(await open('empty', 'rocksdb')).to.equal('rocksdb');
   });
 
-  it('detects the storage of an existing one, and refuses another storage', async () => {
+  it('detects the storage of an existing one, and refuses another storage', async function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     for (const [storage, other] of [STORAGE_NAMES, STORAGE_NAMES.toReversed()] as [StorageName, StorageName][]) {
       await open(storage, storage);
       expect(await open(storage)).to.equal(storage);
@@ -45,13 +49,17 @@ describe('opening a data directory', () => {
     }
   });
 
-  it('loads no native code for storage wal', async () => {
+  it('loads no native code for storage wal', async function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     const child = fileURLToPath(new URL('children/new-store.js', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [child, path.join(folder, 'a')]);
     expect(JSON.parse(stdout)).to.deep.equal([]);
   });
 
-  it('falls back to RocksDB without socket support, unless wal was requested', async () => {
+  it('falls back to RocksDB without socket support, unless wal was requested', async function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     const child = fileURLToPath(new URL('children/no-sockets.js', import.meta.url));
     const make = async (name: string, storage: StorageName | '', code: string): Promise<string> => {
       const args = [child, path.join(folder, name), storage, code];
@@ -70,7 +78,9 @@ describe('opening a data directory', () => {
     expect(await readdir(folder)).to.deep.equal(['notes.txt']);
   });
 
-  it('refuses one that has the files of both storages', async () => {
+  it('refuses one that has the files of both storages', async function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     await open('both', 'wal');
     await writeFile(path.join(folder, 'both', 'STORE'), 'x');
     const refusal = await open('both').catch((error: unknown) => error);

@@ -26,7 +26,9 @@ describe('the certificate and access files of start', () => {
     renameSync(`${folder}/next`, `${folder}/data`);
   }
 
-  it('are reloaded, and cause warnings from 14 days before their end', async () => {
+  it('are reloaded, and cause warnings from 14 days before their end', async function () {
+    // On Windows, a symbolic link needs a privilege.
+    if (process.platform === 'win32') this.skip();
     publish(13.9);
     const [tlsCert, tlsKey, tlsCa, accessFile] = ['cert', 'key', 'ca', 'access'].map(
       (name) => `${folder}/data/${name}`,

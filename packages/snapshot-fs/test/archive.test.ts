@@ -69,7 +69,9 @@ describe('FsArchive', () => {
     closeSync(openSync(pipe, 'w'));
   });
 
-  it('makes files and folders that only their owner can read', async () => {
+  it('makes files and folders that only their owner can read', async function () {
+    // Windows has no permission bits.
+    if (process.platform === 'win32') this.skip();
     const archive = create();
     await archive.put('a/b', []);
     for (const name of ['.', 'a', 'a/b']) expect(statSync(path.join(archive.location, name)).mode & 0o77).to.equal(0);

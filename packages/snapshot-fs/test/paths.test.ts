@@ -91,7 +91,9 @@ describe('paths', () => {
     expect((await readdir(home(SNAPSHOT_OWNER))).length).to.equal(foreign.length + 1);
   });
 
-  it('the folder itself may be a link', async () => {
+  it('the folder itself may be a link', async function () {
+    // On Windows, a symbolic link needs a privilege.
+    if (process.platform === 'win32') this.skip();
     await rm(inside(), { recursive: true, force: true });
     await symlink(outside(), inside());
     const { tag } = await putSnapshot(store, pattern(10), snapshotName(1));
@@ -99,7 +101,9 @@ describe('paths', () => {
     expect(await readdir(outside())).to.deep.equal([SNAPSHOT_OWNER.cluster]);
   });
 
-  it('a symbolic link in the path is never followed', async () => {
+  it('a symbolic link in the path is never followed', async function () {
+    // On Windows, a symbolic link needs a privilege.
+    if (process.platform === 'win32') this.skip();
     const { tag } = await putSnapshot(store, pattern(10), snapshotName(1));
     const at = [
       inside(SNAPSHOT_OWNER.cluster),
@@ -132,7 +136,9 @@ describe('paths', () => {
     expect((await getSnapshot(store, tag)).length).to.equal(10);
   });
 
-  it('a symbolic link instead of a file is not followed', async () => {
+  it('a symbolic link instead of a file is not followed', async function () {
+    // On Windows, a symbolic link needs a privilege.
+    if (process.platform === 'win32') this.skip();
     const secret = path.join(outside(), 'secret');
     await writeFile(secret, 'secret');
     await putSnapshot(store, pattern(10), snapshotName(9));

@@ -64,7 +64,9 @@ describe('a directory with mounts, symbolic links and descriptor limits', () => 
     expect(await claims()).to.deep.equal([]);
   });
 
-  it('is copied for an inspection also if it is a symbolic link', async () => {
+  it('is copied for an inspection also if it is a symbolic link', async function () {
+    // On Windows, a symbolic link needs a privilege.
+    if (process.platform === 'win32') this.skip();
     const [link, workplace] = [path.join(folder.path, 'link'), path.join(folder.path, 'copy')];
     await symlink(directory, link);
     await using _copy = await rocksdbFormat.inspect(link, workplace);

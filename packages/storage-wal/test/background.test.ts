@@ -5,7 +5,7 @@ import { groupId, type GroupWrite } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
 import { A, AB, bootstrapWrite, dump, entries, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { SegmentFolder } from '../src/files/segment-folder.js';
 import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
@@ -18,6 +18,10 @@ const FULL = { reserveBytes: Number.MAX_SAFE_INTEGER };
 const systemError = (code: string): Error => Object.assign(new Error(`${code}: by the test`), { code });
 
 describe('the background work of a store', () => {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   const write = Reflect.get(SyncedFile.prototype, 'write');
   const remove = Reflect.get(SegmentFolder.prototype, 'remove');
   const { open: openFile, statfs } = fs;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { refusal } from '@lolraft/raft-testkit';
 import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { TRAILER } from '../src/log/record.js';
 import { QUIET } from './support/damaged-store.js';
@@ -18,6 +18,10 @@ const ENTRIES_PER_WRITE = 8;
 const LAST_INDEX = WRITES * ENTRIES_PER_WRITE;
 
 describe('large writes', () => {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory: string;
   let storage: WalStorage;

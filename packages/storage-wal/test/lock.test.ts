@@ -6,7 +6,7 @@ import path from 'node:path';
 import { refusal } from '@lolraft/raft-testkit';
 import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { MarkFile } from '../src/files/mark-file.js';
 import { mountOf } from '../src/files/mount.js';
 import { WalStorage } from '../src/index.js';
@@ -18,6 +18,10 @@ const EXT4 = 0xef53n;
 const O_EXLOCK = 0x20;
 
 describe('the lock of a directory', () => {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   const { open: openFile, statfs, unlink } = fs;
   const { platform } = process;
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;

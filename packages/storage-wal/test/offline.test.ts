@@ -13,7 +13,7 @@ import {
   temporaryFolder,
 } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { walFormat, WalStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyStore } from './support/folder.js';
@@ -25,6 +25,10 @@ function damageHeaderBefore(log: Buffer, at: number): void {
 }
 
 describe('a damaged directory of a stopped node', () => {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory = '';
   beforeEach(async () => {

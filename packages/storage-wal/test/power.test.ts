@@ -2,7 +2,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { temporaryFolder, Workload } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { copyStore } from './support/folder.js';
@@ -17,6 +17,10 @@ const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, m
  * produce that, so this test intercepts some writes and builds such a disk state.
  */
 describe('a loss of power at any moment', function () {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   const openAsIs = Reflect.get(SyncedFile, 'open');
   const writeAsIs = Reflect.get(SyncedFile.prototype, 'write');
   const files = new WeakMap<SyncedFile, string>();

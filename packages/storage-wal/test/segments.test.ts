@@ -4,7 +4,7 @@ import { type GroupId, groupId } from '@lolraft/raft-core';
 import { gauge, refusal } from '@lolraft/raft-testkit';
 import { A, AB, bootstrapWrite, dump, entries, N1, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { afterEach, beforeEach, describe, it } from 'mocha';
+import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { QUIET, sizeOf } from './support/damaged-store.js';
 import { copyStore } from './support/folder.js';
@@ -12,6 +12,10 @@ import { copyStore } from './support/folder.js';
 const KIB = 1024;
 
 describe('the files of the log', function () {
+  before(function () {
+    // Storage wal does not run on Windows.
+    if (process.platform === 'win32') this.skip();
+  });
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory: string;
   let log: string;

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -21,7 +22,7 @@ describe('settings of kvs serve', () => {
       initial: 'new',
       // The storage engine is taken from the directory.
       storage: undefined,
-      snapshots: 'dir:data/n2/snapshots',
+      snapshots: `dir:${path.normalize('data/n2/snapshots')}`,
       snapshotEntries: 1_000_000,
       s3PathStyle: false,
       logLevel: 'info',

@@ -1,5 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -17,7 +18,8 @@ describe('the local cluster of the lock service', function () {
   beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'lock-local-'));
   });
-  afterEach(() => rmSync(folder, { recursive: true, force: true }));
+  // Windows deletes the files only after the nodes have noticed their parent's exit.
+  afterEach(() => rm(folder, { recursive: true, force: true, maxRetries: 20 }));
 
   it('runs three nodes, says what to try, serves a lock, and ends', async () => {
     const child = spawn(process.execPath, [LOCAL, '--lock', '--data', folder], { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -27,17 +29,19 @@ describe('the local cluster of the lock service', function () {
       stream.setEncoding('utf8').on('data', (text: string) => (output += text));
     try {
       while (!output.includes('Ctrl-C ends all') && child.exitCode === null) await pause(20);
-      const [, endpoints] = /export LOCK_ENDPOINTS=(\S+)/.exec(output) ?? [];
+      const [, endpoints] = /(?:export |\$env:)LOCK_ENDPOINTS='?([^\s']+)/.exec(output) ?? [];
       expect(endpoints?.split(','), output).to.have.length(3);
-      const script = 'echo "$LOL_LOCK_NAME"; exit 0';
+      const script = 'process.env.LOL_LOCK_NAME';
       const { stdout } = await promisify(execFile)(
         process.execPath,
-        [PROGRAM, 'run', 'job', '--', 'sh', '-c', script],
+        [PROGRAM, 'run', 'job', '--', process.execPath, '-p', script],
         {
           env: { ...process.env, LOCK_ENDPOINTS: endpoints ?? '' },
         },
       );
       expect(stdout).to.equal('job\n');
+      // Windows cannot send a signal that a process can handle.
+      if (process.platform === 'win32') return;
       child.kill('SIGTERM');
       expect(await exited, output).to.equal(0);
       expect(output).to.include(`the data stays in ${folder}`);

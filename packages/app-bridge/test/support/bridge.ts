@@ -1,6 +1,6 @@
 import type { AppliedCommand, StoredSnapshot } from '@lolraft/raft-core';
 import { AppBridge, type AppBridgeOptions, type BridgedApp } from '../../src/index.js';
-import { FakeApp, type HelloParts } from './fake-app.js';
+import { DEFAULTS, FakeApp, type HelloParts } from './fake-app.js';
 
 const encoder = new TextEncoder();
 
@@ -37,7 +37,7 @@ export class Pair {
   }
 
   static async open(options: AppBridgeOptions = {}, parts: HelloParts = {}): Promise<Pair> {
-    const bridge = await AppBridge.open(options);
+    const bridge = await AppBridge.open({ ...DEFAULTS, ...options });
     const [app, fake] = await Promise.all([bridge.attach(), FakeApp.welcomed(bridge.address, parts)]);
     return new Pair(bridge, fake, app);
   }

@@ -13,7 +13,16 @@ export interface HelloParts {
 
 export const ALL = Capability.snapshot | Capability.fold | Capability.digest;
 
-export function hello({ magic = 'LOLA', min = 1, max = 1, capabilities = ALL, token = '' }: HelloParts = {}): Buffer {
+/** On Windows, a bridge listens on TCP, which needs a token. */
+export const DEFAULTS: { readonly token?: string } = process.platform === 'win32' ? { token: 'test' } : {};
+
+export function hello({
+  magic = 'LOLA',
+  min = 1,
+  max = 1,
+  capabilities = ALL,
+  token = DEFAULTS.token ?? '',
+}: HelloParts = {}): Buffer {
   const body = Buffer.alloc(14 + token.length);
   body.write(magic, 'latin1');
   body.writeUInt16BE(min, 4);
