@@ -250,6 +250,15 @@ describe('files', function () {
     }
   });
 
+  it('a table of the binary for Windows is checked too', async () => {
+    const bytes = await readFile(new URL('../../test/fixtures/windows.sst', import.meta.url));
+    const table = path.join(folder.path, '000004.sst');
+    await writeFile(table, bytes);
+    await checkTables(folder.path);
+    await writeFile(table, bytes.fill(0, 20, 21));
+    await refusal(checkTables(folder.path), 'CORRUPTION');
+  });
+
   it('tables of many blocks are read as RocksDB wrote them', async () => {
     let storage = await RocksStorage.open(folder.path, QUIET);
     await storage.write([bootstrapWrite(A)]);

@@ -17,8 +17,8 @@ const FOOTER_BYTES = 53;
 const TRAILER_BYTES = 5;
 const MAGIC = '88e241b785f4cff7';
 const CRC_32C = 1;
-/** In formats 4 and 5, an index entry has no value length. Other formats are not checked. */
-const FORMATS = new Set([4, 5]);
+/** The binary for Windows is RocksDB 5.3, which writes format 2. Other formats are not checked. */
+const FORMATS = new Set([2, 4, 5]);
 const READ_BYTES = 1024 * 1024;
 
 interface Extent {
@@ -53,12 +53,13 @@ async function checkTable(file: string, handle: FileHandle): Promise<void> {
   const footer = new Varints(await readAt(handle, size - FOOTER_BYTES, FOOTER_BYTES));
   const { bytes } = footer;
   const magic = Buffer.from(bytes.subarray(-8)).reverse().toString('hex');
-  if (magic !== MAGIC || footer.next() !== CRC_32C || !FORMATS.has(bytes.readUInt32LE(FOOTER_BYTES - 12))) return;
+  const format = bytes.readUInt32LE(FOOTER_BYTES - 12);
+  if (magic !== MAGIC || footer.next() !== CRC_32C || !FORMATS.has(format)) return;
   footer.extent();
   const index = footer.extent();
   if (index.offset + index.size + TRAILER_BYTES > size) throw damaged(file, size - FOOTER_BYTES);
   await checkBlocks(file, handle, [index]);
-  const blocks = dataBlocks(await readAt(handle, index.offset, index.size));
+  const blocks = dataBlocks(await readAt(handle, index.offset, index.size), format);
   for (let at = 0; at < blocks.length; ) {
     const run: Extent[] = [];
     for (let length = 0; at < blocks.length && length < READ_BYTES; at++) {
@@ -85,17 +86,20 @@ async function checkBlocks(file: string, handle: FileHandle, blocks: readonly Ex
 
 /**
  * An index entry has: length of the key prefix shared with the previous entry, suffix length, suffix, block handle.
+ * Before format 4, the handle's length precedes the suffix, and no handle is a delta.
  */
-function dataBlocks(index: Buffer): Extent[] {
+function dataBlocks(index: Buffer, format: number): Extent[] {
   // The top bit is the index type.
   const restarts = index.readUInt32LE(index.length - 4) & 0x7fff_ffff;
   const entries = new Varints(index.subarray(0, index.length - 4 - 4 * restarts));
   const blocks: Extent[] = [];
   while (!entries.isAtEnd) {
     const shared = entries.next();
-    entries.skip(entries.next());
+    const suffixBytes = entries.next();
+    if (format < 4) entries.next();
+    entries.skip(suffixBytes);
     const previous = blocks.at(-1);
-    if (shared === 0 || previous === undefined) {
+    if (format < 4 || shared === 0 || previous === undefined) {
       blocks.push(entries.extent());
     } else {
       // The size is a zigzag-encoded delta from the previous block's: the lowest bit is the sign.
