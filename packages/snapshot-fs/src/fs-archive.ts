@@ -85,7 +85,7 @@ export class FsArchive implements Archive {
     const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a read', file, run, signal);
     let opening: Promise<FileHandle> | undefined;
     try {
-      const handle = await call(() => unlessMissing((opening = open(file))));
+      const handle = await call(() => this.#unlessMissing((opening = open(file))));
       if (handle === undefined) throw new SnapshotNotFoundError(`${file} does not exist`);
       for (let { size } = await call(() => handle.stat()); size > 0; ) {
         const buffer = Buffer.allocUnsafeSlow(Math.min(size, READ_BYTES));
@@ -104,7 +104,7 @@ export class FsArchive implements Archive {
 
   async *list(folder: string, signal?: AbortSignal): AsyncGenerator<string, void> {
     const parent = path.join(this.location, folder);
-    const read = () => unlessMissing(readdir(parent, { withFileTypes: true }));
+    const read = () => this.#unlessMissing(readdir(parent, { withFileTypes: true }));
     const entries = (await this.#call('a listing', parent, read, signal)) ?? [];
     for (const name of entries.map((entry) => folder + entry.name + (entry.isDirectory() ? '/' : '')).sort())
       if (name.endsWith('/')) yield* this.list(name, signal);
@@ -113,7 +113,19 @@ export class FsArchive implements Archive {
 
   delete(name: string, signal?: AbortSignal): Promise<void> {
     const file = path.join(this.location, name);
-    return this.#call('the removal', file, () => rm(file, { force: true }), signal);
+    return this.#call('the removal', file, () => this.#unlessMissing(rm(file)), signal);
+  }
+
+  /** Windows reports a path below a file as missing, which would look like an empty archive. */
+  async #unlessMissing<T>(call: Promise<T>): Promise<T | undefined> {
+    try {
+      return await call;
+    } catch (error) {
+      if (errorCode(error) !== 'ENOENT') throw error;
+      if ((await unlessMissing(stat(this.location)))?.isDirectory() === false)
+        throw new SnapshotStoreError(`${this.location} is not a folder`, { retryable: false, cause: error });
+      return undefined;
+    }
   }
 
   async #call<T>(action: string, file: string, run: () => Promise<T>, signal?: AbortSignal): Promise<T> {

@@ -16,7 +16,9 @@ describe('durable file operations', () => {
     await rm(folder, { recursive: true });
   });
 
-  it('replaceFile syncs the new file before the rename, and the directory after it', async () => {
+  it('replaceFile syncs the new file before the rename, and the directory after it', async function () {
+    // Windows cannot sync a directory.
+    if (process.platform === 'win32') this.skip();
     const file = path.join(folder, 'file');
     await writeFile(file, 'old');
     const syncs: { name: string; content: string }[] = [];

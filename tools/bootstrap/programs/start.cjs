@@ -22,7 +22,8 @@ function readIfExists(file, absent = ['ENOENT']) {
 /** Whether a file's modification time and size are unchanged. */
 function isUntouched({ name, time, size }, folder) {
   const now = statSync(path.join(folder, name), { throwIfNoEntry: false });
-  return now !== undefined && now.mtimeMs === time && now.size === size;
+  // Windows rounds the times of a build on Linux to 100 ns.
+  return now !== undefined && Math.abs(now.mtimeMs - time) < 0.001 && now.size === size;
 }
 
 function hasSameContent(input, folder) {

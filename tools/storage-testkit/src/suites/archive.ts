@@ -75,7 +75,7 @@ export function describeArchive(subject: ArchiveSubject): void {
 
     it('lists the names below a folder in ascending order, and no others', async () => {
       expect(await namesIn(archive, 'a/')).to.deep.equal([]);
-      const names = ['a/10', 'a/9', 'a/B', 'a/b-1/x', 'a/b/c/x', 'a/b/x', 'a/b0', 'a/c'];
+      const names = ['a/10', 'a/9', 'a/D', 'a/b-1/x', 'a/b/c/x', 'a/b/x', 'a/b0', 'a/c'];
       for (const name of [...names.toReversed(), 'a-1/x', 'ab/x']) await archive.put(name, []);
       expect(await namesIn(archive, 'a/')).to.deep.equal(names);
       expect(await namesIn(archive, 'a/b/')).to.deep.equal(['a/b/c/x', 'a/b/x']);
