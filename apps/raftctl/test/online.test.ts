@@ -528,7 +528,7 @@ describe('commands against a cluster', function () {
       const wrong = await cluster.ctl(['apply', await declare([])]);
       expect([wrong.code, wrong.err.replace(folder, '')]).to.deep.equal([
         2,
-        'raftctl: /cluster.json: members must have at least one voter',
+        `raftctl: ${path.sep}cluster.json: members must have at least one voter`,
       ]);
     });
   });

@@ -99,7 +99,9 @@ describe('recover, for an app with a durable state', () => {
       expect((await recover('--damaged')).problems.join()).to.contain(problem);
     });
 
-  it('warns that files which are ahead of a damaged log are refused', async () => {
+  it('warns that files which are ahead of a damaged log are refused', async function () {
+    // It cuts a file of storage wal, which does not run on Windows.
+    if (process.platform === 'win32') this.skip();
     await DAMAGES.wal.cutEnd(from, 'second');
     const recovered = await recover('--damaged');
     const node = await cluster.resume('n1', recovered.cluster, into);

@@ -119,13 +119,17 @@ describe("SQLite's WAL", () => {
     expect(await file.sync().catch(String)).to.match(/EINVAL.*sync/);
   });
 
-  it('is not used further without its database', async () => {
+  it('is not used further without its database', async function () {
+    // Windows refuses to delete or move the files that SQLite has open.
+    if (process.platform === 'win32') this.skip();
     rmSync(name);
     await until(() => reports.length > 0, 'the failure is reported');
     expect(String(reports[0])).to.match(/StorageFailedError.*app.db was deleted or replaced/);
   }).timeout(60_000);
 
-  it('is synced and copied after its files could not be opened for a moment', async () => {
+  it('is synced and copied after its files could not be opened for a moment', async function () {
+    // Windows refuses to delete or move the files that SQLite has open.
+    if (process.platform === 'win32') this.skip();
     // A moved folder stands for a lack of descriptors, so the periodic check must not see it.
     await file.close();
     open(1e9);

@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -21,7 +22,7 @@ describe('the snapshot location', () => {
   });
 
   it('defaults to the data directory, or to none with memory storage', () => {
-    expect(checkSettings({ ...NODE, dataDir: '/d' }).snapshots).to.equal('dir:/d/snapshots');
+    expect(checkSettings({ ...NODE, dataDir: '/d' }).snapshots).to.equal(`dir:${path.normalize('/d/snapshots')}`);
     expect(checkSettings({ ...NODE, storage: 'memory' }).snapshots).to.equal('none');
   });
 

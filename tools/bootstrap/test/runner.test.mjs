@@ -116,7 +116,8 @@ describe('the test runner', () => {
     const [socket] = await once(server, 'connection');
     server.close();
     interrupt.abort();
-    await once(socket.resume(), 'close');
+    // Windows resets the connections of a killed process.
+    await once(socket.resume(), 'close').catch((error) => expect(error.code).to.equal('ECONNRESET'));
     expect((await running).totals).to.deep.equal({ passed: 0, failed: 1, skipped: 0 });
   });
 
