@@ -66,12 +66,12 @@ export class Database {
     } catch (error) {
       await claim.release();
       // The handle is dropped here: a second use of it could crash the process.
-      if (isLockError(error)) throw lockedError(path, error);
-      if (!mayBeMisread(location)) throw error;
-      throw new StorageFailedError(
-        `RocksDB cannot open ${path} (${String(error)}): on Windows, use a path that has only ASCII characters`,
-        error,
-      );
+      if (mayBeMisread(location) && !isLockError(error))
+        throw new StorageFailedError(
+          `RocksDB cannot open ${path} (${String(error)}): on Windows, use a path that has only ASCII characters`,
+          error,
+        );
+      throw isLockError(error) ? lockedError(path, error) : error;
     }
     const database = new Database(handle, claim);
     try {
