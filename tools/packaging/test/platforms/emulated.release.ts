@@ -118,7 +118,8 @@ function testPlatform(emulator: Emulator): void {
     await killAll();
     const restored = await serve('kvs', 'manual');
     await run(bin('raftctl'), 'init', ...restored, '--from=daily.backup');
-    expect(await run(bin('kvs'), 'get', ...restored, 'greeting')).to.equal('hello');
+    // The output includes standard error, where a slow client says that it waits.
+    expect(await run(bin('kvs'), 'get', ...restored, 'greeting')).to.match(/^hello$/m);
   });
 
   it('runs a command under a lock, and ends one whose lock is lost', async () => {
