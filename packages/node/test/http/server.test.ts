@@ -150,6 +150,7 @@ describe('the HTTP server', () => {
 
   it('aborts the signal of a route on timeout, and when the client disconnects', async () => {
     const ended: string[] = [];
+    const leaving = new AbortController();
     const waiting = (path: string, timeout: number): Route => ({
       ...hello,
       path,
@@ -160,15 +161,12 @@ describe('the HTTP server', () => {
             ended.push(path);
             resolve({ status: 200, body: 'late' });
           });
+          if (path === '/long') leaving.abort();
         }),
     });
     const url = await start([waiting('/slow', 20), waiting('/long', 60_000)]);
     expect((await fetch(`${url}/slow`)).status).to.equal(503);
-    const leaving = new AbortController();
     const left = fetch(`${url}/long`, { signal: leaving.signal }).catch((error: unknown) => error);
-    setTimeout(() => {
-      leaving.abort();
-    }, 20);
     expect(await left).to.have.property('name', 'AbortError');
     await until(() => ended.includes('/slow') && ended.includes('/long'), 'both know');
   });

@@ -10,7 +10,7 @@ let supported: boolean | undefined;
 
 /** Whether the system reports CPU time per thread. If not, `threadTime` covers all threads of the process. */
 export function hasPerThreadTime(): boolean {
-  return (supported ??= read() > 0);
+  return (supported ??= process.platform === 'linux' && read() > 0);
 }
 
 /** CPU time of the calling thread, in milliseconds. */
