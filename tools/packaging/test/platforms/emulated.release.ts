@@ -77,7 +77,8 @@ function testPlatform(emulator: Emulator): void {
     node = await emulator.install(project);
     copyPackages(['lolraft'], project.folder);
   });
-  afterEach(killAll);
+  // A killed `lock run` would leave its command running.
+  afterEach(() => Promise.all(children.map((child) => child.stop())));
   after(async () => {
     await node?.stop?.();
     project[Symbol.dispose]();
