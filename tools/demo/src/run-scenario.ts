@@ -53,7 +53,9 @@ export async function runScenario(
   }
   for (const close of cleanups.reverse()) await close();
   await cluster.stop();
-  const kept = options.keep || options.data !== undefined;
+  // The logs explain a failure, and its message may name them.
+  const hasFailed = failure !== undefined && interrupted === undefined;
+  const kept = hasFailed || options.keep || options.data !== undefined;
   if (kept) console.log(`the data and logs stay in ${folder}`);
   else rmSync(folder, { recursive: true, force: true });
   if (failure === undefined) {

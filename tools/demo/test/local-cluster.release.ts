@@ -1,6 +1,6 @@
 import { findFreePorts } from '@lolraft/cli/local';
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -116,6 +116,17 @@ describe('the local cluster', function () {
     expect(await demo.exited, demo.output).to.equal(0);
     expect(demo.output).to.include('everything held');
     expect(demo.nodes.map(({ pid }) => isAlive(pid))).to.deep.equal([false, false, false]);
+  });
+
+  it('a failed demo keeps the folder of its logs', async () => {
+    const port = await findFreePorts(3);
+    const other = createServer();
+    await new Promise<void>((resolve) => other.listen(port, '127.0.0.1', resolve));
+    const demo = start('--demo', '--base-port', String(port));
+    expect(await demo.exited.finally(() => other.close()), demo.output).to.equal(1);
+    const kept = /the data and logs stay in (.+)/.exec(demo.output)?.[1] ?? '';
+    expect(existsSync(kept), demo.output).to.equal(true);
+    rmSync(kept, { recursive: true });
   });
 
   it('the demo of shards gives a new node its share', async () => {
