@@ -90,10 +90,13 @@ describe('the limits of the files of values', function () {
   it('a start deletes only files of values from the folders of unknown groups', async () => {
     using replica = await Replica.start();
     replica.apply(put('large', 'x'.repeat(SIZE)));
+    // At a start, no file is open. An open one can keep its name on Windows.
+    replica.kill();
     const root = path.dirname(replica.folder);
     fs.mkdirSync(path.join(root, 'other'));
     for (const name of ['notes.txt', 'other/app.db']) fs.writeFileSync(path.join(root, name), '');
     const settings = { dataDir: path.dirname(root), storage: 'wal', snapshots: 'snapshots' } as const;
+    expect(replica.files).to.have.length(1);
     new StateFolders(settings, replica.options.onWarning).removeOthersThan({ groups: [] });
     expect(fs.readdirSync(root)).to.have.members(['notes.txt', 'other']);
   });
