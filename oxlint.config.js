@@ -53,6 +53,12 @@ const consensusSyntax = [
 ];
 const globals = (names) => ['error', { globals: names, checkGlobalObject: true }];
 
+const systemRenames = ['node:fs', 'node:fs/promises'].map((name) => ({
+  name,
+  importNames: ['rename', 'renameSync'],
+  message: "Use storage-kit's, which waits on Windows while a file is in use.",
+}));
+
 const forAllCode = `
   no-var prefer-const prefer-rest-params prefer-spread no-array-constructor no-unused-expressions
   typescript/ban-ts-comment typescript/no-this-alias typescript/triple-slash-reference`;
@@ -116,8 +122,14 @@ export default {
       files: ['{packages,apps}/*/src/**/*.ts'],
       rules: {
         'lol/no-byte-slice': 'error',
+        'no-restricted-imports': ['error', { paths: systemRenames }],
         'no-restricted-properties': ['error', { property: 'consensusState', message: 'Use a getter of RaftGroup.' }],
       },
+    },
+    {
+      // storage-wal does not run on Windows.
+      files: ['packages/storage-kit/src/rename.ts', 'packages/storage-wal/src/**/*.ts'],
+      rules: { 'no-restricted-imports': 'off' },
     },
     {
       // The simulator checks the invariants of the consensus state.

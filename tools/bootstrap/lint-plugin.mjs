@@ -30,6 +30,7 @@ export const layers = {
     'node',
     'raft-metrics',
     'memory-kit',
+    'storage-kit',
     'storage-memory',
     'raft-core',
     'raft-client',

@@ -1,7 +1,8 @@
-import { mkdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { DirectoryFormat } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { rename } from '@lolraft/storage-kit/internal';
 
 /** Storages reject a directory that has this folder but no store, and name the command that resumes the conversion. */
 const FOLDER = 'conversion';

@@ -1,10 +1,10 @@
 import { constants, type Stats } from 'node:fs';
-import * as fs from 'node:fs/promises';
+import { type FileHandle, link, lstat, mkdir, open, readdir, realpath, unlink } from 'node:fs/promises';
 import { freeBytes, syncDirectory } from '@lolraft/storage-kit';
 import { rename } from '@lolraft/storage-kit/internal';
 
 /** The part of a file handle that is used here. */
-export type File = Pick<fs.FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
+export type File = Pick<FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
 
 /** All system calls of this package, so that tests can inject an error or a crash at each. */
 export interface FileSystem {
@@ -29,17 +29,17 @@ export const READ = constants.O_RDONLY | NO_FOLLOW;
 export const CREATE = constants.O_RDWR | constants.O_CREAT | NO_FOLLOW;
 
 export const nodeFileSystem: FileSystem = {
-  open: (file, flags) => fs.open(file, flags, 0o600),
+  open: (file, flags) => open(file, flags, 0o600),
   mkdir: async (directory) => {
     // Owner only: snapshots contain all of the application's data.
-    await fs.mkdir(directory, { mode: 0o700 });
+    await mkdir(directory, { mode: 0o700 });
   },
   syncDirectory,
   rename,
-  link: (from, to) => fs.link(from, to),
-  unlink: (file) => fs.unlink(file),
-  readdir: (directory) => fs.readdir(directory),
-  lstat: (file) => fs.lstat(file),
-  realpath: (file) => fs.realpath(file),
+  link: (from, to) => link(from, to),
+  unlink: (file) => unlink(file),
+  readdir: (directory) => readdir(directory),
+  lstat: (file) => lstat(file),
+  realpath: (file) => realpath(file),
   freeBytes,
 };

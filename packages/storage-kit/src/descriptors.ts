@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { errorCode } from './errors.js';
 
-const WAIT_MS = 10_000;
-const RETRY_MS = 20;
+export const WAIT_MS = 10_000;
+export const RETRY_MS = 20;
 
 /** Whether the process, or the system, has too many open files. */
 export function isOutOfDescriptors(error: unknown): boolean {

@@ -7,5 +7,5 @@ export { type IdentityFile, readIdentityFile, writeIdentityFile } from './identi
 export { kernelId } from './kernel-id.js';
 export { readNotesFile, writeNotesFile } from './notes-file.js';
 export { packBatches } from './pack.js';
-export { rename } from './rename.js';
+export { rename, renameSync } from './rename.js';
 export { syncDirectory } from './retrying.js';

@@ -1,5 +1,6 @@
+import { renameSync as systemRenameSync } from 'node:fs';
 import * as fs from 'node:fs/promises';
-import { retryOpen } from './descriptors.js';
+import { RETRY_MS, retryOpen, WAIT_MS } from './descriptors.js';
 import { errorCode } from './errors.js';
 
 const isInUse = (error: unknown): boolean => ['EPERM', 'EACCES', 'EBUSY'].includes(errorCode(error) ?? '');
@@ -25,4 +26,18 @@ export async function rename(from: string, to: string): Promise<void> {
     await fs.rmdir(to);
   }
   await retryOpen(() => fs.rename(from, to), isInUse);
+}
+
+/** Like `rename`, for a target that is no directory. It blocks the thread while it waits. */
+export function renameSync(from: string, to: string): void {
+  const deadline = performance.now() + WAIT_MS;
+  for (;;) {
+    try {
+      systemRenameSync(from, to);
+      return;
+    } catch (error) {
+      if (process.platform !== 'win32' || !isInUse(error) || performance.now() >= deadline) throw error;
+    }
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
+  }
 }

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import syncFs, { statSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -6,11 +6,13 @@ import path from 'node:path';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { errorCode, replaceFile } from '../src/index.js';
-import { rename } from '../src/rename.js';
+import { rename, renameSync } from '../src/rename.js';
 
 describe('a rename on Windows', () => {
   const { platform } = process;
   const systemRename = fs.rename;
+  const systemRenameSync = syncFs.renameSync;
+  const refusal = Object.assign(new Error('operation not permitted'), { code: 'EPERM' });
   let folder: string;
   let refusals: number;
   const at = (name: string): string => path.join(folder, name);
@@ -20,13 +22,18 @@ describe('a rename on Windows', () => {
     Object.defineProperty(process, 'platform', { value: 'win32' });
     fs.rename = (from, to) =>
       refusals-- > 0 || statSync(to, { throwIfNoEntry: false })?.isDirectory() === true
-        ? Promise.reject(Object.assign(new Error('operation not permitted'), { code: 'EPERM' }))
+        ? Promise.reject(refusal)
         : systemRename(from, to);
+    syncFs.renameSync = (from, to) => {
+      if (refusals-- > 0) throw refusal;
+      systemRenameSync(from, to);
+    };
     syncBuiltinESMExports();
   });
   afterEach(async () => {
     Object.defineProperty(process, 'platform', { value: platform });
     fs.rename = systemRename;
+    syncFs.renameSync = systemRenameSync;
     syncBuiltinESMExports();
     await fs.rm(folder, { recursive: true });
   });
@@ -35,6 +42,16 @@ describe('a rename on Windows', () => {
     refusals = 2;
     await replaceFile(at('file'), Buffer.from('new'));
     expect(await fs.readFile(at('file'), 'utf8')).to.equal('new');
+  });
+
+  it('also waits if it is synchronous, but not for a missing file', async () => {
+    await fs.writeFile(at('draft'), 'new');
+    refusals = 2;
+    renameSync(at('draft'), at('file'));
+    expect(await fs.readFile(at('file'), 'utf8')).to.equal('new');
+    refusals = 0;
+    expect(() => renameSync(at('draft'), at('file'))).to.throw('ENOENT');
+    expect(refusals, 'after one attempt').to.equal(-1);
   });
 
   it('replaces a directory only if it is empty, and only with a directory', async () => {

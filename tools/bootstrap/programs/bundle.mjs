@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { builtinModules } from 'node:module';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { COMMIT_FILE, writeCommit } from '../commit.mjs';
 import { root } from '../projects.mjs';
 import start from './start.cjs';
@@ -187,7 +187,9 @@ async function bundle(app, esbuild) {
       mkdirSync(local);
       for (const [name, files] of Object.entries(inputs)) recordInputs(local, name, files);
     }
-    renameSync(folder, path.join(app, 'dist/program'));
+    // On Windows, a virus scanner may still read the new files. storage-kit is compiled by now, as a part of the app.
+    const { rename } = await import(pathToFileURL(path.join(root, 'packages/storage-kit/dist/src/rename.js')).href);
+    await rename(folder, path.join(app, 'dist/program'));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -59,6 +59,11 @@ describe('lint rules', () => {
       ['sharding/src', 'export const f = ({ consensusState }: { consensusState: 1 }) => consensusState;', properties],
       ['sharding/test', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', ok],
     ],
+    renames: [
+      ['cli/src', `export { renameSync } from 'node:fs';`, 'no-restricted-imports'],
+      ['cli/src', `export { rename } from 'node:fs/promises';`, 'no-restricted-imports'],
+      ['cli/src', `export { rename } from '@lolraft/storage-kit/internal';`, ok],
+    ],
     layers: [
       ['examples/test', `import '../../packages/raft-core/src/index.js';`, layering],
       ['raft-core/src', `import * as long from 'long';\nexport { long };`, layering],

@@ -1,9 +1,9 @@
-import { closeSync, existsSync, mkdirSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
-import { rename } from '@lolraft/storage-kit/internal';
+import { rename, renameSync } from '@lolraft/storage-kit/internal';
 
 /** Beside the database: damage was found in it, which the next start would not notice. */
 const DAMAGED = '-damaged';

@@ -14,7 +14,7 @@ import { changedFields } from '../manifest.js';
 import { hasDatabase } from '../state/database.js';
 import { digestOf, NO_STATE, storeState } from '../state/stored-state.js';
 import { fitState } from './fit-state.js';
-import { readStateFile, StateFile } from './state-file.js';
+import { readStateFile, type Rename, StateFile } from './state-file.js';
 
 const STATE_FILE = 'state.jsonl';
 const DATABASE_FILE = 'app.db';
@@ -32,9 +32,10 @@ export function hostDevelopmentApp<A extends DeclaredApp>(
   app: A,
   options: Options,
   onChange: () => void,
+  rename: Rename,
 ): HostedApp<A> {
   const { hosted, machine } = hostedApp(app, options);
-  const file = new StateFile(path.join(options.folder, STATE_FILE));
+  const file = new StateFile(path.join(options.folder, STATE_FILE), rename);
   const initial = digestOf(hasDatabase(app) ? NO_STATE : storeState(app.state()));
   const wrapped: HostedApp<A> = {
     ...hosted,

@@ -1,6 +1,6 @@
 // A development node has no log of commands, because the next start may have other commands. It stores their effect:
 // each line of this file has what one batch has changed, and the first line has the entire state.
-import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { interopDefault } from '@lolraft/raft-core/client/internal';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import type { Machine } from '../machine/machine.js';
@@ -13,6 +13,9 @@ import { type Shape, shapeOf } from './fit-state.js';
 
 /** A key with its new value. Without one, it was deleted. */
 type Change<V> = [key: string, value?: V];
+
+/** `renameSync` of storage-kit, on which this package does not depend. */
+export type Rename = (from: string, to: string) => void;
 
 interface Line {
   readonly meta: Meta;
@@ -29,11 +32,13 @@ const MIN_GROWTH = 4 * 1024 * 1024;
 /** Stores the state of an app in memory. What `save` has written survives the end of the process. */
 export class StateFile {
   readonly #file: string;
+  readonly #rename: Rename;
   #saved: { readonly state: StoredState; readonly tasks: Tasks['byId']; readonly version: number } | undefined;
   #capacity = 0;
 
-  constructor(file: string) {
+  constructor(file: string, rename: Rename) {
     this.#file = file;
+    this.#rename = rename;
   }
 
   save({ meta, state, tasks, rules, usesEngine }: Machine): void {
@@ -51,7 +56,7 @@ export class StateFile {
     const text = `${JSON.stringify(line)}\n`;
     if (saved === undefined) {
       writeFileSync(`${this.#file}.new`, text, { flush: true });
-      renameSync(`${this.#file}.new`, this.#file);
+      this.#rename(`${this.#file}.new`, this.#file);
     } else appendFileSync(this.#file, text);
     this.#capacity = saved === undefined ? text.length + MIN_GROWTH : this.#capacity - text.length;
     this.#saved = { state: cloneState(state), tasks: tasks.byId.clone(), version };

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DEFAULT_STORAGE } from '@lolraft/data-directory/names';
+import { renameSync } from '@lolraft/storage-kit/internal';
 import { LocalFailure } from './local-failure.js';
 import { type LocalOptions, STORAGE_KINDS, type StorageKind } from './options.js';
 import { findFreePorts, findUsualPorts, LOOPBACK } from './ports.js';

@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, openSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { renameSync } from '@lolraft/storage-kit/internal';
 
 /** A function, because a bundled server loads this module, and may have no `import.meta`. */
 const preloadPath = (): string => fileURLToPath(new URL('./end-with-parent.cjs', import.meta.url));

@@ -1,7 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
-import { mkdir, readdir, realpath, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, realpath, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { rename } from '@lolraft/storage-kit/internal';
 import { DEVELOPMENT_MARKER } from '../node/stores.js';
 
 /** @limit Folders with data that the development mode has moved aside. It deletes older ones. */

@@ -4,6 +4,7 @@ import type { DeclaredApp } from '@lolraft/app';
 import { carryOver, encodeBackup, errorMessage, hasDevelopmentState, hostDevelopmentApp } from '@lolraft/app/internal';
 import { openStorage } from '@lolraft/data-directory';
 import { AppError, CorruptionError, DEFAULT_GROUP } from '@lolraft/raft-core';
+import { renameSync } from '@lolraft/storage-kit/internal';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { type DeclaredNode, startDeclaredApp } from '../declared-app/node.js';
 import type { CheckedOptions } from '../node/options.js';
@@ -41,7 +42,7 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
       aside = undefined;
     };
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
-    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onChange);
+    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onChange, renameSync);
     const scratch = path.join(runFolder(folder, run), 'scratch');
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
     if (!isNew) aside = await writeBackup(options, last, run, scratch);

@@ -1,10 +1,11 @@
 import { createPrivateKey, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import path from 'node:path';
 import { EXIT, LocalFileError, readPemFile } from '@lolraft/cli';
 import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
 import { errorMessage, parseDuration } from '@lolraft/raft-core/internal';
+import { renameSync } from '@lolraft/storage-kit/internal';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { type Issuer, sign, type Subject } from './sign.js';
