@@ -13,7 +13,8 @@ import type { LocalOptions } from './options.js';
 import { findHttpPorts, isFree, LOOPBACK } from './ports.js';
 
 const STOP_GRACE = 5_000;
-const START_TIMEOUT_MS = 30_000;
+/** A slow or busy machine takes over 30 seconds. A node that exits is reported at once. */
+const START_TIMEOUT_MS = 120_000;
 const PORT_TIMEOUT_MS = 5_000;
 const POLL_MS = 10;
 
