@@ -23,6 +23,7 @@ import {
   invariant,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
+import { mayLackUnit, warnOnce } from '@lolraft/raft-core/internal';
 import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
 import type { Lessor } from './service/local-store.js';
@@ -156,7 +157,11 @@ function corsOf(input: RawSettings): readonly string[] | undefined {
 
 function historyTimeOf(input: RawSettings): number | undefined {
   const value = text(input, 'historyTime');
-  return value === undefined ? undefined : milliseconds(value, 'historyTime');
+  if (value === undefined) return undefined;
+  // The flag of etcd counts hours.
+  if (mayLackUnit(value))
+    warnOnce(`historyTime has no unit, so it means ${value} milliseconds`, 'write one, as in 24h');
+  return milliseconds(value, 'historyTime');
 }
 
 /** The key-value server as the app of a node. */

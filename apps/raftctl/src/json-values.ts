@@ -1,7 +1,8 @@
 // The values of a declared app as JSON. One that JSON lacks is an object whose only key names its type, in output and
 // in input alike.
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { parseDate, type Warn } from '@lolraft/raft-core/internal';
+import type { Warn } from '@lolraft/raft-core/internal';
+import { parseDate } from '@lolraft/transport-kit/internal';
 
 /** A small encoded value can expand without bounds, because it may refer to one part many times. */
 const MAX_CHARACTERS = 16 * 1024 * 1024;

@@ -14,7 +14,7 @@ describe('the values of an app as JSON', () => {
     };
     const text = printableJson(valueToJson(value));
     expect(text).to.match(/^[ -~é]+$/);
-    expect(valueFromJson(JSON.parse(text), expect.fail)).to.deep.equal(value);
+    expect(valueFromJson(JSON.parse(text), (line) => expect.fail(line))).to.deep.equal(value);
   });
 
   it('treat undefined as JSON.stringify does', () => {
@@ -34,8 +34,8 @@ describe('the values of an app as JSON', () => {
   it('refuse an input whose tag does not fit', () => {
     const inputs = [{ $date: 1 }, { $bigint: 1 }, { $bytes: '?' }, { $map: [1] }, { $omitted: 'a cycle' }];
     for (const input of inputs)
-      expect(() => valueFromJson([input], expect.fail)).to.throw('the input has an invalid $');
+      expect(() => valueFromJson([input], (line) => expect.fail(line))).to.throw('the input has an invalid $');
     for (const $date of ['soon', 'order 7', '04.03.2026'])
-      expect(() => valueFromJson({ $date }, expect.fail)).to.throw('$date must be a date');
+      expect(() => valueFromJson({ $date }, (line) => expect.fail(line))).to.throw('$date must be a date');
   });
 });

@@ -304,7 +304,7 @@ describe('commands against a cluster', function () {
         const first = await cluster.ctl([command, lost]);
         expect(first.code).to.equal(1);
         expect(first.err).to.include('has not connected: start it, then retry').and.to.include('It votes again once');
-        expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30000'])).code).to.equal(0);
+        expect((await cluster.ctl(['tune', '--node', leader, 'consensus.snapshotPatience=30s'])).code).to.equal(0);
         await cluster.join(lost);
         await until(
           async () => (await roles())[lost] === 'voter' && (await cluster.leaderStatus()).membership.committed,

@@ -59,6 +59,19 @@ describe('raftctl token create', () => {
     }
   });
 
+  it('takes a time with any unit, and the dates that releases take', async () => {
+    for (const expires of [
+      '12h',
+      '1.5 days',
+      '1000d',
+      '2099-01-31 12:00 +0200',
+      '31 Jan 2099 UTC',
+      '1/31/49',
+      'Jan 2099',
+    ])
+      expect((await create('ci', '--role', 'read', '--expires', expires)).code, expires).to.equal(0);
+  });
+
   it('prints JSON', async () => {
     const { out } = await create('ci', '--role', 'admin', '--expires', '2099-01-01', '--json');
     expect(JSON.parse(out.join(''))).to.have.all.keys('token', 'line');
@@ -69,6 +82,7 @@ describe('raftctl token create', () => {
     'an invalid id': ['c_i', '--role', 'read', '--expires', '1d'],
     'an expiry in the past': ['ci', '--role', 'read', '--expires', '2020-01-01'],
     'an expiry that is not a time': ['ci', '--role', 'read', '--expires', 'soon'],
+    'an ambiguous expiry': ['ci', '--role', 'read', '--expires', '04.03.2099'],
     'no expiry': ['ci', '--role', 'read'],
     'a file that cannot be created': ['ci', '--role', 'read', '--expires', '1d', '--append', '/nowhere/access'],
   }))

@@ -7,6 +7,7 @@ import { clientOptions, type ConnectOptions, openClient, readConnectOptions } fr
 import { type ConnectableApp, isShardedApp } from './sharded-app/sharded-app.js';
 
 type Addresses = string | readonly string[];
+type AnyApp = DeclaredApp | ConnectableApp<unknown>;
 
 /**
  * A client of a declared app, for a process that is not one of its nodes. It connects when you first use it. A cluster
@@ -25,16 +26,17 @@ export function connect<Client>(
   addresses: Addresses,
   options?: OptionsInput<ConnectOptions>,
 ): Client;
-/** The compiler explains only the last overload. This one fits both kinds of app, so it names the wrong option. */
-export function connect(
-  app: DeclaredApp | ConnectableApp<unknown>,
-  addresses: Addresses,
-  options: OptionsInput<ConnectOptions>,
-): unknown;
 /** The same for the class app `A`. */
 export function connect<A extends App>(addresses: Addresses, options?: OptionsInput<ConnectOptions>): AppClient<A>;
+/** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong argument. */
+export function connect<A>(
+  first: A extends AnyApp ? A : Addresses,
+  ...rest: [A] extends [AnyApp]
+    ? [addresses: Addresses, options?: OptionsInput<ConnectOptions>]
+    : [options?: unknown extends A ? ConnectOptions : OptionsInput<ConnectOptions>]
+): A extends DeclaredApp ? DeclaredClient<A> : A extends ConnectableApp<infer Client> ? Client : AppClient<App>;
 export function connect(
-  app: DeclaredApp | ConnectableApp<unknown> | Addresses,
+  app: AnyApp | Addresses,
   second?: Addresses | OptionsInput<ConnectOptions>,
   input?: OptionsInput<ConnectOptions>,
 ): unknown {

@@ -10,8 +10,8 @@ import { type ShardedNode, type ShardedStartOptions, type StartableApp, startSha
 import { isShardedApp } from './sharded-app/sharded-app.js';
 
 type ClassApp<A> = A extends App ? A : App;
-type OptionsFor<A> = A extends DeclaredApp
-  ? DeclaredStartOptions<A> | DevStartOptions<A>
+type OptionsFor<A, Dev = boolean> = A extends DeclaredApp
+  ? DeclaredStartOptions<A> | ([Dev] extends [never] ? never : DevStartOptions<A>)
   : A extends StartableApp
     ? ShardedStartOptions<A>
     : StartOptions<ClassApp<A>>;
@@ -34,7 +34,12 @@ export function start<S extends StartableApp>(options: OptionsInput<ShardedStart
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: OptionsInput<StartOptions<A>>): Promise<AppNode<A>>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
-export function start<A>(options: { readonly app: A } & NoInfer<OptionsInput<OptionsFor<A>>>): Promise<NodeFor<A>>;
+export function start<A, Dev = never>(
+  // `Parameters<typeof start>` reads this overload with an unknown app, and must keep its released type.
+  options: unknown extends A
+    ? StartOptions<App>
+    : { readonly app: A; readonly dev?: Dev } & NoInfer<OptionsInput<OptionsFor<A, Dev>>>,
+): Promise<NodeFor<A>>;
 export async function start(input: {
   readonly app: unknown;
 }): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {

@@ -47,10 +47,15 @@ describe('the values of options', function () {
       [{ storage: Promise.resolve() }, 'await it'],
       [{ access: 'access.txt' }, 'access must be a policy'],
       [{ services: {} }, 'services must be a list'],
+      [
+        { tls: { ca: 'ca.pem', cert: 'n1.pem', key: 'n1.key' }, members: { n1: 'wss://127.0.0.1:0' } },
+        'not their paths',
+      ],
+      [{ backup: { to: '/b', keep: '7' } }, 'not a string'],
       [{ http: true }, 'http must be host:port'],
       [{ timeout: 'soon' }, 'timeout must be a time'],
       [{ consensus: { heartbeatInterval: '1h' } }, 'twice the heartbeatInterval'],
-      [{ limits: { maxFetches: 0 } }, 'maxFetches must be'],
+      [{ limits: { maxFetches: 0 } }, 'limits.maxFetches must be'],
       [{ backup: { to: 's3:bucket' } }, 'two slashes must follow s3:'],
       [{ backup: { to: 'nas:backups' } }, 'the prefix "nas:" is unknown'],
       [{ backup: { to: 'arn:aws:s3:::bucket' } }, 'the prefix "arn:" is unknown'],
@@ -80,11 +85,12 @@ describe('the values of options', function () {
     expect(lines.map((line) => line.split(' ')[0])).to.include.members(Object.keys(odd));
   });
 
-  it("bootstrap no cluster with join: 'true'", async () => {
-    await using node = await start({ ...base(), ...({ join: 'true' } as object) });
-    expect(lines[0]).to.include('counts as true');
-    expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
-  });
+  for (const join of ['true', '1'])
+    it(`bootstrap no cluster with join: '${join}'`, async () => {
+      await using node = await start({ ...base(), ...({ join } as object) });
+      expect(lines[0]).to.include('counts as true');
+      expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
+    });
 
   it('warn of an archive with a relative path, and keep one whose name has a colon', async function () {
     // Windows allows no colon in a name.

@@ -2,7 +2,7 @@
 export { openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
 export { checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
-export { type CheckedBackup, checkRestore, readBackup } from './archive/options.js';
+export { type CheckedBackup, checkRestoreEarly, readBackup } from './archive/options.js';
 export {
   type Backup,
   listBackups,
@@ -28,3 +28,4 @@ export type { AppParts, Composition } from './run/composition.js';
 export { Monitoring } from './run/monitoring.js';
 export { runNode, type RunningNode, type RunOptions } from './run/run-node.js';
 export { checkTls, NodeSecurity } from './security/node-security.js';
+export { parseDate } from '@lolraft/transport-kit/internal';

@@ -9,8 +9,8 @@ export type Location =
   | { readonly type: 's3'; readonly bucket: string; readonly prefix: string; readonly query: string | undefined };
 
 const BUCKET = /^s3:\/\/([^/?@\s]+)(?:\/([^?]*))?(?:\?(.*))?$/;
-/** A scheme, an ARN, or a host as for scp. One letter is a drive of Windows. */
-const PREFIX = /^[^/\\:]{2,}:/;
+/** A scheme, an ARN, or a host as for scp. One letter is a drive of Windows, and `12:00` is a time in a name. */
+const PREFIX = /^[^/\\:]{2,}:(?!(?<=\d\d:)\d\d(?!\d))/;
 
 /**
  * Reads where data is stored. Errors quote only the prefix, because the rest may have credentials by mistake.
@@ -35,8 +35,8 @@ export function parseLocation(text: string, name: string, expected = 'a path or 
   );
 }
 
-/** For an option that takes only a local folder: warns if its value looks like anything else. */
-export function warnIfNotLocal(folder: string, name: string, warn: Warn): void {
-  if (PREFIX.test(folder) || /^~([/\\]|$)/.test(folder))
-    warn(`${name} takes a local path, without a prefix or ~, so the data is in ${path.resolve(folder)}`);
+/** For an option that takes only a local path: warns if its value looks like anything else. */
+export function warnIfNotLocal(text: string, name: string, warn: Warn): void {
+  if (PREFIX.test(text) || /^~([/\\]|$)/.test(text))
+    warn(`${name} takes a local path, without a prefix or ~, so the data is in ${path.resolve(text)}`);
 }

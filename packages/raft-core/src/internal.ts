@@ -75,3 +75,4 @@ export { FULL_VERSION } from './model/versions.js';
 export { isRevocation } from './node/host/revocations.js';
 export * from './input/index.js';
 export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';
+export { warnOnce } from './internal/warn-once.js';

@@ -29,6 +29,15 @@ const PROGRAMS: readonly (readonly [program: string, error?: RegExp])[] = [
   ["lol.start({ ...base, app: { state: 0, apply: () => 0 }, bootstrap: 'manuel' })", /"manuel".*"manual"/],
   ["lol.start({ app, id: 'n1' })", /'members' is missing/],
   ["lol.connect(app, 'ws://a:1', { timeot: 1 })", /'timeot' does not exist/],
+  [
+    "lol.start({ app, members: {}, id: process.env['ID'] })",
+    /^(?!.*'dev').*'undefined' is not assignable to type 'string'/,
+  ],
+  ["lol.start({ app, dev: true, foldr: 'x' })", /'foldr' does not exist/],
+  ["lol.connect(app, process.env['URL'])", /'undefined' is not assignable to type 'Addresses'/],
+  ['(client: ReturnType<typeof lol.connect>): lol.AppClient<lol.App> => client'],
+  ['(options: Parameters<typeof lol.start>[0]): lol.NodeOptions => options'],
+  ['(options: Parameters<typeof lol.connect>[1]): lol.ConnectOptions | undefined => options'],
   ['testCluster(app, { sead: 1 })', /'sead' does not exist/],
 ];
 

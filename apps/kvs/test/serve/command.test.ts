@@ -29,6 +29,30 @@ describe('kvs serve --check-config', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
+  it('reports doubtful times, dates and locations, and prints a file that it accepts', () => {
+    const check = [
+      'serve',
+      '--check-config',
+      '--id=n1',
+      '--members=n1=ws://127.0.0.1:7001',
+      `--data-dir=${path.join(folder, 'new')}`,
+    ];
+    const { out, err } = kvs([
+      ...check,
+      '--backup-to=b',
+      '--backup-every=1d',
+      '--history-time=24',
+      '--snapshots=dir:~/s',
+    ]);
+    expect(err).to.include('relative path').and.include('24 milliseconds').and.include('snapshots takes a local path');
+    const file = path.join(folder, 'printed.json');
+    writeFileSync(file, out);
+    expect(kvs(['serve', '--check-config', '--config', file]).out).to.equal(out);
+    const refused = kvs([...check, '--restore=b', '--restore-at=04.03.2026']);
+    expect(refused.code).not.to.equal(0);
+    expect(refused.err).to.include('ambiguous');
+  });
+
   it('shows that flags win over the environment, that over the file, and the file over the defaults', () => {
     const file = path.join(folder, 'kvs.json');
     writeFileSync(

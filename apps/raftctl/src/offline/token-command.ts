@@ -1,8 +1,9 @@
 import { appendLine, EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { errorMessage, parseDate, parseDuration, type Warn } from '@lolraft/raft-core/internal';
+import { errorMessage, parseDuration, type Warn } from '@lolraft/raft-core/internal';
 import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';
 import { Command } from 'commander';
+import { parseDate } from '@lolraft/transport-kit/internal';
 import type { Call, Calls } from '../command.js';
 
 const HELP = `
@@ -49,8 +50,8 @@ function create(call: Call<TokenOptions>, id: string): Promise<number> {
 /** @throws {InvalidArgumentError} */
 function expiryOf(text: string, warn: Warn): number {
   if (text === 'never') return Infinity;
-  // A date has a year, which no unit follows.
-  if (/\b\d{4,6}\b(?!\s*[a-z]+$)|:/i.test(text)) {
+  // A date has a year or separators.
+  if (/^\d{4}$|[-/.]\d+[-/.]|[-, ]\d{4}\b|\d-/.test(text)) {
     const date = parseDate(text, 'expires', warn);
     if (date > Date.now()) return date;
   } else {

@@ -1,4 +1,5 @@
 import process from 'node:process';
+import { warnIfNotLocal } from '@lolraft/node/internal';
 import { EXIT } from '../client/exit.js';
 import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
@@ -79,6 +80,7 @@ export async function saveSnapshot(
   source: { readonly client: RaftClient; readonly node: string } | SnapshotCollector,
   readState: StateReader,
 ): Promise<number> {
+  warnIfNotLocal(file, 'snapshot save', (text) => terminal.note(`${program}: warning: ${text}`));
   using interruption = new Interruption();
   const collecting: SnapshotCollectorOptions = {
     timeout,

@@ -30,7 +30,7 @@ import type { Composition, NodeApp } from './node-app.js';
 import { readSecrets } from './security.js';
 import { openSnapshots, s3Client } from './snapshots.js';
 import { abortStartOn, openTransport, usesGrpc } from './transport.js';
-import { checkLocations } from '../settings/check-locations.js';
+import { checkLocations, restoreOptionOf } from '../settings/check-locations.js';
 
 /** A running server. */
 export interface Server {
@@ -90,10 +90,9 @@ export async function serve<Own extends object>(
       async open(stored, fetch) {
         const warning = ignoredRestore(settings, stored);
         if (warning !== undefined) warn(warning);
-        const { restoreAt: at, restoreBefore: before, restoreCluster: cluster, join } = settings;
-        const hasTarget = (at ?? before ?? cluster) !== undefined;
-        const isNew = stored.groups.length + (stored.removed?.length ?? 0) === 0 && join === undefined;
-        if (file !== undefined && isNew) madeFile = await fetch(hasTarget ? { from: file, at, before, cluster } : file);
+        const source = restoreOptionOf(settings);
+        const isNew = stored.groups.length + (stored.removed?.length ?? 0) === 0 && settings.join === undefined;
+        if (source !== undefined && isNew) madeFile = await fetch(source);
         return restoreSource({ ...settings, restore: madeFile ?? file }, app.backup, warn, hasShards);
       },
     },

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { STORAGE_NAMES } from '@lolraft/data-directory/names';
 import { listenAddress } from '@lolraft/node';
-import { checkRestore, readBackup, warnIfNotLocal } from '@lolraft/node/internal';
+import { checkRestoreEarly, readBackup, warnIfNotLocal } from '@lolraft/node/internal';
 import { clusterId, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   aBoolean,
@@ -103,7 +103,7 @@ const RULES: Rules = {
       isObject(value) &&
       [value['tokens'], value['certificates']].every((list) => Array.isArray(list) && list.every(isObject)),
   ),
-  join: lenientBoolean(() => false),
+  join: lenientBoolean(Boolean),
   tlsCert: aFile,
   tlsKey: aFile,
   tlsCa: aFile,
@@ -150,19 +150,9 @@ export function readStartOptions<Input extends Partial<Record<keyof Rules | 'log
   const options = { ...readOptions('start', input, rules, { warn: log, only: true }), log };
   checkHostSettings(options);
   checkCombinations(options);
-  if (options.restore !== undefined) {
-    // A node with data does not read its backup, so a mistake in it must not prevent a restart.
-    const mayBeUnused = (): boolean =>
-      options.join === true ||
-      options.dev === true ||
-      typeof options.storage === 'object' ||
-      existsSync(dataDirectoryOf(options, idOf(options.id)));
-    lenient(
-      (value): unknown => checkRestore(value, log),
-      mayBeUnused,
-      (value) => value,
-    )(options.restore, 'restore', log);
-  }
+  const { restore, join, dev, storage, id } = options;
+  const mayHaveData = dev === true || typeof storage === 'object' || existsSync(dataDirectoryOf(options, idOf(id)));
+  checkRestoreEarly(restore, mayHaveData || join === true, log);
   return options;
 }
 

@@ -1,7 +1,8 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { isDeclaredApp, type KeyFunctions, queueOf, refuseLead } from '@lolraft/app/internal';
 import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
-import { aLog, parseDate, readLog, toMilliseconds } from '@lolraft/raft-core/internal';
+import { aLog, readLog, toMilliseconds } from '@lolraft/raft-core/internal';
+import { parseDate } from '@lolraft/node/internal';
 import { AppClient } from '../legacy/class-app/client.js';
 import type { App } from '../legacy/class-app/types.js';
 import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
@@ -22,6 +23,12 @@ export interface TestClusterOptions {
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
 }
+
+type ClusterFor<A> = A extends DeclaredApp
+  ? TestCluster<A>
+  : A extends AppWithKeys<infer Declared>
+    ? ShardedTestCluster<Declared>
+    : ClassTestCluster<A extends (() => infer Instance extends App) ? Instance : App>;
 
 const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true, sqlite: true };
 const DEFAULT_NOW = Date.UTC(2030, 0, 1);
@@ -53,9 +60,11 @@ export function testCluster<A extends App>(
 ): Promise<ClassTestCluster<A>>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
 export function testCluster<A>(
-  app: A extends DeclaredApp | AppWithKeys ? A : () => App,
-  options?: OptionsInput<A extends AppWithKeys ? Omit<TestClusterOptions, 'sqlite'> : TestClusterOptions>,
-): Promise<A extends DeclaredApp | AppWithKeys ? ShardedTestCluster<DeclaredApp> : ClassTestCluster<App>>;
+  app: A extends Code | AppWithKeys ? A : () => App,
+  options?: unknown extends A
+    ? TestClusterOptions
+    : OptionsInput<A extends AppWithKeys ? Omit<TestClusterOptions, 'sqlite'> : TestClusterOptions>,
+): Promise<ClusterFor<A>>;
 export async function testCluster(
   app: Code | AppWithKeys,
   options: OptionsInput<TestClusterOptions> = {},

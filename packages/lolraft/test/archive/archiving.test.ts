@@ -146,13 +146,18 @@ describe('continuous backup', function () {
       log: (line) => lines.push(line),
     });
     expect(lines[0]).to.include('it means 24 milliseconds');
-    await cluster.archived(node);
-    const later = await cluster.add(node, 'c');
-    await cluster.archived(node);
+    const seen = new Set<string>();
     await until(async () => {
-      await cluster.add(node, 'd');
-      return !(await cluster.segments(node)).some(({ first, index }) => first <= later && later <= index);
-    }, 'newer segments are deleted');
+      await cluster.add(node, 'c');
+      const backups = await cluster.backups();
+      for (const { name } of backups) seen.add(name);
+      return seen.size > backups.length + 1;
+    }, 'surplus backups are deleted');
+    const segments = await cluster.segments(node);
+    expect(
+      segments.filter(({ first }, i) => first > (segments[i - 1]?.index ?? first) + 1),
+      'gaps',
+    ).to.deep.equal([]);
     await cluster.loseDisks();
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });

@@ -2,15 +2,15 @@ import path from 'node:path';
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   aDuration,
-  isBareNumber,
+  mayLackUnit,
   isObject,
   type OptionRules,
-  parseDate,
   readOptions,
   type Rule,
   rule,
   type Warn,
 } from '@lolraft/raft-core/internal';
+import { parseDate } from '@lolraft/transport-kit/internal';
 import { parseLocation } from '../location.js';
 import { checkArchive } from './location.js';
 
@@ -49,14 +49,13 @@ export interface BackupSchedule {
   readonly every: number;
   readonly keep: number;
   readonly logInterval: number;
-  /** The date up to which nothing is pruned. */
-  readonly keepUntil: number;
+  /** For how long each entry can be restored. */
+  readonly retention: number;
 }
 
 export interface CheckedBackup extends BackupSchedule, Pick<BackupOptions, 'to'> {}
 
-/** A smaller number without a unit may mean hours or seconds: a week has 604,800. */
-const MIN_BARE_PERIOD = 900_000;
+const DAY = 86_400_000;
 
 const isPositiveInteger = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
 const aCount = rule<number>('an integer of at least 1', isPositiveInteger);
@@ -73,20 +72,21 @@ const BACKUP_RULES: OptionRules<BackupOptions> = {
 export function readBackup(value: unknown, warn: Warn): CheckedBackup {
   const input = rule<BackupOptions>("an object, such as { to: '/backups' }", isObject)(value, 'backup', warn);
   const checked = readOptions('backup', input, BACKUP_RULES, { warn, only: true, prefix: 'backup.' });
-  const { to, every = 86_400_000, keep = 7, logInterval = 2_000 } = checked;
+  const { to, every = DAY, keep = 7, logInterval = 2_000 } = checked;
   if (logInterval > 3_600_000) throw new InvalidArgumentError('backup.logInterval must be at most an hour');
-  if (typeof to === 'string' && parseLocation(to, 'backup.to').type === 'path' && !path.isAbsolute(to))
+  const location = typeof to === 'string' ? parseLocation(to, 'backup.to') : undefined;
+  if (location !== undefined && location.type !== 's3' && !path.isAbsolute(location.path))
     warn(
-      `the archive has a relative path, so it is the local folder ${path.resolve(to)}. ` +
+      `the archive has a relative path, so it is the local folder ${path.resolve(location.path)}. ` +
         'Give the absolute path of a folder that all members share, or s3://BUCKET/PREFIX',
     );
-  const mayLackUnit = every < MIN_BARE_PERIOD && isBareNumber(input.every ?? every);
-  if (mayLackUnit)
+  const isDoubtful = mayLackUnit(input.every ?? every);
+  if (isDoubtful)
     warn(
       `backup.every has no unit, so it means ${every} milliseconds. Write a unit, as in '24h' or '${every}ms'. ` +
-        'Until then, the history from before this start is not pruned',
+        `Until then, the archive keeps ${keep} days`,
     );
-  return { to, every, keep, logInterval, keepUntil: mayLackUnit ? Date.now() : -Infinity };
+  return { to, every, keep, logInterval, retention: keep * (isDoubtful ? DAY : every) };
 }
 
 const RESTORE_RULES: OptionRules<RestoreOptions> = {
@@ -100,6 +100,16 @@ const RESTORE_RULES: OptionRules<RestoreOptions> = {
 export function checkRestore(source: unknown, warn: Warn): void {
   if (typeof source === 'string') checkArchive(source, 'restore');
   else limitsOf(readOptions('restore', source, RESTORE_RULES, { warn, only: true, prefix: 'restore.' }));
+}
+
+/** `checkRestore` before a start. A node with data does not read its backup, so a mistake must not stop it. */
+export function checkRestoreEarly(source: unknown, mayBeUnused: boolean, warn: Warn): void {
+  try {
+    if (source !== undefined) checkRestore(source, warn);
+  } catch (error) {
+    if (!mayBeUnused || !(error instanceof InvalidArgumentError)) throw error;
+    warn(error.message);
+  }
 }
 
 /** The limits of the entries to restore. @throws {InvalidArgumentError} */

@@ -16,7 +16,7 @@ export function listenAddress(text: string): ListenAddress {
   const [, bracketed, plain, digits = ''] = /^(?:\[([0-9a-fA-F:.]+)\]:|([^\s:/[\]]+):)?(\d{1,5})$/.exec(text) ?? [];
   const port = Number(digits);
   if (digits === '' || port > 65_535)
-    throw new InvalidArgumentError(`an address to listen on is host:port or a port, not ${JSON.stringify(text)}`);
+    throw new InvalidArgumentError(`the address for http must be host:port or a port, not ${JSON.stringify(text)}`);
   return { host: bracketed ?? plain ?? LOOPBACK, port };
 }
 

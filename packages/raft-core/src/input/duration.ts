@@ -18,6 +18,11 @@ export function isBareNumber(duration: number | string): boolean {
   return typeof duration === 'number' || /^\d+$/.test(duration.trim());
 }
 
+/** Whether a period looks like a number of hours or seconds, such as 24 or 86,400. 60,000 does not. */
+export function mayLackUnit(period: number | string): boolean {
+  return isBareNumber(period) && Number(period) < 900_000 && Number(period) % 1_000 !== 0;
+}
+
 /**
  * Returns an integer of at least 0, in milliseconds. A number without a unit is milliseconds.
  * @param name Names the value in errors.

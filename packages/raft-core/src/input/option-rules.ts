@@ -105,7 +105,11 @@ export const aDuration: Rule<number> = (value, name, warn) =>
 
 /** A boolean that may come from an environment variable. @param others Returns what any other value counts as. */
 export function lenientBoolean(others: (value: unknown) => boolean | undefined): Rule<boolean | undefined> {
-  return lenient(aBoolean, undefined, (value) => value === 'true' || (value !== 'false' && others(value)));
+  return lenient(
+    aBoolean,
+    undefined,
+    (value) => value === 'true' || (value !== 'false' && value !== '0' && others(value)),
+  );
 }
 
 export function oneOf<const T extends string>(...choices: readonly T[]): Rule<T> {

@@ -9,5 +9,7 @@ export function quoted(text: string): string {
 export function butNot(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'boolean' || value === null) return `, not ${value}`;
   if (value instanceof Promise) return ', not a promise: await it';
+  // Such as the value of an environment variable.
+  if (typeof value === 'string' && /^(\d+|true|false)$/.test(value)) return ', not a string';
   return value === '' ? ', not an empty string' : '';
 }

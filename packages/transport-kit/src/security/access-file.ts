@@ -1,7 +1,8 @@
 import { ACCESS_ROLES, InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
-import { readDate, warnOnce } from '@lolraft/raft-core/client/internal';
+import { warnOnce } from '@lolraft/raft-core/client/internal';
 import { checkPolicy, checkRole, type AccessPolicy, type CertificateRule } from './access-policy.js';
 import type { TokenRecord } from './token.js';
+import { readDate } from '../date.js';
 
 const EXPECTED =
   'expected "token ID ROLE EXPIRY sha256:HEX", "certificate NAME ROLE", "anonymous ROLE", or a comment with #';

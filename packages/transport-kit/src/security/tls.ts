@@ -109,7 +109,9 @@ function secureContext(tls: ClientTlsOptions): SecureContext {
     for (const ca of authorities(tls) ?? []) new X509Certificate(ca);
     return createSecureContext(credentials(tls));
   } catch (error) {
-    throw new InvalidArgumentError(`the TLS options are not valid: ${errorMessage(error)}`);
+    const hasPath = [tls.ca, tls.cert, tls.key].flat().some((each) => typeof each === 'string' && /\.\w+$/.test(each));
+    const advice = hasPath ? '. ca, cert and key take the contents of PEM files, not their paths' : '';
+    throw new InvalidArgumentError(`the TLS options are not valid: ${errorMessage(error)}${advice}`);
   }
 }
 

@@ -10,7 +10,7 @@ import {
   segmentsAfter,
 } from '@lolraft/node/internal';
 import { type Archive, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
-import { parseDate } from '@lolraft/raft-core/internal';
+import { parseDate } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { describeCommand } from './describe-command.js';
 

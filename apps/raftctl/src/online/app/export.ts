@@ -13,7 +13,7 @@ import {
   WAIT_MS,
   writeAtomically,
 } from '@lolraft/cli/backup';
-import { isArchive } from '@lolraft/node/internal';
+import { isArchive, warnIfNotLocal } from '@lolraft/node/internal';
 import { AbortedError, InvalidArgumentError, openResource } from '@lolraft/raft-core';
 import type { Call, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
@@ -52,6 +52,7 @@ async function write(
       'an export needs a current @lolraft/app-sqlite: install it, or run this command in the folder of your app',
     );
   if (file === STANDARD_OUTPUT) throw new InvalidArgumentError('SQLite cannot write to standard output: name a file');
+  warnIfNotLocal(file, 'app export', (text) => call.terminal.note(`raftctl: warning: ${text}`));
   // SQLite would apply an old journal to the new file.
   const existing = existsSync(file) ? file : journalOf(file);
   if (existing !== undefined) throw new InvalidArgumentError(`${existing} already exists: name another file`);

@@ -24,7 +24,7 @@ import { type BootstrapSettings, GROUP_SETTINGS, checkBootstrapSettings } from '
 import { clusterId, nodeId } from '../../model/ids.js';
 import { refuseStoredName } from '../../model/replica-names.js';
 import { checkServices } from '../../model/service-description.js';
-import { checkSettings, type SettingDefinition, type SettingDefinitions } from '../../model/setting-definition.js';
+import { checkSettingValue, type SettingDefinition, type SettingDefinitions } from '../../model/setting-definition.js';
 import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 import type { MountedService, Mounting } from '../../ports/mounted-service.js';
 import type { ClusterOption } from '../bootstrap/bootstrap.js';
@@ -39,10 +39,12 @@ type Settings = Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'setti
 function settingsRule<T extends object>(definitions: SettingDefinitions<T>): Rule<Partial<T> | undefined> {
   return (value, name, warn) => {
     const settings = withDefaults<Record<string, unknown>>({}, lenient(anObject)(value, name, warn));
-    for (const [key, definition] of Object.entries<SettingDefinition>(definitions))
-      if (key in settings && definition.kind === 'number' && definition.unit === 'ms')
+    for (const [key, definition] of Object.entries<SettingDefinition>(definitions)) {
+      if (!(key in settings)) continue;
+      if (definition.kind === 'number' && definition.unit === 'ms')
         settings[key] = toMilliseconds(settings[key], `${name}.${key}`);
-    checkSettings(definitions, settings as T);
+      checkSettingValue(`${name}.${key}`, definition, settings[key]);
+    }
     return settings as Partial<T>;
   };
 }

@@ -1,5 +1,5 @@
-import { InvalidArgumentError } from '../model/errors.js';
-import { butNot, quoted } from './value-text.js';
+// The one reader of dates. It is not beside that of durations, because raft-core may not use `Date`.
+import { butNot, InvalidArgumentError, quoted } from '@lolraft/raft-core/client/internal';
 
 const DAY = /(?<year>\d{4}|[+-]\d{6})-(?<month>\d\d)-(?<day>\d\d)/.source;
 const TIME = /(?<time>\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?)/.source;
@@ -13,7 +13,8 @@ const MONTH = `(?<month>${MONTHS.map((name) => name.slice(0, 3)).join('|')})[a-z
 const OTHER_FORMS = [
   /^(?<year>\d{4})(?:-(?<month>\d\d))?$/,
   /^(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)(?!\d)/,
-  /^(?<month>\d\d?)[-/](?<day>\d\d?)[-/](?<year>\d{4})\b/,
+  /^(?<month>\d\d?)[-/](?<day>\d\d?)[-/](?<year>\d{4}|\d\d)\b/,
+  new RegExp(`^${MONTH},? (?<year>\\d{4})$`, 'i'),
   new RegExp(`^(?:[a-z]+,? )?(?<day>\\d\\d?)\\W+${MONTH}\\W+(?<year>\\d{4})\\b`, 'i'),
   new RegExp(`^(?:[a-z]+,? )?${MONTH}\\W+(?<day>\\d\\d?)\\b.*?[ ,/-](?<year>\\d{4})\\b`, 'i'),
 ];
