@@ -76,7 +76,7 @@ describe('raftctl cert', () => {
       'create-client ../a': 'the name of a client',
       'create-node n2': '--host must give',
       'create-node n2 --host a:7001': 'without scheme or port',
-      'create-node n1 --valid-for 90': 'with its unit',
+      'create-node n1 --valid-for 90': 'it needs a unit',
     }))
       expect(await cert(line, 2)).to.include(message);
     expect(['ca.key', 'n1.key'].map(read)).to.deep.equal(before);

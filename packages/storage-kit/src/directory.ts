@@ -24,7 +24,9 @@ export async function resolveDirectory(directory: string, create: boolean): Prom
     return await realpath(absolute);
   } catch (error) {
     if (errorCode(error) === 'ENOENT')
-      throw new StorageFormatError(`${absolute} does not exist: name the data directory of a node`);
+      throw new StorageFormatError(
+        `${absolute} does not exist: ${create ? 'check its drive and links' : 'name the data directory of a node'}`,
+      );
     throw explain(absolute, error);
   }
 }

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { explainLoadFailure } from '../src/native/database.js';
+import { asError, explainLoadFailure } from '../src/native/database.js';
 
 const FAILURES = {
   'is not installed': Object.assign(new Error(), { code: 'ERR_MODULE_NOT_FOUND' }),
@@ -22,3 +22,11 @@ for (const [cause, error] of Object.entries(FAILURES))
         .and.not.include('wal');
     });
   });
+
+describe('a table of a newer RocksDB', () => {
+  it('is no damage on Windows, whose binary is older', () => {
+    const error = new Error('Corruption: Unknown Footer version. Maybe this file was created with newer version');
+    expect(asError(error, 'win32')).to.include({ code: 'STORAGE_FORMAT' });
+    expect(asError(error, 'linux')).to.include({ code: 'CORRUPTION' });
+  });
+});

@@ -9,7 +9,7 @@ import { Connection } from './binding.js';
 const MIN_VERSION = 3_051_003;
 const ADVICE =
   "pass sqlite: 'node:sqlite' on a current Node 22 or newer, " +
-  "or install better-sqlite3 and pass sqlite: 'better-sqlite3'";
+  "or install better-sqlite3 and pass sqlite: 'better-sqlite3' (for raftctl, as --sqlite NAME)";
 
 export interface Binding {
   /** A name or path that `require` can load in any thread. */

@@ -1,5 +1,5 @@
 import { mkdir } from 'node:fs/promises';
-import { ClosedError, StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
+import { ClosedError, StorageFailedError, StorageLockedError, StorageFormatError } from '@lolraft/raft-core';
 import { errorCode } from '@lolraft/storage-kit';
 import { damage } from '@lolraft/storage-kit/internal';
 import { MountClaim } from '../files/mount-claim.js';
@@ -227,7 +227,12 @@ function nextPage(iterator: Iterator): Promise<KeyValue[]> {
   });
 }
 
-function asError(error: Error): Error {
+/** The binary for Windows is an older RocksDB, which takes the tables of other systems for damaged. */
+export function asError(error: Error, platform: NodeJS.Platform = process.platform): Error {
+  if (platform === 'win32' && /unknown footer version/i.test(error.message))
+    return new StorageFormatError(
+      'RocksDB for Windows cannot read a directory of another system: take a backup there, and restore it here',
+    );
   return /^corruption/i.test(error.message) ? damage(`RocksDB found damage: ${error.message}`, error) : error;
 }
 

@@ -177,7 +177,9 @@ export class DirectoryLock {
       if (!NO_SOCKETS.has(errorCode(error) ?? '')) throw error;
       throw new NoSocketsError(
         `${this.#folder} cannot be locked, since its file system does not support sockets: ` +
-          'use a directory on a local disk, or storage rocksdb',
+          (process.platform === 'win32'
+            ? 'Windows needs storage rocksdb. Move data from another system with a backup and a restore'
+            : 'use a directory on a local disk, or storage rocksdb'),
         error,
       );
     });
