@@ -4,6 +4,7 @@ import { type ArchiveDeps, checkIntervalOf, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, newestSegments, SHARDS, segmentsAfter, unbroken } from './parts.js';
 import { isDamage, PARALLEL_REQUESTS } from './segment.js';
+import { retainedBackups } from './retention.js';
 
 /** @limit Bytes of log after which a backup is due early, unless the last backup was more than half as large. */
 const MAX_LOG_BYTES = 256 * 1024 * 1024;
@@ -107,28 +108,16 @@ export class Backups {
   async #prune(verified: Backup): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
     const backups = await listBackups(archive, history, signal);
-    const since = Date.now() - schedule.retention;
-    const last = backups.findIndex(
-      ({ index, date }, position) => position + 1 >= schedule.keep && date <= since && index <= verified.index,
-    );
-    const oldest = backups.at(last) ?? verified;
-    const expired = backups.splice(backups.indexOf(oldest) + 1).reverse();
-    // A mistyped period must not fill the archive during the longer retention.
-    if (schedule.retention > schedule.keep * schedule.every)
-      expired.push(...repeatedInHour(backups.slice(schedule.keep)));
-    for (const { name } of expired) if (name !== verified.name) await archive.delete(name, signal);
+    const retained = retainedBackups(backups, verified, schedule, Date.now());
+    const oldest = retained.at(-1) ?? verified;
+    const kept = new Set([verified, ...retained].map(({ name }) => name));
+    for (const { name } of backups.toReversed()) if (!kept.has(name)) await archive.delete(name, signal);
     const names: string[] = [];
     for await (const { name, index } of newestSegments(archive, history, signal))
       if (index <= oldest.index) names.push(name);
     while (names.length > 0)
       await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
   }
-}
-
-/** Of backups that are listed newest first, those that follow another one of the same version and hour. */
-function repeatedInHour(backups: readonly Backup[]): Backup[] {
-  const keys = backups.map(({ version, date }) => `${version} ${Math.floor(date / 3_600_000)}`);
-  return backups.filter((_, position) => keys[position] === keys[position + 1]);
 }
 
 async function* throttled(source: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
