@@ -68,6 +68,9 @@ describe('raftctl token create', () => {
       '31 Jan 2099 UTC',
       '1/31/49',
       'Jan 2099',
+      '2099 Mar 4',
+      '04Mar2099',
+      '04-Mar-49',
     ])
       expect((await create('ci', '--role', 'read', '--expires', expires)).code, expires).to.equal(0);
   });

@@ -34,7 +34,13 @@ export function connect<A>(
   ...rest: [A] extends [AnyApp]
     ? [addresses: Addresses, options?: OptionsInput<ConnectOptions>]
     : [options?: unknown extends A ? ConnectOptions : OptionsInput<ConnectOptions>]
-): A extends DeclaredApp ? DeclaredClient<A> : A extends ConnectableApp<infer Client> ? Client : AppClient<App>;
+): unknown extends A
+  ? AppClient<A & App>
+  : A extends DeclaredApp
+    ? DeclaredClient<A>
+    : A extends ConnectableApp<infer Client>
+      ? Client
+      : AppClient<A extends App ? A : App>;
 export function connect(
   app: AnyApp | Addresses,
   second?: Addresses | OptionsInput<ConnectOptions>,

@@ -15,11 +15,13 @@ type OptionsFor<A, Dev = boolean> = A extends DeclaredApp
   : A extends StartableApp
     ? ShardedStartOptions<A>
     : StartOptions<ClassApp<A>>;
-type NodeFor<A> = A extends DeclaredApp
-  ? DeclaredNode<A>
-  : A extends StartableApp
-    ? ShardedNode<A>
-    : AppNode<ClassApp<A>>;
+type NodeFor<A> = unknown extends A
+  ? AppNode<A & App>
+  : A extends DeclaredApp
+    ? DeclaredNode<A>
+    : A extends StartableApp
+      ? ShardedNode<A>
+      : AppNode<ClassApp<A>>;
 
 /**
  * Starts a node of a replicated app. By default it talks over WebSockets, and keeps its log and its snapshots in a

@@ -52,6 +52,7 @@ describe('the values of options', function () {
         'not their paths',
       ],
       [{ backup: { to: '/b', keep: '7' } }, 'not a string'],
+      [{ compaction: { entries: '5' } }, 'not 5 as a string'],
       [{ http: true }, 'http must be host:port'],
       [{ timeout: 'soon' }, 'timeout must be a time'],
       [{ consensus: { heartbeatInterval: '1h' } }, 'twice the heartbeatInterval'],
@@ -72,7 +73,7 @@ describe('the values of options', function () {
 
   it('only cause a warning if a released version runs with them', async () => {
     const odd: object = {
-      join: 'false',
+      join: 'False',
       endOnSignals: 0,
       snapshots: false,
       address: null,
@@ -85,12 +86,11 @@ describe('the values of options', function () {
     expect(lines.map((line) => line.split(' ')[0])).to.include.members(Object.keys(odd));
   });
 
-  for (const join of ['true', '1'])
-    it(`bootstrap no cluster with join: '${join}'`, async () => {
-      await using node = await start({ ...base(), ...({ join } as object) });
-      expect(lines[0]).to.include('counts as true');
-      expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
-    });
+  it("bootstrap no cluster with join: 'true'", async () => {
+    await using node = await start({ ...base(), ...({ join: 'true' } as object) });
+    expect(lines[0]).to.include('counts as true');
+    expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
+  });
 
   it('warn of an archive with a relative path, and keep one whose name has a colon', async function () {
     // Windows allows no colon in a name.
@@ -146,5 +146,6 @@ describe('the values of options', function () {
     await using node = await RaftNode.start({ ...composed(), limits: { readTimeout: '1m' } });
     await until(() => node.status().leader !== undefined, 'a leader');
     expect([...(await node.write(Uint8Array.of(7))).value]).to.deep.equal([7]);
+    expect((await failure(node.write(7 as never))).message).to.include('use typedApp');
   });
 });

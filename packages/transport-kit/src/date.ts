@@ -15,7 +15,8 @@ const OTHER_FORMS = [
   /^(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)(?!\d)/,
   /^(?<month>\d\d?)[-/](?<day>\d\d?)[-/](?<year>\d{4}|\d\d)\b/,
   new RegExp(`^${MONTH},? (?<year>\\d{4})$`, 'i'),
-  new RegExp(`^(?:[a-z]+,? )?(?<day>\\d\\d?)\\W+${MONTH}\\W+(?<year>\\d{4})\\b`, 'i'),
+  new RegExp(`^(?:[a-z]+,? )?(?<day>\\d\\d?)\\W*${MONTH}\\W*(?<year>\\d{4}|\\d\\d)\\b(?!:)`, 'i'),
+  new RegExp(`^(?<year>\\d{4})\\W*${MONTH}\\W*(?<day>\\d\\d?)\\b`, 'i'),
   new RegExp(`^(?:[a-z]+,? )?${MONTH}\\W+(?<day>\\d\\d?)\\b.*?[ ,/-](?<year>\\d{4})\\b`, 'i'),
 ];
 const MAX_LENGTH = 100;

@@ -38,6 +38,9 @@ const PROGRAMS: readonly (readonly [program: string, error?: RegExp])[] = [
   ['(client: ReturnType<typeof lol.connect>): lol.AppClient<lol.App> => client'],
   ['(options: Parameters<typeof lol.start>[0]): lol.NodeOptions => options'],
   ['(options: Parameters<typeof lol.connect>[1]): lol.ConnectOptions | undefined => options'],
+  ['(options: Parameters<typeof lol.RaftNode.start>[0]): number | undefined => options.limits?.readTimeout'],
+  ['(client: ReturnType<typeof lol.connect<any>>) => client.close()'],
+  ['async (app: any) => void [(await testCluster(app)).commands, (await lol.start({ ...base, app })).commands]'],
   ['testCluster(app, { sead: 1 })', /'sead' does not exist/],
 ];
 

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage, parseDuration, type Warn } from '@lolraft/raft-core/internal';
 import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';
 import { Command } from 'commander';
-import { parseDate } from '@lolraft/transport-kit/internal';
+import { parseDate, readDate } from '@lolraft/transport-kit/internal';
 import type { Call, Calls } from '../command.js';
 
 const HELP = `
@@ -50,8 +50,8 @@ function create(call: Call<TokenOptions>, id: string): Promise<number> {
 /** @throws {InvalidArgumentError} */
 function expiryOf(text: string, warn: Warn): number {
   if (text === 'never') return Infinity;
-  // A date has a year or separators.
-  if (/^\d{4}$|[-/.]\d+[-/.]|[-, ]\d{4}\b|\d-/.test(text)) {
+  // A wrong date is recognized by its separators or its year, so that it gets the message for dates.
+  if (!Number.isNaN(readDate(text).value) || /[-/.]\w+[-/.]| \d{4}\b/.test(text)) {
     const date = parseDate(text, 'expires', warn);
     if (date > Date.now()) return date;
   } else {

@@ -59,7 +59,7 @@ export function serveCommand<Own extends object>(app: NodeApp<Own>): Command {
       environmentName(app.variables, { flag: '--config' }),
     ),
   );
-  command.option('--check-config', 'check the settings and all files that they name, print the settings, and exit');
+  command.option('--check-config', 'check the settings and their TLS and access files, print the settings, and exit');
   return command.action(async () => {
     // Imported lazily, because the other commands do not need the server code.
     const { runServe } = await import('./run-serve.js');

@@ -9,7 +9,7 @@ export function readSecrets({ tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName, a
 }
 
 /**
- * Reads every file that the settings name, including files that the node would not need.
+ * Reads the TLS and access files, including files that the node would not need.
  * @throws {InvalidArgumentError} that names the setting whose file cannot be used.
  */
 export function checkFiles(settings: Settings): void {

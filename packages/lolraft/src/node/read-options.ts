@@ -103,7 +103,7 @@ const RULES: Rules = {
       isObject(value) &&
       [value['tokens'], value['certificates']].every((list) => Array.isArray(list) && list.every(isObject)),
   ),
-  join: lenientBoolean(Boolean),
+  join: lenientBoolean,
   tlsCert: aFile,
   tlsKey: aFile,
   tlsCa: aFile,
@@ -111,7 +111,7 @@ const RULES: Rules = {
   tlsNodeName: lenient(aString, isNull),
   accessFile: aFile,
   credential: lenient(rule('a token', isText)),
-  endOnSignals: lenientBoolean((value) => Boolean(value ?? true)),
+  endOnSignals: lenientBoolean,
   snapshots: lenient(aSnapshotStore, isFalsy),
   transport: lenient(
     (value, name, warn) =>

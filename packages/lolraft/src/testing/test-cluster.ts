@@ -24,11 +24,13 @@ export interface TestClusterOptions {
   readonly sqlite?: string | undefined;
 }
 
-type ClusterFor<A> = A extends DeclaredApp
-  ? TestCluster<A>
-  : A extends AppWithKeys<infer Declared>
-    ? ShardedTestCluster<Declared>
-    : ClassTestCluster<A extends (() => infer Instance extends App) ? Instance : App>;
+type ClusterFor<A> = unknown extends A
+  ? ClassTestCluster<A & App>
+  : A extends DeclaredApp
+    ? TestCluster<A>
+    : A extends AppWithKeys<infer Declared>
+      ? ShardedTestCluster<Declared>
+      : ClassTestCluster<A extends (() => infer Instance extends App) ? Instance : App>;
 
 const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true, sqlite: true };
 const DEFAULT_NOW = Date.UTC(2030, 0, 1);

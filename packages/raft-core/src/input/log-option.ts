@@ -9,8 +9,9 @@ export type LogOption = ((line: string) => void) | { warn(line: string): void; e
 export type LineLog = (line: string, level?: 'warn' | 'error') => void;
 
 export const aLog: Rule<LogOption> = rule(
-  'a function, or a logger such as console',
-  (value) => typeof value === 'function' || hasMethods(value, 'warn'),
+  'a function, or a logger such as console or pino()',
+  // `pino` itself would take each line for the name of a file.
+  (value) => (typeof value === 'function' && !hasMethods(value, 'pino')) || hasMethods(value, 'warn'),
 );
 
 /**

@@ -103,14 +103,12 @@ export const aDuration: Rule<number> = (value, name, warn) =>
     (milliseconds) => Number.isFinite(milliseconds) && Number(milliseconds) > 0,
   )(toMilliseconds(value, name), name, warn);
 
-/** A boolean that may come from an environment variable. @param others Returns what any other value counts as. */
-export function lenientBoolean(others: (value: unknown) => boolean | undefined): Rule<boolean | undefined> {
-  return lenient(
-    aBoolean,
-    undefined,
-    (value) => value === 'true' || (value !== 'false' && value !== '0' && others(value)),
-  );
-}
+/** `'true'` counts as true. Any other wrong value stays, so that it has the effect that it has in released versions. */
+export const lenientBoolean: Rule<boolean | undefined> = lenient(
+  aBoolean,
+  undefined,
+  (value) => value === 'true' || (value as boolean),
+);
 
 export function oneOf<const T extends string>(...choices: readonly T[]): Rule<T> {
   return (value, name) => {

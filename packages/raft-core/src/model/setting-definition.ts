@@ -38,7 +38,8 @@ export const FINITE = Number.MAX_SAFE_INTEGER;
 /** @throws {InvalidArgumentError} describing the valid values. */
 export function checkSettingValue(name: string, definition: SettingDefinition, value: unknown): void {
   const must = (what: string): never => {
-    throw new InvalidArgumentError(`${name} must be ${what}, not ${String(value)}`);
+    const type = typeof value === 'string' && definition.kind !== 'choice' ? ' as a string' : '';
+    throw new InvalidArgumentError(`${name} must be ${what}, not ${String(value)}${type}`);
   };
   switch (definition.kind) {
     case 'switch':

@@ -5,7 +5,7 @@ import { DEFAULT_GROUP, type ClusterId, type NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
 import type { MountedService, Mounting } from '../ports/mounted-service.js';
-import { type AppCodec, bytesCodec } from './app/codec.js';
+import { type AppCodec, bytesCodec, type Codec } from './app/codec.js';
 import type { Events, HostEvents } from './events.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './group/administration.js';
 import type {
@@ -28,6 +28,7 @@ import type { CodedApp } from './app/typed-app.js';
 import { closeAdapters } from './host/checked-options.js';
 import { HOST_RULES, restoreRule } from './host/host-rules.js';
 import type { OptionsInput } from '../input/options-input.js';
+import { InvalidArgumentError } from '../model/errors.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
   /** The state machine: a `RaftApp`, such as the result of `typedApp`. Without a `codec`, its calls take bytes. */
@@ -47,7 +48,14 @@ type StartOptions<C, R, Q, A> = Omit<NodeOptions<C, R, Q, A>, 'app'> & {
 };
 type AnyOptions = StartOptions<unknown, unknown, unknown, unknown>;
 
-const BYTES = { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec };
+const REQUEST_BYTES: Codec<unknown> = {
+  ...bytesCodec,
+  encode(value) {
+    if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+    throw new InvalidArgumentError('the app has no codec, so it takes a Uint8Array: for other values, use typedApp');
+  },
+};
+const BYTES = { command: REQUEST_BYTES, response: bytesCodec, query: REQUEST_BYTES, answer: bytesCodec };
 
 const RULES: OptionRules<AnyOptions> = {
   ...HOST_RULES,
@@ -74,9 +82,12 @@ export class RaftNode<C, R, Q = C, A = R> {
   }
 
   /** See `RaftHost.start`. */
-  static async start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
+  static start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
     options: OptionsInput<StartOptions<C, R, Q, A>>,
-  ): Promise<RaftNode<C, R, Q, A>> {
+  ): Promise<RaftNode<C, R, Q, A>>;
+  /** The same with the narrower options, which `Parameters<typeof RaftNode.start>` gives. */
+  static start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>>;
+  static async start<C, R, Q, A>(options: OptionsInput<StartOptions<C, R, Q, A>>): Promise<RaftNode<C, R, Q, A>> {
     let checked: AnyOptions;
     try {
       checked = readOptions('a node', options, RULES, { warn: warnOnce });

@@ -104,8 +104,8 @@ const clusterRule: Rule<ClusterOption> = (value) => {
 const FORWARD_RULES: OptionRules<ForwardOptions> = {
   transport: { required: aClientTransport },
   connectTimeout: lenient(aDuration),
-  clients: lenientBoolean(Boolean),
-  readYourWrites: lenientBoolean(() => false),
+  clients: lenientBoolean,
+  readYourWrites: lenientBoolean,
 };
 const FORWARD_NAMES = { ...FORWARD_RULES, transport: true };
 
