@@ -44,8 +44,7 @@ export class Buildah implements AsyncDisposable {
     await unpack(project, `node-linux-${process.arch}@22`, 'base/usr/local');
     await unpack(project, 'npm@10', 'base/usr/local/lib/node_modules/npm');
     await project.sh(`
-      for name in npm npx; do ln -s ../lib/node_modules/npm/bin/$name-cli.js base/usr/local/bin/$name; done
-      chroot base useradd --create-home --uid 1000 node`);
+      for name in npm npx; do ln -s ../lib/node_modules/npm/bin/$name-cli.js base/usr/local/bin/$name; done`);
     // As if only the registry could be reached: no install script downloads a prebuilt SQLite.
     const registry = (await project.sh('npm config get registry')).trim();
     writeFileSync(project.path('base/root/.npmrc'), `registry=${registry}\nbuild-from-source=better-sqlite3\n`);
@@ -57,6 +56,8 @@ export class Buildah implements AsyncDisposable {
     }
     await this.#run('add', base, 'base', '/');
     await this.#run('config', ...variables.map((each) => `--env=${each}`), base);
+    // Only now, because `add` gives every file to root.
+    await this.#run('run', '--isolation=chroot', base, '--', 'useradd', '--create-home', '--uid=1000', 'node');
     await this.#run('commit', base, `${BASE}-slim`);
 
     const install = 'apt-get update && apt-get install --yes --no-install-recommends python3 make g++';
