@@ -1,10 +1,10 @@
-import type * as FileSystem from 'node:fs';
+import type { readFileSync } from 'node:fs';
 
 /** Linux scheduler statistics of the calling thread: CPU time and run queue time in nanoseconds, and time slices. */
 const SCHEDSTAT = '/proc/thread-self/schedstat';
 
 // Loaded lazily, because the rest of this package also runs in a browser.
-const files = (): typeof FileSystem => process.getBuiltinModule('node:fs');
+const files = (): { readFileSync: typeof readFileSync } => process.getBuiltinModule('node:fs');
 
 let supported: boolean | undefined;
 
