@@ -86,6 +86,7 @@ export class RaftNode<C, R, Q = C, A = R> {
     options: OptionsInput<StartOptions<C, R, Q, A>>,
   ): Promise<RaftNode<C, R, Q, A>>;
   /** The same with the narrower options, which `Parameters<typeof RaftNode.start>` gives. */
+  // oxlint-disable-next-line typescript/unified-signatures -- A union would widen that released type.
   static start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>>;
   static async start<C, R, Q, A>(options: OptionsInput<StartOptions<C, R, Q, A>>): Promise<RaftNode<C, R, Q, A>> {
     let checked: AnyOptions;
