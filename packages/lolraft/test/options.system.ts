@@ -58,7 +58,7 @@ describe('the options of start', function () {
     for (const [options, message] of [
       [{ storage: 'disk' }, 'storage must be'],
       [{ transport: own.transport }, 'go together'],
-      [{ ...own, access: {} }, 'access is for the default transport'],
+      [{ ...own, access: { tokens: [], certificates: [] } }, 'access is for the default transport'],
       [{ members: { n1: 'ws://127.0.0.1:0', n2: 'ws://127.0.0.1:0' } }, 'port 0 is only for'],
       [{ members: ['ws://127.0.0.1:0'] }, 'members must map'],
       [{ timeout: 0 }, 'timeout must be'],
