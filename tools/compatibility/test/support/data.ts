@@ -7,8 +7,11 @@ import { type Service, serviceNamed } from '../../src/services.js';
 
 type Tier = 'system' | 'release';
 
-/** CI has no time for all recordings. Of 2aeb85e, it opens two with formats that no earlier release has. */
-const IN_CI = /\/(9881a79|121e1bc)\/|\/2aeb85e\/data\/ledger(-sqlite)?-wal$/;
+/**
+ * CI has no time for all recordings. On RocksDB, it opens only kvs without shards. Of 2aeb85e, it opens two with
+ * formats that no earlier release has.
+ */
+const IN_CI = /\/(9881a79|121e1bc)\/(?!.*(lock|app|shards)-rocksdb$)|\/2aeb85e\/data\/ledger(-sqlite)?-wal$/;
 const tierOf = (file: string): Tier => (IN_CI.test(file) ? 'system' : 'release');
 
 /** Compares what clients read with the recording, writes, and lets the pending work run. */
