@@ -24,7 +24,8 @@ describe('a program that receives a termination signal', function () {
 
   it('ends while its storage hangs at the start', () => {
     const load = 'new Promise(() => { setInterval(() => {}, 1000); setImmediate(() => process.kill(process.pid)); })';
-    const stores = `storage: { load: () => ${load} }, snapshots: {},`;
+    const unused = 'create() {}, write() {}, close() {}';
+    const stores = `storage: { load: () => ${load}, ${unused} }, snapshots: { ${unused} },`;
     const source = program({ n1: 'ws://127.0.0.1:0' }).replace('members,', `members, ${stores}`);
     const options = { timeout: 60_000, killSignal: 'SIGKILL' } as const;
     expect(spawnSync(process.execPath, ['--input-type=module', '--eval', source], options).signal).to.equal('SIGTERM');
