@@ -53,7 +53,7 @@ export function optionParameters({ program, entries }) {
     .filter(
       ({ name, type, initializer }) =>
         /^(options|overrides)$/.test(name.getText()) ||
-        /^(Partial<|[\w<]*Options\b)/.test(type?.getText()) ||
+        /^(Partial<|OptionsInput<|[\w<]*Options\b)/.test(type?.getText()) ||
         initializer?.getText() === '{}',
     );
 }

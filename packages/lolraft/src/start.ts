@@ -10,7 +10,7 @@ import { type ShardedNode, type ShardedStartOptions, type StartableApp, startSha
 import { isShardedApp } from './sharded-app/sharded-app.js';
 
 type ClassApp<A> = A extends App ? A : App;
-type OptionsFor<A, Dev = boolean> = A extends DeclaredApp
+type OptionsFor<A, Dev> = A extends DeclaredApp
   ? DeclaredStartOptions<A> | ([Dev] extends [never] ? never : DevStartOptions<A>)
   : A extends StartableApp
     ? ShardedStartOptions<A>
@@ -42,16 +42,15 @@ export function start<A, Dev = never>(
     ? StartOptions<App>
     : { readonly app: A; readonly dev?: Dev } & NoInfer<OptionsInput<OptionsFor<A, Dev>>>,
 ): Promise<NodeFor<A>>;
-export async function start(input: {
+export async function start(options: {
   readonly app: unknown;
 }): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
-  const options = input as OptionsFor<DeclaredApp | StartableApp | App>;
   const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };
   if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
   if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
   if (dev) return await startDevelopment(options as DevStartOptions<DeclaredApp>);
   // `readStartOptions` requires `id` and `members`.
-  const member = options as Exclude<typeof options, DevStartOptions<DeclaredApp>>;
+  const member = options as OptionsFor<DeclaredApp | StartableApp | App, never>;
   if (hasShardedApp(member)) return await startShardedApp(member);
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app))
