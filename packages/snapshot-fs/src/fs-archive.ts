@@ -67,11 +67,12 @@ export class FsArchive implements Archive {
   async #prepare(folder: string): Promise<void> {
     const partials = path.join(this.location, PARTIAL);
     // A missing parent is a typo, and a folder that has vanished is a lost mount.
-    await stat(this.#hasExisted ? this.location : path.dirname(this.location));
-    await mkdir(partials, { recursive: true, mode: 0o700 });
+    if (!this.#hasExisted) await createFolder(this.location);
+    await createFolder(partials);
     this.#hasExisted = true;
-    if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined)
-      for (const parent of ['..', '../..', '../../..']) await syncDirectory(path.resolve(folder, parent));
+    let current = this.location;
+    for (const name of path.relative(current, folder).split(path.sep).filter(Boolean))
+      await createFolder((current = path.join(current, name)));
     if (performance.now() - this.#sweptAt < ABANDONED) return;
     this.#sweptAt = performance.now();
     for (const file of (await readdir(partials)).map((name) => path.join(partials, name))) {
@@ -160,4 +161,15 @@ function unlessMissing<T>(call: Promise<T>): Promise<T | undefined> {
     if (errorCode(error) === 'ENOENT') return undefined;
     throw error;
   });
+}
+
+/** Creates a folder durably, unless it exists. It creates no parent, which may have vanished a moment ago. */
+async function createFolder(folder: string): Promise<void> {
+  if ((await unlessMissing(stat(folder))) !== undefined) return;
+  try {
+    await mkdir(folder, { mode: 0o700 });
+  } catch (error) {
+    if (errorCode(error) !== 'EEXIST') throw error;
+  }
+  await syncDirectory(path.dirname(folder));
 }
