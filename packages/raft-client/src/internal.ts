@@ -39,3 +39,4 @@ export * from './recovery/recover-groups.js';
 export { callRecovery, groupRecoveryService } from './recovery/recovery-service.js';
 export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';
+export { isWaitingError, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';

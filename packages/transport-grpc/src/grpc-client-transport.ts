@@ -23,8 +23,9 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from '@lolraft/transport-kit';
-import { connectRenewing, Renewals } from '@lolraft/transport-kit/internal';
+import { connectRenewing, Renewals, socketReason } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
+import { ClosedBeforeTls } from './dial/socket-credentials.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
 import { CLIENT_CODEC } from './stream-codec.js';
 import { DUPLEX_HEADER, PIPELINE } from './methods.js';
@@ -116,7 +117,7 @@ export class GrpcClientTransport implements ClientTransport {
           },
           onFailed: (reason, cause) => {
             settle();
-            reject(failure(`cannot connect to ${address}: ${reason}`, cause));
+            reject(Object.assign(failure(`cannot connect to ${address}: ${reason}`, cause), socketReason(cause)));
           },
         },
       );
@@ -129,12 +130,12 @@ export class GrpcClientTransport implements ClientTransport {
   }
 }
 
-/** Matches network errors, as opposed to protocol errors. */
-const UNREACHABLE = /\bE(?!RR_|PROTO)[A-Z_]{3,}\b|closed before|dropped|hang up/;
+/** Matches grpc-js's texts for network errors, as opposed to protocol errors. */
+const UNREACHABLE = /\bE(?!RR_|PROTO)[A-Z_]{3,}\b|dropped|hang up/;
 
 function failure(message: string, cause: unknown): Error {
   if (!(cause instanceof StreamRefused) || cause.status !== status.UNAVAILABLE)
     return new ProtocolError(message, cause);
-  const unreachable = UNREACHABLE.test(cause.message);
+  const unreachable = cause.cause instanceof ClosedBeforeTls || UNREACHABLE.test(cause.message);
   return unreachable ? new UnavailableError(message, 'not_applied', cause) : new ProtocolError(message, cause);
 }

@@ -21,6 +21,7 @@ import {
 } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import { because, type Failure } from '@lolraft/raft-core/internal';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import { PipelinedClient } from './client/pipelined-client.js';
@@ -300,7 +301,7 @@ export class FrameTransport implements Transport {
    * Mutes the handlers once the transport closes, and isolates their errors. `Required` ensures that none is omitted.
    */
   #guard(handlers: TransportHandlers): TransportHandlers & Required<Omit<TransportHandlers, 'revocation'>> {
-    const refusals = new RefusalLog((reason, remote) => handlers.onRefused(reason, remote));
+    const refusals = new RefusalLog((...refusal) => handlers.onRefused(...refusal));
     const notify = (callback: () => void): void => {
       if (!this.#isClosing()) runIsolated(callback);
     };
@@ -315,7 +316,7 @@ export class FrameTransport implements Transport {
       ...(handlers.revocation && { revocation: handlers.revocation.bind(handlers) }),
       onMessages: (from, envelopes) => notify(() => handlers.onMessages(from, envelopes)),
       onPeerUp: (peer) => notify(() => handlers.onPeerUp(peer)),
-      onPeerDown: (peer, reason) => notify(() => handlers.onPeerDown(peer, reason)),
+      onPeerDown: (peer, reason, kind) => notify(() => handlers.onPeerDown(peer, reason, kind)),
       onFound: (node, address) => notify(() => handlers.onFound?.(node, address)),
       onOtherCluster: (node, address, cluster) => notify(() => handlers.onOtherCluster?.(node, address, cluster)),
       onDialledByOtherCluster: (peer, address) => notify(() => handlers.onDialledByOtherCluster?.(peer, address)),
@@ -353,10 +354,10 @@ export class FrameTransport implements Transport {
       revocation: (peer) => this.#revocation(peer),
       knows: (peer) => handlers.knows?.(peer) ?? false,
       onUp: (peer) => handlers.onPeerUp(peer),
-      onDown: (peer, reason) => handlers.onPeerDown(peer, reason),
+      onDown: (peer, reason, kind) => handlers.onPeerDown(peer, reason, kind),
       onMessages: (peer, envelopes) => handlers.onMessages(peer, envelopes),
       onDropped: (peer, messages) => handlers.onDropped(peer, messages),
-      onRefused: (reason, remote) => handlers.onRefused(reason, remote),
+      onRefused: (reason, remote, details) => handlers.onRefused(reason, remote, details),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address, cluster) => handlers.onOtherCluster?.(peer, address, cluster),
       onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
@@ -372,13 +373,17 @@ export class FrameTransport implements Transport {
     return certificateDate === undefined ? undefined : this.#handlers?.revocation?.(node, certificateDate, 'peer');
   }
 
-  #certificateProblem(peer: PeerIdentity, channel: Channel): string | undefined {
+  #certificateProblem(peer: PeerIdentity, channel: Channel): Failure | undefined {
     const { security } = channel;
     if (security?.certificate !== undefined && this.#handlers?.revocation !== undefined)
       this.#certificateDates.set(channel, Date.parse(security.certificate.valid_from));
-    return (
-      peerProblem(this.#tls, this.#nodes, security, peer) ?? this.#revocation(this.#withCertificate(peer, channel))
-    );
+    const { node } = peer;
+    const message = peerProblem(this.#tls, this.#nodes, security, peer);
+    const hasExpired = security?.problem === 'CERT_HAS_EXPIRED';
+    if (message !== undefined)
+      return because(hasExpired ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_REJECTED', { message }, { node });
+    const revoked = this.#revocation(this.#withCertificate(peer, channel));
+    return revoked === undefined ? undefined : because('CERTIFICATE_REVOKED', { message: revoked }, { node });
   }
 
   #dial(address: string, hello: Hello, events: DialEvents): Dial {
@@ -414,7 +419,7 @@ export class FrameTransport implements Transport {
         this.#peers?.accept(from, peer, hello);
       },
       onClient: (from) => void this.#serve(from, guarded(handlers, guard, channel.remote)),
-      onRefused: (reason) => handlers.onRefused(reason, channel.remote),
+      onRefused: (reason, _remote, details) => handlers.onRefused(reason, channel.remote, details),
       onOtherCluster: ({ identity, address }) => handlers.onDialledByOtherCluster?.(identity.node, address),
     });
     this.#track(connection.ended);
@@ -522,8 +527,8 @@ export class FrameTransport implements Transport {
   }
 
   /** @internal */
-  certificateFailures(): ReadonlyMap<NodeId, string> {
-    return this.#peers?.certificateFailures() ?? new Map<NodeId, string>();
+  certificateFailures(): ReadonlyMap<NodeId, Failure> {
+    return this.#peers?.certificateFailures() ?? new Map<NodeId, Failure>();
   }
 
   close(): Promise<void> {

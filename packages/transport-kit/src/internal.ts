@@ -5,4 +5,5 @@ export { certificatesIn, lostNodeName } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
 export { revocationCheck } from './security/revocation.js';
 export { connectRenewing } from './client/renewing-connection.js';
+export { socketReason } from './connection/socket-reason.js';
 export { parseDate, readDate } from './date.js';

@@ -1,6 +1,6 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
 import type { Outcome } from '@lolraft/raft-core';
-import { printable } from '@lolraft/raft-core/internal';
+import { printable, hasReason } from '@lolraft/raft-core/internal';
 import { printableJson } from './printable-json.js';
 
 /** An expected error, such as a `RaftError`. Its message is shown to the user without a stack trace. */
@@ -23,9 +23,6 @@ export function isUserFacing(error: unknown): error is UserFacingError {
   );
 }
 
-/** How OpenSSL says that it does not trust the issuer of a server's certificate. */
-const UNKNOWN_CA = /self.signed certificate|unable to (verify the first|get (local )?issuer) certificate/;
-
 /** Formats an error as one line of text or JSON. @param app The fields of an `AppError` to show too. */
 export function describeFailure(
   program: string,
@@ -34,7 +31,7 @@ export function describeFailure(
   app?: { readonly appCode: string; readonly data: unknown },
 ): string {
   const { code, outcome, retryable } = error;
-  const message = withAdvice(error) + (UNKNOWN_CA.test(error.message) ? ". Pass the cluster's CA with --tls-ca" : '');
+  const message = withAdvice(error) + (hasReason(error, 'UNKNOWN_CA') ? ". Pass the cluster's CA with --tls-ca" : '');
   if (json) return printableJson({ error: { code, message, outcome, retryable, ...app } });
   const text = printable(app === undefined ? message : `${app.appCode}: ${message}`);
   const data = app?.data === undefined ? '' : ` ${printableJson(app.data)}`;

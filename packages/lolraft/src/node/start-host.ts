@@ -88,10 +88,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
     settings,
   } = options;
   const print = options.log;
-  const log = textLog(
-    (line, level) => print(line.replace('with --join', 'with join: true'), level),
-    kind.group === DIRECTORY ? undefined : kind.group,
-  );
+  const log = textLog(print, kind.group === DIRECTORY ? undefined : kind.group);
   const network = networkOf(options);
   const { id, transport, clientTransport: clients, security } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);

@@ -83,9 +83,9 @@ export async function waitForCluster(
     clusterId,
     clients,
     onConflict: ({ code, message }) => log.error({ code }, withAdvice(message)),
-    onRefused: (peer, reason) =>
+    onRefused: (peer, reason, refusal) =>
       log.warn(
-        { peer, why: `${reason}: ${refusalRemedy(reason, id, peer).advice}` },
+        { peer, why: `${reason}: ${refusalRemedy(refusal, id, peer).advice}` },
         'cannot ask a member for its cluster',
       ),
     onWaiting: () => notice(log, {}, waiting),

@@ -42,7 +42,7 @@ export const HOST_LINES = [
     }),
   ),
   line('peerUp', 'info', 'peer up', ['peer'], (event) => ({ ...event })),
-  line('peerDown', 'warn', 'peer down', ['peer', 'reason'], (event) => ({ ...event })),
+  line('peerDown', 'warn', 'peer down', ['peer', 'reason'], ({ peer, reason }) => ({ peer, reason })),
   line(
     'memberFound',
     'warn',
@@ -78,8 +78,8 @@ export const HOST_LINES = [
     'bootstrapBlocked',
     'error',
     'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
-      'directory, which has no data, start it with --join, and run "raftctl add", or "raftctl renew" if it is a ' +
-      'member that lost its disk. For a new cluster, give all members ' +
+      'directory, which has no data, start it with --join (in an app, join: true), and run "raftctl add", or ' +
+      '"raftctl renew" if it is a member that lost its disk. For a new cluster, give all members ' +
       'empty directories and the same name, token, members, bootstrap and backup to restore',
     ['group', 'peer'],
     (event) => ({ ...event }),

@@ -1,6 +1,6 @@
 import { AWAITS_RENEWAL, isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, hasReason, isReleasedDial } from '@lolraft/raft-core/internal';
 import { type Log, type LogFields, notice } from './log.js';
 import { HOST_LINES, type HostLine } from './host-lines.js';
 
@@ -19,14 +19,9 @@ const NOTICES: Partial<Record<keyof HostEvents, keyof HostEvents | true>> = {
 };
 
 /** Why connections end or fail in a healthy cluster: a peer stops, moves or starts, or a client cancels its dial. */
-const ROUTINE_REASONS = [
-  /^closing$/,
-  /^the address has changed$/,
-  /ECONNREFUSED/,
-  /has no cluster yet/,
-  /^closed before its handshake was complete: the connection broke$/,
-];
-const isRoutineReason = (reason: string): boolean => ROUTINE_REASONS.some((pattern) => pattern.test(reason));
+const ROUTINE_KINDS = ['PLANNED_CLOSE', 'CONNECTION_REFUSED', 'NO_CLUSTER', 'HANDSHAKE_ABANDONED'] as const;
+const isRoutineEnd = ({ reason, kind }: HostEvents['peerDown' | 'connectionRefused']): boolean =>
+  hasReason({ message: reason, reason: kind }, ...ROUTINE_KINDS);
 /** Milliseconds after which a peer that cannot be dialled is no longer routine. */
 const ROUTINE_OUTAGE = 10_000;
 
@@ -48,7 +43,8 @@ function logEvents(host: Pick<RaftHost, 'events'>, log: Log, awaitsRenewal: (gro
       const { level, message } = line;
       const fields = line.read(event);
       if (fields === undefined) return;
-      const isRoutine = line.event === 'groupMissing' || isRoutineReason(String(fields['reason']));
+      const isRoutine =
+        line.event === 'groupMissing' || (line.event === 'peerDown' && isRoutineEnd(event as HostEvents['peerDown']));
       if (isRoutine && log.routine !== undefined) {
         log.routine(fields, message);
         return;
@@ -107,10 +103,11 @@ function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
   const isRepeated = repetitions(events);
   const failingSince = new Map<string, number>();
   events.on('peerUp', () => failingSince.clear());
-  events.on('connectionRefused', ({ reason, remote }) => {
+  events.on('connectionRefused', (event) => {
+    const { reason, remote, dialled } = event;
     const since = failingSince.get(remote) ?? performance.now();
-    if (reason.startsWith('dialling')) failingSince.set(remote, since);
-    const isRoutine = isRoutineReason(reason) && performance.now() - since < ROUTINE_OUTAGE;
+    if (dialled !== undefined || isReleasedDial(reason)) failingSince.set(remote, since);
+    const isRoutine = isRoutineEnd(event) && performance.now() - since < ROUTINE_OUTAGE;
     // A peer dials from a new port each time, and one machine may have several peers.
     const key = `${remote.replace(/:\d+$/, '')} ${reason}`;
     if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);

@@ -6,6 +6,8 @@ import {
   DeadlineExceededError,
   InvalidArgumentError,
   OverloadedError,
+  DEADLINE_PASSED,
+  groundsOf,
 } from '@lolraft/raft-core/client/internal';
 import { Call, type CallEnd, type CallTracker, type CallParams, type Dispatcher, type ResponseTo } from './call.js';
 import { TimerWheel } from './timer-wheel.js';
@@ -114,10 +116,11 @@ export class Calls implements CallTracker {
 
   #timeoutError(call: Call): DeadlineExceededError {
     const cause = call.lastError ?? (call.attempt === undefined ? this.#waitReason() : undefined);
-    const message = 'the deadline has passed';
+    const message = DEADLINE_PASSED;
     const before =
       cause?.message === message ? 'an attempt got no response in time (see attemptTimeout)' : cause?.message;
-    return new DeadlineExceededError(call.outcome, before === undefined ? message : `${message}; before it: ${before}`);
+    const text = before === undefined ? message : `${message}; before it: ${before}`;
+    return Object.assign(new DeadlineExceededError(call.outcome, text), groundsOf(cause));
   }
 
   /** Rejects the selected calls that have had no effect, and will have none. */

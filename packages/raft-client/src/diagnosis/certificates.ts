@@ -1,5 +1,11 @@
-// The advice for a refused connection. Statuses and errors carry its reason only as text.
-import { hostOfReplica } from '@lolraft/raft-core/client/internal';
+// The advice for a refused connection.
+import {
+  hostOfReplica,
+  type Failure,
+  hasReason,
+  readFailure,
+  readReleasedCheck,
+} from '@lolraft/raft-core/client/internal';
 import { byCommand, byHand, type Remedy } from './remedy.js';
 
 /** Characters. A peer chooses part of a reason. */
@@ -19,14 +25,14 @@ export function reissueRemedy(node: string, flags = ''): Remedy {
 }
 
 /** @param caller The node that has dialled `target`. Undefined for a client. */
-export function refusalRemedy(reason: string, caller: string | undefined, target: string): Remedy {
-  const [, revoked] = /the certificate of (\S+) is revoked/.exec(reason) ?? [];
-  // OpenSSL has these words for the server's certificate. Any others come from the server, and mean the caller's.
-  const expired = /(^|: )certificate has expired/.test(reason) ? target : caller;
-  const node = revoked ?? (/cert\w*[ _](has[ _])?expired/i.test(reason) ? expired : undefined);
-  if (node !== undefined) return reissueRemedy(node);
-  if (/does not match certificate's altnames/.test(reason)) return reissueRemedy(target, ' --host HOST');
-  if (/token|needs the role/.test(reason))
+export function refusalRemedy(refusal: Failure | string, caller: string | undefined, target: string): Remedy {
+  const failure = readFailure(typeof refusal === 'string' ? { message: refusal } : refusal);
+  const node = failure.facts?.node ?? caller;
+  if (hasReason(failure, 'CERTIFICATE_REVOKED', 'CERTIFICATE_EXPIRED') && node !== undefined)
+    return reissueRemedy(node);
+  if (hasReason(failure, 'SERVER_CERTIFICATE_EXPIRED')) return reissueRemedy(target);
+  if (hasReason(failure, 'HOST_NOT_IN_CERTIFICATE')) return reissueRemedy(target, ' --host HOST');
+  if (hasReason(failure, 'ACCESS_DENIED'))
     return byHand(`give ${caller ?? 'the caller'} the role read (docs/security.md)`);
   return byHand(
     'with TLS, check that both sides trust the same CA (--tls-ca), and that their certificates are signed by it, ' +
@@ -34,17 +40,17 @@ export function refusalRemedy(reason: string, caller: string | undefined, target
   );
 }
 
-/** The note of a node whose dials fail. Other builds read it, so its beginning is part of the protocol. */
-export function formatDialNote(node: string, failures: ReadonlyMap<string, string> = new Map()): string | undefined {
+/** The note of a node whose dials fail. Released builds read it, so its beginning is part of the protocol. */
+export function formatDialNote(node: string, failures: ReadonlyMap<string, Failure> = new Map()): string | undefined {
   const [first] = failures;
   if (first === undefined) return undefined;
-  const [peer, reason] = first;
+  const [peer, failure] = first;
   const peers = [...failures.keys()].join(', ');
-  const { advice } = refusalRemedy(reason, node, peer);
-  return `new connections to ${peers} fail on a certificate (${reason.slice(0, MAX_REASON)}): ${advice}`;
+  const { advice } = refusalRemedy(failure, node, peer);
+  return `new connections to ${peers} fail on a certificate (${failure.message.slice(0, MAX_REASON)}): ${advice}`;
 }
 
 /** The peers in such a note. Undefined for any other note. */
 export function parseDialNote(note: string): string[] | undefined {
-  return /^new connections to (.+?) fail on a certificate/.exec(note)?.[1]?.split(', ');
+  return readReleasedCheck(note).peers;
 }

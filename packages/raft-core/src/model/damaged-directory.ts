@@ -1,5 +1,5 @@
 import { CorruptionError } from './errors.js';
-import { withReason } from './reason.js';
+import { because, withReason } from './reason.js';
 
 /**
  * Recovery instructions for a damaged or lost data directory, with the warning first.
@@ -23,6 +23,7 @@ export class DamagedDirectoryError extends CorruptionError {
   constructor(what: string, cause?: unknown, node?: string) {
     super(`${what}. ${damageAdvice(node)}`, cause);
     this.what = what;
+    because('DAMAGED_DIRECTORY', this, { node });
   }
 
   /** A copy of this error whose instructions name `node`. */

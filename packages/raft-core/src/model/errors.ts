@@ -1,7 +1,7 @@
 import { errorMessage } from '../internal/error-message.js';
 import { warnOnce } from '../internal/warn-once.js';
 import { copyBytes } from './copy-bytes.js';
-import { withReason } from './reason.js';
+import { because, groundsOf, type ReasonFacts, withReason } from './reason.js';
 import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
 
 /**
@@ -126,6 +126,10 @@ export class RaftError extends Error {
   declare readonly code: ErrorCode;
   declare readonly outcome: Outcome;
   declare readonly retryable: boolean;
+  /** Narrows `code`, such as `NOT_INITIALIZED`. Most errors have none. An error inherits that of its `cause`. */
+  declare readonly reason?: string;
+  /** @internal */
+  declare readonly facts?: ReasonFacts;
 
   constructor(code: ErrorCode, message: string, options?: RaftErrorOptions) {
     warnOfUnknownOptions('RaftError', options, RAFT_ERROR_OPTIONS);
@@ -134,6 +138,9 @@ export class RaftError extends Error {
     this.code = code;
     this.outcome = options?.outcome ?? 'not_applied';
     this.retryable = options?.retryable ?? false;
+    // A subclass may have a getter of that name.
+    if (options?.cause instanceof RaftError && !Reflect.has(this, 'reason'))
+      Object.assign(this, groundsOf(options.cause));
   }
 }
 
@@ -200,9 +207,11 @@ export class LeadershipLostError extends RaftError {
   }
 }
 
+export const DEADLINE_PASSED = 'the deadline has passed';
+
 /** The deadline passed. The outcome is `unknown` if the command may have been appended. */
 export class DeadlineExceededError extends RaftError {
-  constructor(outcome: Outcome, message = 'the deadline has passed') {
+  constructor(outcome: Outcome, message: string = DEADLINE_PASSED) {
     super('DEADLINE_EXCEEDED', message, { outcome, retryable: true });
   }
 }
@@ -375,6 +384,7 @@ export class DataLossError extends RaftError {
         'LOST_ENTRIES',
       ),
     );
+    because('LOST_ENTRIES', this);
   }
 }
 

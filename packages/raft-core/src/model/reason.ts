@@ -18,9 +18,69 @@ export type Reason =
   | 'REPLAY_DIFFERS'
   | 'NOT_A_BACKUP';
 
+/** Every reason that this build gives. Those of connections are also the `kind` of their events. */
+export type AnyReason =
+  | Reason
+  | 'NOT_LOST'
+  | 'UNKNOWN_CHANGE'
+  | 'ACCESS_DENIED'
+  | 'NO_CLUSTER'
+  | 'OTHER_CLUSTER'
+  | 'PLANNED_CLOSE'
+  | 'HANDSHAKE_ABANDONED'
+  | 'CONNECTION_REFUSED'
+  | 'CONNECTION_RESET'
+  | 'CERTIFICATE_REVOKED'
+  | 'CERTIFICATE_EXPIRED'
+  | 'SERVER_CERTIFICATE_EXPIRED'
+  | 'HOST_NOT_IN_CERTIFICATE'
+  | 'UNKNOWN_CA'
+  | 'CERTIFICATE_REJECTED';
+
+export interface ReasonFacts {
+  /** The node that the reason is about. Without it, `CERTIFICATE_EXPIRED` is about the caller. */
+  readonly node?: string | undefined;
+  /** With `OTHER_CLUSTER`: the cluster of the node that refuses. */
+  readonly cluster?: string | undefined;
+  /** With `NOT_INITIALIZED`: a member that refuses the waiting node, and why. */
+  readonly peer?: string | undefined;
+  readonly refusal?: Failure | undefined;
+}
+
+/** What code may decide by. */
+export interface Grounds {
+  /** An `AnyReason`, or one of a newer build. */
+  readonly reason?: string | undefined;
+  readonly facts?: ReasonFacts | undefined;
+}
+
+/** An error, a refusal, or the end of a connection. Read it with `hasReason` or `readFailure`. */
+export interface Failure extends Grounds {
+  readonly message: string;
+}
+
+/** Sets the reason of a new error or refusal. */
+export function because<F extends Failure>(reason: AnyReason, failure: F, facts: ReasonFacts = {}): F {
+  return Object.assign(failure, { reason, facts });
+}
+
+/** For an error that quotes `source`. A subclass may have its own field `reason`, which has no facts, and stays there. */
+export function groundsOf(source: Grounds | undefined): Grounds | undefined {
+  const { reason, facts } = source ?? {};
+  return typeof reason === 'string' && facts !== undefined ? { reason, facts } : undefined;
+}
+
+/** An error that has its reason both as a field and at the end of its message. */
+export function errorWithReason<E extends Error>(
+  type: new (message: string) => E,
+  ...[text, reason, node]: Parameters<typeof withReason>
+): E {
+  return because(reason, new type(withReason(text, reason, node)), { node });
+}
+
 /**
- * Ends a message with its reason, as in `[OLD_COPY n1]`. It is part of the text, because statuses, events and the
- * errors that quote another one carry only that.
+ * Ends a message with its reason, as in `[OLD_COPY n1]`. The tag marks where tools insert their advice, also in
+ * statuses and events, which carry only text.
  * @param text Has no full stop at its end.
  */
 export function withReason(text: string, reason: Reason, node?: string): string {

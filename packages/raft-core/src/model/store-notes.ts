@@ -1,7 +1,7 @@
 import { crc32c } from './crc32c.js';
 import { CorruptionError, UnknownEntryError } from './errors.js';
 import { NO_HISTORY, type StartHistory } from './incarnation.js';
-import { withReason } from './reason.js';
+import { errorWithReason } from './reason.js';
 
 const FORMAT = 1;
 /** The checksum of all following bytes, then the format byte. */
@@ -31,7 +31,7 @@ export function decodeStoreNotes(bytes: Uint8Array | undefined): StoreNotes {
   if (bytes === undefined) return NO_HISTORY;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (bytes.length < HEAD_BYTES || view.getUint32(0, true) !== checksumOf(bytes))
-    throw new CorruptionError(withReason('the notes of the data directory are damaged', 'DAMAGED_NOTES'));
+    throw errorWithReason(CorruptionError, 'the notes of the data directory are damaged', 'DAMAGED_NOTES');
   const format = view.getUint8(HEAD_BYTES - 1);
   if (format !== FORMAT)
     throw new UnknownEntryError(`the notes of the data directory have format ${format}: run a newer build`);

@@ -2,6 +2,7 @@ import type { Configuration } from '../model/configuration.js';
 import type { ErrorCode, Outcome, RaftError } from '../model/errors.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { ReadLevel, Role } from '../model/service.js';
+import type { RefusalDetails } from '../ports/transport.js';
 
 /** The events that a host emits. */
 export interface HostEvents {
@@ -29,11 +30,12 @@ export interface HostEvents {
     readonly isBootstrapping?: true;
   };
   peerUp: { readonly peer: NodeId };
-  peerDown: { readonly peer: NodeId; readonly reason: string };
+  /** `kind` is `PLANNED_CLOSE` if the peer stops or moves. */
+  peerDown: { readonly peer: NodeId; readonly reason: string; readonly kind?: string };
   /** A member, possibly this node, responded at this address instead of its configured one. */
   memberFound: { readonly node: NodeId; readonly address: string };
   messagesDropped: { readonly peer: NodeId; readonly messages: number };
-  connectionRefused: { readonly reason: string; readonly remote: string };
+  connectionRefused: { readonly reason: string; readonly remote: string } & RefusalDetails;
   /**
    * `peer` reports that the cluster already exists, and this node's store is new. The group waits until a leader
    * admits or refuses it.

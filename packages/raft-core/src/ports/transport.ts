@@ -1,6 +1,7 @@
 import type { AccessRole } from '../model/access.js';
 import type { ClusterId, NodeId, StoreId } from '../model/ids.js';
 import type { PeerEnvelope, ReceivedEnvelope } from '../model/messages.js';
+import type { Failure } from '../model/reason.js';
 import type { ServiceDescription } from '../model/service-description.js';
 import type {
   AnyRequest,
@@ -103,8 +104,8 @@ export interface TransportHandlers {
   revocation?(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined;
   /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
   onPeerUp(peer: PeerIdentity): void;
-  /** The peer's connection has closed, with a human-readable reason. */
-  onPeerDown(peer: PeerIdentity, reason: string): void;
+  /** The peer's connection has closed, with a human-readable reason. `kind` is `PLANNED_CLOSE` for a stop or move. */
+  onPeerDown(peer: PeerIdentity, reason: string, kind?: string): void;
   /**
    * Optional to call: a node did not respond at its `setPeers` address, but did at this one, which it advertises.
    * Peers may also report this about the local node.
@@ -126,7 +127,7 @@ export interface TransportHandlers {
   /** Messages were dropped because a queue was full or there was no connection. */
   onDropped(peer: NodeId, messages: number): void;
   /** A connection was refused, or a dial failed: for events and logs. */
-  onRefused(reason: string, remote: string): void;
+  onRefused(reason: string, remote: string, details?: RefusalDetails): void;
   /**
    * Handles a client's call. A `RaftError` rejection reaches the caller unchanged. The payload of a write or query is
    * copied before this returns, so it may be a view of the receive buffer. `responderOf` gives a callback form.
@@ -217,7 +218,7 @@ export interface Transport {
   traffic?(): ReadonlyMap<NodeId, PeerTraffic>;
 
   /** @internal The peers whose latest dial has failed on a certificate, and why. They may still be connected. */
-  certificateFailures?(): ReadonlyMap<NodeId, string>;
+  certificateFailures?(): ReadonlyMap<NodeId, Failure>;
 
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
   close(): Promise<void>;
@@ -294,4 +295,11 @@ export interface ClientTransport {
    * @throws {ProtocolError} if a different kind of server responds.
    */
   connect(address: string, options?: { readonly signal?: AbortSignal }): Promise<ClientConnection>;
+}
+
+export interface RefusalDetails {
+  /** Why, for programs: a value of `RaftError.reason`. */
+  readonly kind?: string | undefined;
+  /** The peer, if a dial of this node has failed. */
+  readonly dialled?: NodeId | undefined;
 }

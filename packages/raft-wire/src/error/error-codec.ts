@@ -12,6 +12,7 @@ import { bounded, inRange, present } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { cutText } from '../protobuf/text.js';
+import { reasonFromProto, reasonToProto } from './reason-codec.js';
 import { CODE, type WireError } from './wire-error.js';
 
 const MAX_MESSAGE_BYTES = 4096;
@@ -43,6 +44,7 @@ export function errorToProto(error: WireError): proto.RaftError.$Properties {
     retryable,
     leader: leader === undefined ? null : hintToProto(leader),
     index: index ?? null,
+    reason: reasonToProto(error),
     ...(app === undefined ? undefined : { app }),
     ...(sessionWindow === undefined ? undefined : { sessionWindow }),
   };
@@ -61,6 +63,7 @@ export function errorFromProto(message: proto.RaftError.$Properties | null | und
     retryable,
     leader: m.leader ? hintFromProto(m.leader) : undefined,
     index: m.index ?? undefined,
+    ...reasonFromProto(m.reason),
     ...(m.app ? { app: appFromProto(m.app) } : undefined),
     // 0 means absent, because a window is at least 1.
     ...(m.sessionWindow

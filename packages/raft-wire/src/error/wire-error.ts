@@ -7,11 +7,13 @@ import {
   InvalidArgumentError,
   NotLeaderError,
   RaftError,
+  type Grounds,
+  groundsOf,
 } from '@lolraft/raft-core/client/internal';
 import { classOfCode } from './classes.js';
 
 /** A serialized error: a plain value, the same on every transport. */
-export interface WireError {
+export interface WireError extends Grounds {
   /** Mostly one of `ErrorCode`; a newer build may know more. */
   readonly code: string;
   readonly message: string;
@@ -46,7 +48,7 @@ export function toWireError(error: unknown): WireError {
   const { code, message, outcome, retryable } = error;
   const leader = error instanceof NotLeaderError ? error.leader : undefined;
   const index = hasIndex(error) ? error.index : undefined;
-  const wire = { code, message, outcome, retryable, leader, index };
+  const wire = { code, message, outcome, retryable, leader, index, ...groundsOf(error) };
   if (error instanceof AppError) return { ...wire, app: { code: error.appCode, details: error.details } };
   if (!(error instanceof InvalidArgumentError) || error.sessionWindow === undefined) return wire;
   return { ...wire, sessionWindow: error.sessionWindow };
@@ -61,6 +63,7 @@ export function fromWireError(wire: WireError): RaftError {
   const errorClass = classOfCode(code);
   // Run only the base constructor, because subclass constructors would build a new message.
   const error = Reflect.construct(RaftError, [code, message, { outcome, retryable }], errorClass) as RaftError;
+  Object.assign(error, groundsOf(wire));
   if (error instanceof NotLeaderError) Object.assign(error, { leader: wire.leader });
   if (error instanceof AppError) {
     const { code: appCode, details } = wire.app ?? { code: 'UNSPECIFIED', details: new Uint8Array() };

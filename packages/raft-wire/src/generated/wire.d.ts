@@ -56,6 +56,9 @@ export namespace lol {
              */
             sessionWindow?: (number|null);
 
+            /** Narrows the code. Most errors have none, and older builds leave it out. */
+            reason?: (lol.v1.Reason.$Properties|null);
+
             /**
              * Encodes the specified RaftError message. Does not implicitly {@link lol.v1.RaftError.verify|verify} messages.
              * @param message RaftError message or plain object to encode
@@ -110,12 +113,108 @@ export namespace lol {
                  */
                 sessionWindow?: (number|null);
 
+                /** Narrows the code. Most errors have none, and older builds leave it out. */
+                reason?: (lol.v1.Reason.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
 
             /** Shape of a RaftError. */
             type $Shape = lol.v1.RaftError.$Properties;
+        }
+
+        /**
+         * Properties of a Reason.
+         * @deprecated Use lol.v1.Reason.$Properties instead.
+         */
+        interface IReason extends lol.v1.Reason.$Properties {
+        }
+
+        /** Why a call or a handshake has failed, for programs. Each id has at most 128 bytes, and is empty if it does not apply. */
+        class Reason {
+
+            /**
+             * Constructs a new Reason.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.Reason.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Such as "NOT_INITIALIZED", with the syntax of a code. Ignore an unknown name. */
+            name: string;
+
+            /** The node that the reason is about. */
+            nodeId: string;
+
+            /** With OTHER_CLUSTER: the cluster of the node that refuses. */
+            clusterId: string;
+
+            /** With NOT_INITIALIZED: a member that refuses the waiting node. */
+            peerId: string;
+
+            /** That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason. */
+            refusalMessage: string;
+
+            /** Reason refusalName. */
+            refusalName: string;
+
+            /** Reason refusalNodeId. */
+            refusalNodeId: string;
+
+            /**
+             * Encodes the specified Reason message. Does not implicitly {@link lol.v1.Reason.verify|verify} messages.
+             * @param message Reason message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.Reason.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a Reason message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.Reason & lol.v1.Reason.$Shape} Reason
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.Reason & lol.v1.Reason.$Shape;
+        }
+
+        namespace Reason {
+
+            /** Properties of a Reason. */
+            interface $Properties {
+
+                /** Such as "NOT_INITIALIZED", with the syntax of a code. Ignore an unknown name. */
+                name?: (string|null);
+
+                /** The node that the reason is about. */
+                nodeId?: (string|null);
+
+                /** With OTHER_CLUSTER: the cluster of the node that refuses. */
+                clusterId?: (string|null);
+
+                /** With NOT_INITIALIZED: a member that refuses the waiting node. */
+                peerId?: (string|null);
+
+                /** That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason. */
+                refusalMessage?: (string|null);
+
+                /** Reason refusalName */
+                refusalName?: (string|null);
+
+                /** Reason refusalNodeId */
+                refusalNodeId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a Reason. */
+            type $Shape = lol.v1.Reason.$Properties;
         }
 
         /**
@@ -912,6 +1011,9 @@ export namespace lol {
             /** With WRONG_NODE: the id of the node that rejects. Older builds leave it out. */
             nodeId: string;
 
+            /** Narrows WRONG_CLUSTER and UNAUTHENTICATED. Older builds leave it out. */
+            grounds?: (lol.v1.Reason.$Properties|null);
+
             /**
              * Encodes the specified Refused message. Does not implicitly {@link lol.v1.Refused.verify|verify} messages.
              * @param message Refused message or plain object to encode
@@ -944,6 +1046,9 @@ export namespace lol {
 
                 /** With WRONG_NODE: the id of the node that rejects. Older builds leave it out. */
                 nodeId?: (string|null);
+
+                /** Narrows WRONG_CLUSTER and UNAUTHENTICATED. Older builds leave it out. */
+                grounds?: (lol.v1.Reason.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -40,6 +40,7 @@ class lol_v1_RaftError {
     this.index = null;
     this.app = null;
     this.sessionWindow = null;
+    this.reason = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -53,6 +54,7 @@ class lol_v1_RaftError {
     if ((v = m.index) != null) w.uint32(48).uint64(v);
     if ((v = m.app) != null) lol_v1_AppError.encode(v, w.uint32(58).fork(), depth + 1).ldelim();
     if ((v = m.sessionWindow) != null) w.uint32(480).uint32(v);
+    if ((v = m.reason) != null) lol_v1_Reason.encode(v, w.uint32(490).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -69,6 +71,51 @@ class lol_v1_RaftError {
         case 48: m.index = r.uint64(); break;
         case 58: m.app = lol_v1_AppError.decode(r, r.size(), depth + 1, m.app); break;
         case 480: m.sessionWindow = r.uint32(); break;
+        case 490: m.reason = lol_v1_Reason.decode(r, r.size(), depth + 1, m.reason); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_Reason {
+  constructor(properties) {
+    this.name = "";
+    this.nodeId = "";
+    this.clusterId = "";
+    this.peerId = "";
+    this.refusalMessage = "";
+    this.refusalName = "";
+    this.refusalNodeId = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.nodeId) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.clusterId) != null && v !== "") w.uint32(26).string(v);
+    if ((v = m.peerId) != null && v !== "") w.uint32(34).string(v);
+    if ((v = m.refusalMessage) != null && v !== "") w.uint32(42).string(v);
+    if ((v = m.refusalName) != null && v !== "") w.uint32(50).string(v);
+    if ((v = m.refusalNodeId) != null && v !== "") w.uint32(58).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_Reason();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.nodeId = r.stringVerify(); break;
+        case 26: m.clusterId = r.stringVerify(); break;
+        case 34: m.peerId = r.stringVerify(); break;
+        case 42: m.refusalMessage = r.stringVerify(); break;
+        case 50: m.refusalName = r.stringVerify(); break;
+        case 58: m.refusalNodeId = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -418,6 +465,7 @@ class lol_v1_Refused {
     this.reason = 0;
     this.message = "";
     this.nodeId = "";
+    this.grounds = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -426,6 +474,7 @@ class lol_v1_Refused {
     if ((v = m.reason) != null && v !== 0) w.uint32(8).int32(v);
     if ((v = m.message) != null && v !== "") w.uint32(18).string(v);
     if ((v = m.nodeId) != null && v !== "") w.uint32(26).string(v);
+    if ((v = m.grounds) != null) lol_v1_Reason.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -437,6 +486,7 @@ class lol_v1_Refused {
         case 8: m.reason = r.int32(); break;
         case 18: m.message = r.stringVerify(); break;
         case 26: m.nodeId = r.stringVerify(); break;
+        case 34: m.grounds = lol_v1_Reason.decode(r, r.size(), depth + 1, m.grounds); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3653,6 +3703,7 @@ class lol_v1_OfferedSnapshot {
 
 const lol_v1 = {
   RaftError: lol_v1_RaftError,
+  Reason: lol_v1_Reason,
   AppError: lol_v1_AppError,
   Outcome: lol_v1_Outcome,
   LeaderHint: lol_v1_LeaderHint,

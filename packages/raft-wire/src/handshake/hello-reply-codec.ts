@@ -1,6 +1,7 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
 import { nodeId, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
+import { reasonFromProto, reasonToProto } from '../error/reason-codec.js';
 import { bounded, inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
@@ -56,6 +57,7 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
           reason: REASONS.valueOf(reply.reason),
           message: cutText(reply.message, MAX_MESSAGE_BYTES),
           nodeId: reply.node ?? null,
+          grounds: reasonToProto(reply.grounds ?? {}),
         },
       };
   }
@@ -86,11 +88,13 @@ export function decodeHelloReply(bytes: Uint8Array): HelloReply {
     if (m.refused) {
       const { reason, message, nodeId: node } = scalars(m.refused);
       bounded('the message', message, MAX_MESSAGE_BYTES);
+      const grounds = reasonFromProto(m.refused.grounds);
       return {
         type: 'refused',
         reason: REASONS.nameOf(reason) ?? 'unspecified',
         message,
         ...(node === '' ? undefined : { node: nodeId(node) }),
+        ...(grounds && { grounds }),
       };
     }
     throw new ProtocolError('it neither accepts nor refuses');

@@ -1,4 +1,5 @@
 import type { LocalIdentity, NodeId } from '@lolraft/raft-core';
+import type { Grounds } from '@lolraft/raft-core/client/internal';
 
 /** The inclusive range of protocol versions that this build supports. */
 export const PROTOCOL_MIN = 1;
@@ -58,6 +59,8 @@ export interface HelloRefused {
   readonly message: string;
   /** With `wrong_node`: the node that refuses. Older builds leave it out. */
   readonly node?: NodeId;
+  /** Narrows `wrong_cluster` and `unauthenticated`. Older builds leave it out. */
+  readonly grounds?: Grounds;
 }
 
 /**

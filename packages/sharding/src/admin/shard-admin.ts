@@ -1,5 +1,5 @@
 import { RaftError } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions, hasReason } from '@lolraft/raft-core/internal';
 import { DIRECTORY_CLIENT_OPTIONS, type DirectoryClientOptions } from '../client/directory-client.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import { isRemovedHost, type ShardMap } from '../directory/shard-map.js';
@@ -178,7 +178,7 @@ export class ShardAdmin implements AsyncDisposable {
       return true;
     } catch (error) {
       // A leader with an older build does not know the change.
-      const isUnknown = error instanceof RaftError && error.message.includes('there is no change of the map like');
+      const isUnknown = error instanceof RaftError && hasReason(error, 'UNKNOWN_CHANGE');
       if (!isUnknown && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
     }
     await this.#client.directory.change({ type: 'forget', id: host });

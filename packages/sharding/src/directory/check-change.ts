@@ -1,5 +1,5 @@
 import { InvalidArgumentError, requireClusterVersion } from '@lolraft/raft-core';
-import { MAX_CLOCK_SKEW } from '@lolraft/raft-core/internal';
+import { MAX_CLOCK_SKEW, because } from '@lolraft/raft-core/internal';
 import type { MapChange } from './changes.js';
 import { checkPolicy } from './policy.js';
 
@@ -127,7 +127,10 @@ const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: numbe
  */
 export function checkChange(change: unknown, clusterVersion: number): void {
   if (!isObject(change) || typeof change['type'] !== 'string' || !Object.hasOwn(FIELDS, change['type']))
-    throw new InvalidArgumentError(`there is no change of the map like ${JSON.stringify(change).slice(0, 100)}`);
+    throw because(
+      'UNKNOWN_CHANGE',
+      new InvalidArgumentError(`there is no change of the map like ${JSON.stringify(change).slice(0, 100)}`),
+    );
   const type = change['type'] as MapChange['type'];
   for (const [name, check] of Object.entries(FIELDS[type]))
     if (!check(change[name]))

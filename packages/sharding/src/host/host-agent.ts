@@ -107,7 +107,7 @@ export class HostAgent {
   /** With TLS, a removed host cannot read the map that would tell it of its removal. */
   #noteRevocation(error: unknown): void {
     const { host, warn } = this.#options;
-    if (!(error instanceof RaftError) || !isRevocation(error.message, host.id)) return;
+    if (!(error instanceof RaftError) || !isRevocation(error, host.id)) return;
     this.#removal = error.message;
     warn('revoked', error.message);
   }

@@ -4,6 +4,9 @@ import { isIP, type Socket } from 'node:net';
 import { connect, type ConnectionOptions } from 'node:tls';
 import type { Destination } from '../address.js';
 
+/** The server has closed the connection during the TLS handshake, without an error. */
+export class ClosedBeforeTls extends Error {}
+
 /**
  * Credentials that set up TLS themselves, to expose the socket: its peer certificate, byte count and close event. The
  * methods with an underscore are the internal credentials interface of grpc-js.
@@ -12,6 +15,8 @@ export class SocketCredentials extends ChannelCredentials {
   readonly #destination: Destination;
   readonly #tls: DialTls;
   readonly #onSocket: (socket: Socket) => void;
+  /** grpc-js reports only the text of this error. */
+  tlsError: unknown;
 
   constructor(destination: Destination, tls: DialTls, onSocket: (socket: Socket) => void) {
     super();
@@ -33,7 +38,10 @@ export class SocketCredentials extends ChannelCredentials {
       connect: async (socket) => {
         this.#onSocket(socket);
         if (!this.#destination.secure) return { socket, secure: false };
-        const secured = await this.#secure(socket);
+        const secured = await this.#secure(socket).catch((error: unknown) => {
+          this.tlsError = error;
+          throw error;
+        });
         this.#onSocket(secured);
         return { socket: secured, secure: true };
       },
@@ -52,7 +60,7 @@ export class SocketCredentials extends ChannelCredentials {
     return new Promise((resolve, reject) => {
       const secured = connect(options, () => resolve(secured));
       secured.on('error', reject);
-      secured.once('close', () => reject(new Error('the connection was closed before TLS was set up')));
+      secured.once('close', () => reject(new ClosedBeforeTls('the connection was closed before TLS was set up')));
     });
   }
 }

@@ -76,7 +76,7 @@ export class StreamOpening implements Opening {
       this.#headers = headers;
       this.#onOpen(authority, codec);
     });
-    this.#call.once('status', (end) => this.#onStatus(end));
+    this.#call.once('status', (end) => this.#onStatus(end, credentials.tlsError));
     // The `status` event reports the same failure.
     this.#call.on('error', () => undefined);
   }
@@ -119,12 +119,12 @@ export class StreamOpening implements Opening {
     this.#events.onOpen(this.#channel);
   }
 
-  #onStatus(end: StatusObject): void {
+  #onStatus(end: StatusObject, tlsError: unknown): void {
     this.#isOver = true;
     this.#client.close();
     if (this.#channel !== undefined) this.#channel.streamEnded(end.code === status.OK ? '' : end.details);
     else if (!this.#terminated) {
-      const refused = new StreamRefused(end, this.#socketError);
+      const refused = new StreamRefused(end, tlsError ?? this.#socketError);
       this.#events.onFailed(refused.message, refused);
     }
     if (this.#sockets.size > 0) this.#destroyTimer = setTimeout(() => this.#destroy(), this.#closeTimeout);

@@ -117,9 +117,9 @@ export class FrameClientTransport implements ClientTransport {
               reject(new ProtocolError(`${address} treated this client as a peer`));
             }
           },
-          onFailed: (reason, refused, cause) => {
+          onFailed: (reason, refused, cause, _refuser, grounds) => {
             stopListening();
-            reject(failure(address, reason, refused, cause));
+            reject(Object.assign(failure(address, reason, refused, cause), grounds));
           },
         },
       );

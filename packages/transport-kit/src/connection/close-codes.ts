@@ -16,8 +16,13 @@ export const CloseCode = {
   Silent: 4004,
   /** Another process of the same store has responded since this one's hello: this store is a copy. */
   Copy: 4005,
+  /** Between peers: the node stops, or the address of the other one has changed. */
+  Planned: 4006,
 } as const;
 export type CloseCode = (typeof CloseCode)[keyof typeof CloseCode];
+
+/** Never sent: the connection has ended without a close frame. */
+export const ABNORMAL_CLOSE = 1006;
 
 /** The maximum length of the reason in a close frame (RFC 6455 section 5.5). */
 const MAX_REASON_BYTES = 123;

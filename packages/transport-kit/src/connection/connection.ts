@@ -2,7 +2,7 @@ import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/client/in
 import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
 import { endAtExpiry } from '../security/renewals.js';
 import type { Channel, ChannelEvents } from './channel.js';
-import { CloseCode, fitReason } from './close-codes.js';
+import { ABNORMAL_CLOSE, CloseCode, fitReason } from './close-codes.js';
 import type { Framing } from './framing.js';
 import { SendMemory } from './send-memory.js';
 import { IdleDetector, type KeepAliveOptions } from './idle-detector.js';
@@ -267,5 +267,5 @@ export class Connection implements Flushable, ChannelEvents {
 }
 
 function describe(code: number): string {
-  return code === 1006 ? 'the connection broke' : `closed with code ${String(code)}`;
+  return code === ABNORMAL_CLOSE ? 'the connection broke' : `closed with code ${String(code)}`;
 }

@@ -7,11 +7,12 @@ import {
   type HelloReply,
   type RefusalReason,
 } from '@lolraft/raft-wire';
-import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import { forwarded, warnOfUnknownOptions, type Grounds } from '@lolraft/raft-core/client/internal';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, type ConnectionOptions, type ConnectionOwner } from './connection.js';
 import type { FlushScheduler } from './flush-scheduler.js';
+import { socketReason } from './socket-reason.js';
 
 export interface DialOptions extends ConnectionOptions {
   /** The time limit for connecting and completing the handshake, in milliseconds. */
@@ -25,7 +26,13 @@ export interface DialEvents {
   /** The other side has accepted. The callee takes over the connection, in the same turn. */
   onAccepted(connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void;
   /** @param refuser The node that has refused, if it has named itself. */
-  onFailed(reason: string, refused: RefusalReason | undefined, cause: unknown, refuser?: NodeId): void;
+  onFailed(
+    reason: string,
+    refused: RefusalReason | undefined,
+    cause: unknown,
+    refuser?: NodeId,
+    grounds?: Grounds,
+  ): void;
 }
 
 /** One attempt to reach an address, up to the end of the handshake. */
@@ -52,7 +59,7 @@ export class Dial implements ConnectionOwner {
         this.#connection.offer('hello', 'control', encodeHello(hello));
         this.#connection.flush();
       },
-      onFailed: (reason, cause) => this.#fail(reason, undefined, cause),
+      onFailed: (reason, cause) => this.#fail(reason, undefined, cause, undefined, socketReason(cause)),
     });
     this.ended = this.#opening.ended;
     this.#timer = setTimeout(
@@ -71,7 +78,7 @@ export class Dial implements ConnectionOwner {
     if (connection === undefined || this.#settled) return;
     const reply = decodeHelloReply(bytes);
     if (reply.type === 'refused') {
-      this.#fail(reply.message, reply.reason, undefined, reply.node);
+      this.#fail(reply.message, reply.reason, undefined, reply.node, reply.grounds);
       return;
     }
     this.#settle();
@@ -90,12 +97,12 @@ export class Dial implements ConnectionOwner {
     clearTimeout(this.#timer);
   }
 
-  #fail(reason: string, refused: RefusalReason | undefined, cause: unknown, refuser?: NodeId): void {
+  #fail(...[reason, refused, ...details]: Parameters<DialEvents['onFailed']>): void {
     if (this.#settled) return;
     this.#settle();
     if (refused === undefined) this.#opening.terminate();
     else this.#connection?.close(CloseCode.GoingAway, 'refused');
-    this.#events.onFailed(reason, refused, cause, refuser);
+    this.#events.onFailed(reason, refused, ...details);
   }
 
   /** Aborts without emitting an event. Sends the reason to the remote side if a connection exists. */

@@ -1,5 +1,5 @@
 import type { LocalIdentity, NodeId, PeerIdentity } from '@lolraft/raft-core';
-import { NO_CLUSTER } from '@lolraft/raft-core/internal';
+import { NO_CLUSTER, because, type Failure, groundsOf } from '@lolraft/raft-core/internal';
 import {
   chooseProtocol,
   type Hello,
@@ -9,8 +9,14 @@ import {
   type RefusalReason,
 } from '@lolraft/raft-wire';
 
-export function refusal(reason: RefusalReason, message: string): HelloRefused {
-  return { type: 'refused', reason, message };
+export function refusal(reason: RefusalReason, why: string | Failure): HelloRefused {
+  const failure = asFailure(why);
+  const grounds = groundsOf(failure);
+  return { type: 'refused', reason, message: failure.message, ...(grounds && { grounds }) };
+}
+
+export function asFailure(why: string | Failure): Failure {
+  return typeof why === 'string' ? { message: why } : why;
 }
 
 /** A peer's identity for handlers. Omits the cluster, which equals the local one. */
@@ -37,11 +43,11 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
 export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
   if (identity.cluster !== local.cluster) {
-    if (local.cluster === NO_CLUSTER) return refusal('wrong_cluster', `${local.node} has no cluster yet`);
-    return refusal(
-      'wrong_cluster',
-      `${identity.node} belongs to cluster ${identity.cluster}, ${local.node} to cluster ${local.cluster}`,
-    );
+    if (local.cluster === NO_CLUSTER)
+      return refusal('wrong_cluster', because('NO_CLUSTER', { message: `${local.node} has no cluster yet` }));
+    // Released builds read the cluster from the end of this message.
+    const message = `${identity.node} belongs to cluster ${identity.cluster}, ${local.node} to cluster ${local.cluster}`;
+    return refusal('wrong_cluster', because('OTHER_CLUSTER', { message }, { cluster: local.cluster }));
   }
   if (identity.node === local.node) return refusal('same_node', sameNode(identity, local));
   if (target !== undefined && target !== local.node) {
@@ -49,11 +55,6 @@ export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused
     return { ...refusal('wrong_node', `${identity.node} ${intent}, and reached ${local.node}`), node: local.node };
   }
   return undefined;
-}
-
-/** The cluster of the node that has sent a `wrong_cluster` refusal. Every build names it last in the message. */
-export function clusterOfRefusal(message: string): string | undefined {
-  return /to cluster ([0-9a-f]{32})$/.exec(message)?.[1];
 }
 
 /** Checks that a dial has reached `target`. Returns the reason if it has not. */

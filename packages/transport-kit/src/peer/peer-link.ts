@@ -1,12 +1,21 @@
 import type { LocalIdentity, NodeId, PeerEnvelope, ReceivedEnvelope, PeerIdentity } from '@lolraft/raft-core';
-import { errorMessage, isOnlyKnown, isRunningCopy } from '@lolraft/raft-core/internal';
+import {
+  errorMessage,
+  isOnlyKnown,
+  isRunningCopy,
+  type AnyReason,
+  type Failure,
+  hasReason,
+  readFailure,
+  type RefusalDetails,
+} from '@lolraft/raft-core/internal';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type RefusalReason } from '@lolraft/raft-wire';
 import { Backoff } from '../connection/backoff.js';
 import { CloseCode } from '../connection/close-codes.js';
 import type { Connection } from '../connection/connection.js';
 import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from '../connection/dial.js';
-import { clusterOfRefusal, identityOf, checkHelloReply } from '../connection/handshake.js';
+import { asFailure, identityOf, checkHelloReply } from '../connection/handshake.js';
 import type { TransportTimings } from '../limits.js';
 import type { Renewals } from '../security/renewals.js';
 import { PeerAddresses } from './peer-addresses.js';
@@ -24,16 +33,16 @@ export interface LinkContext {
   dial(address: string, hello: PeerHello, events: DialEvents): Dial;
   session(peer: PeerIdentity, connection: Connection, outgoing: boolean, events: PeerSessionEvents): PeerSession;
   /** The reason if the remote certificate does not authenticate `peer`. */
-  certificateProblem(peer: PeerIdentity, connection: Connection): string | undefined;
+  certificateProblem(peer: PeerIdentity, connection: Connection): string | Failure | undefined;
   /** See `TransportHandlers.revocation`. */
   revocation?(peer: PeerIdentity): string | undefined;
   /** See `TransportHandlers.knows`. */
   knows(peer: PeerIdentity): boolean;
   onUp(peer: PeerIdentity): void;
-  onDown(peer: PeerIdentity, reason: string): void;
+  onDown(peer: PeerIdentity, reason: string, kind?: string): void;
   onMessages(peer: PeerIdentity, envelopes: readonly ReceivedEnvelope[]): void;
   onDropped(peer: NodeId, messages: number): void;
-  onRefused(reason: string, remote: string): void;
+  onRefused(reason: string, remote: string, details?: RefusalDetails): void;
   /** This node's advertised address; undefined if it is not known yet. */
   readonly address: string | undefined;
   /** The peer responds at its advertised address, and not at its configured one. */
@@ -46,6 +55,14 @@ export interface LinkContext {
 
 /** Any other refusal is likely to repeat, so it is retried with the maximum backoff. */
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalReason> = new Set(['closing', 'overloaded', 'duplicate']);
+
+const TLS_FAILURES: readonly AnyReason[] = [
+  'CERTIFICATE_EXPIRED',
+  'SERVER_CERTIFICATE_EXPIRED',
+  'HOST_NOT_IN_CERTIFICATE',
+  'UNKNOWN_CA',
+  'CERTIFICATE_REJECTED',
+];
 
 const REPLACED = 'another connection of yours has replaced this one';
 
@@ -95,7 +112,7 @@ export class PeerLink implements PeerSessionEvents {
   #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
   /** @internal Why the latest dial has failed, if on a certificate. An older connection may still work. */
-  certificateFailure: string | undefined;
+  certificateFailure: Failure | undefined;
   #traffic = 0;
   #idleSince = 0;
   #closed = false;
@@ -137,11 +154,11 @@ export class PeerLink implements PeerSessionEvents {
     clearTimeout(this.#retry);
     this.#retry = undefined;
     this.#backoff.reset();
-    this.#abortDial(CloseCode.GoingAway, 'the address has changed');
+    this.#abortDial(CloseCode.Planned, 'the address has changed');
     this.#idleSince = this.#context.now();
-    if (this.#primary === undefined) this.#goDown('the address has changed');
+    if (this.#primary === undefined) this.#goDown('the address has changed', 'PLANNED_CLOSE');
     if (address === undefined) return;
-    if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.GoingAway, 'the address has changed');
+    if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.Planned, 'the address has changed');
     else if (this.#primary === undefined || hasMoved || this.#mayHaveMoved) this.#connect();
   }
 
@@ -176,12 +193,13 @@ export class PeerLink implements PeerSessionEvents {
     try {
       this.#dial = this.#context.dial(address, hello, {
         onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
-        onFailed: (reason, refused) => {
+        onFailed: (message, refused, _cause, _refuser, grounds) => {
+          const failure = readFailure({ message, ...grounds });
           this.#dial = undefined;
-          this.#recordFailure(reason, refused);
-          if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address, clusterOfRefusal(reason));
+          this.#recordFailure(failure, refused);
+          if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address, failure.facts?.cluster);
           if (refused !== undefined && !TRANSIENT_REFUSALS.has(refused)) this.#backoff.exhaust();
-          this.#onDialFailed(`dialling ${this.id} failed: ${reason}`, address);
+          this.#onDialFailed(`dialling ${this.id} failed: ${message}`, address, failure.reason);
         },
       });
     } catch (error) {
@@ -190,17 +208,17 @@ export class PeerLink implements PeerSessionEvents {
     }
   }
 
-  #recordFailure(reason: string, refused: RefusalReason | undefined): void {
+  #recordFailure(failure: Failure, refused: RefusalReason | undefined): void {
     const isSecured = this.#primary?.connection.channel.security !== undefined;
     // A server that requires a certificate of everybody ends the connection without giving a reason.
-    const failsTls = /certificate|unknown ca/i.test(reason) || (isSecured && /hang up|ECONNRESET/.test(reason));
-    if (refused === undefined ? failsTls : refused === 'unauthenticated') this.certificateFailure = reason;
+    const failsTls = hasReason(failure, ...TLS_FAILURES) || (isSecured && hasReason(failure, 'CONNECTION_RESET'));
+    if (refused === undefined ? failsTls : refused === 'unauthenticated') this.certificateFailure = failure;
     else if (this.#primary === undefined) this.certificateFailure = undefined;
   }
 
-  #onDialFailed(reason: string, address: string): void {
-    this.#context.onRefused(reason, address);
-    if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason);
+  #onDialFailed(reason: string, address: string, kind?: string): void {
+    this.#context.onRefused(reason, address, { kind, dialled: this.id });
+    if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason, kind);
     if (this.#addresses.failed(address) && this.#needsDial) this.#connect();
     else this.#connectLater(this.#context.now() - this.#dialledAt >= this.#context.timings.reconnect.cap);
     this.#advanceChecks();
@@ -242,7 +260,8 @@ export class PeerLink implements PeerSessionEvents {
     }
     if (reply.identity.cluster !== this.#context.local.cluster)
       this.#context.onOtherCluster?.(this.id, address, reply.identity.cluster);
-    this.certificateFailure = this.#context.certificateProblem(reply.identity, connection);
+    const untrusted = this.#context.certificateProblem(reply.identity, connection);
+    this.certificateFailure = untrusted === undefined ? undefined : asFailure(untrusted);
     const problem = checkHelloReply(reply, this.id, this.#context.local) ?? this.certificateFailure;
     if (problem !== undefined) {
       this.#refuse(address, connection, problem);
@@ -265,10 +284,11 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /** Rejects a dial that has reached the wrong node or process. */
-  #refuse(address: string, connection: Connection, problem: string): void {
-    connection.close(CloseCode.Refused, problem);
+  #refuse(address: string, connection: Connection, problem: string | Failure): void {
+    const { message, reason } = asFailure(problem);
+    connection.close(CloseCode.Refused, message);
     this.#backoff.exhaust();
-    this.#onDialFailed(`dialling ${this.id} failed: ${problem}`, address);
+    this.#onDialFailed(`dialling ${this.id} failed: ${message}`, address, reason);
   }
 
   /**
@@ -408,11 +428,11 @@ export class PeerLink implements PeerSessionEvents {
     this.#context.onUp(session.peer);
   }
 
-  #goDown(reason: string): void {
+  #goDown(reason: string, kind?: string): void {
     const peer = this.#up;
     if (peer === undefined) return;
     this.#up = undefined;
-    this.#context.onDown(peer, reason);
+    this.#context.onDown(peer, reason, kind);
   }
 
   // Session events
@@ -453,7 +473,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#backoff.exhaust();
       this.#context.onRefused(`the connection with ${this.id} was closed: ${reason}`, session.connection.remote);
     }
-    this.#goDown(reason);
+    this.#goDown(reason, code === CloseCode.Planned ? 'PLANNED_CLOSE' : undefined);
     this.#connectLater();
   }
 
@@ -495,8 +515,8 @@ export class PeerLink implements PeerSessionEvents {
   close(): void {
     this.#closed = true;
     clearTimeout(this.#retry);
-    this.#abortDial(CloseCode.GoingAway, 'closing');
-    for (const { connection } of this.#checks.splice(0)) connection.close(CloseCode.GoingAway, 'closing');
-    for (const session of [this.#primary, this.#standby]) session?.close(CloseCode.GoingAway, 'closing');
+    this.#abortDial(CloseCode.Planned, 'closing');
+    for (const { connection } of this.#checks.splice(0)) connection.close(CloseCode.Planned, 'closing');
+    for (const session of [this.#primary, this.#standby]) session?.close(CloseCode.Planned, 'closing');
   }
 }

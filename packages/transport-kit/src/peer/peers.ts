@@ -1,4 +1,5 @@
 import type { NodeId, PeerEnvelope, PeerIdentity, PeerTraffic } from '@lolraft/raft-core';
+import type { Failure } from '@lolraft/raft-core/internal';
 import type { PeerHello } from '@lolraft/raft-wire';
 import type { Connection } from '../connection/connection.js';
 import { PeerLink, type LinkContext } from './peer-link.js';
@@ -44,7 +45,7 @@ export class Peers implements Flushable {
   }
 
   /** @internal */
-  certificateFailures(): ReadonlyMap<NodeId, string> {
+  certificateFailures(): ReadonlyMap<NodeId, Failure> {
     return new Map(
       [...this.#links].flatMap(([id, { certificateFailure: why }]) => (why === undefined ? [] : [[id, why]])),
     );

@@ -1,4 +1,5 @@
 import type { LocalIdentity, PeerIdentity } from '@lolraft/raft-core';
+import type { AnyReason, Failure, RefusalDetails } from '@lolraft/raft-core/internal';
 import {
   decodeHello,
   encodeHelloReply,
@@ -9,7 +10,7 @@ import {
   type PeerHello,
 } from '@lolraft/raft-wire';
 import type { Channel } from '../connection/channel.js';
-import { CloseCode } from '../connection/close-codes.js';
+import { ABNORMAL_CLOSE, CloseCode } from '../connection/close-codes.js';
 import { Connection, type ConnectionOptions, type ConnectionOwner } from '../connection/connection.js';
 import { agreeOnProtocol, identityOf, checkHello, refusal } from '../connection/handshake.js';
 import type { FlushScheduler } from '../connection/flush-scheduler.js';
@@ -18,12 +19,12 @@ export interface HandshakeAcceptorEvents {
   readonly local: LocalIdentity;
   /** This node's advertised address; undefined if it is not known yet. */
   readonly address: string | undefined;
-  certificateProblem(peer: PeerIdentity, connection: Connection): string | undefined;
+  certificateProblem(peer: PeerIdentity, connection: Connection): string | Failure | undefined;
   /** Admits the identified connection, or returns the reason for rejecting it. */
   admit(as: 'client' | 'peer'): string | undefined;
   onPeer(connection: Connection, peer: PeerIdentity, hello: PeerHello): void;
   onClient(connection: Connection): void;
-  onRefused(reason: string, remote: string): void;
+  onRefused(reason: string, remote: string, details?: RefusalDetails): void;
   /** A node of another cluster has dialled this node's id. */
   onOtherCluster?(hello: PeerHello): void;
 }
@@ -78,7 +79,7 @@ export class HandshakeAcceptor implements ConnectionOwner {
 
   #refuse(connection: Connection, refused: HelloRefused): void {
     this.#isSettled = true;
-    this.#events.onRefused(refused.message, connection.remote);
+    this.#events.onRefused(refused.message, connection.remote, { kind: refused.grounds?.reason });
     connection.accept();
     connection.offer('helloReply', 'control', encodeHelloReply(refused));
     connection.close(CloseCode.Refused, refused.message);
@@ -87,8 +88,9 @@ export class HandshakeAcceptor implements ConnectionOwner {
   onFlush(): void {}
   onDrain(): void {}
 
-  onClosed(_code: number, reason: string): void {
-    if (!this.#isSettled)
-      this.#events.onRefused(`closed before its handshake was complete: ${reason}`, this.connection.remote);
+  onClosed(code: number, reason: string): void {
+    if (this.#isSettled) return;
+    const kind: AnyReason | undefined = code === ABNORMAL_CLOSE ? 'HANDSHAKE_ABANDONED' : undefined;
+    this.#events.onRefused(`closed before its handshake was complete: ${reason}`, this.connection.remote, { kind });
   }
 }

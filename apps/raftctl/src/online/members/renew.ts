@@ -1,6 +1,6 @@
 import { EXIT } from '@lolraft/cli';
 import { LearnerBehindError, type NodeId, RaftError } from '@lolraft/raft-core';
-import { resolveMember } from '@lolraft/raft-core/internal';
+import { resolveMember, hasReason } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { type ChangeFlags, makeChange, confirmAndChange } from './change.js';
 
@@ -65,9 +65,8 @@ async function adviseLearner(call: RenewCall, id: NodeId, error: unknown): Promi
   call.terminal.note(`raftctl: ${id} is a learner. ${advice}`);
 }
 
-/** The refusal of a renewal has no code of its own. */
 function isNotLost(error: unknown): boolean {
-  return isRefusal(error) && (error as RaftError).message.includes('it is not lost');
+  return isRefusal(error) && hasReason(error as RaftError, 'NOT_LOST');
 }
 
 function isRefusal(error: unknown): boolean {

@@ -10,7 +10,7 @@ import {
 import { IdentityMismatchError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { SeatInfo, ConsensusMessage } from '../../model/messages.js';
-import { withReason } from '../../model/reason.js';
+import { errorWithReason } from '../../model/reason.js';
 import { hasEntries, hasRecord } from './bootstrap.js';
 import { tally } from '../quorum.js';
 import type { ConsensusState } from '../state.js';
@@ -103,13 +103,12 @@ export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
   const voter = memberIn(s.configuration.voters, peer);
   const isLeftOut = voter !== undefined && voter.store === undefined && !isJoint(s.configuration);
   if (!hasRecord(s) || !isLeftOut || s.identity.initialMembers?.includes(peer) !== true) return;
-  const error = new IdentityMismatchError(
-    withReason(
-      `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. ` +
-        `If the members were edited, ${peer} has the older data and this is a second cluster: ` +
-        `remove no directory. If ${peer} was started wrongly: stop it, and start this node again`,
-      'CLUSTER_CONFLICT',
-    ),
+  const error = errorWithReason(
+    IdentityMismatchError,
+    `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. ` +
+      `If the members were edited, ${peer} has the older data and this is a second cluster: ` +
+      `remove no directory. If ${peer} was started wrongly: stop it, and start this node again`,
+    'CLUSTER_CONFLICT',
   );
   s.stop(error, s.appliedIndex);
 }

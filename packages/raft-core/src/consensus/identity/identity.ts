@@ -3,7 +3,7 @@ import type { NodeId, StoreId } from '../../model/ids.js';
 import { StoreRefusedError } from '../../model/errors.js';
 import type { StoreRefused } from '../../model/messages.js';
 import type { Notes } from '../../model/notes.js';
-import { withReason } from '../../model/reason.js';
+import { because, errorWithReason, withReason } from '../../model/reason.js';
 import { hasRecord } from './bootstrap.js';
 import { isRemovedStore } from '../membership/removal.js';
 import { ownSeat, seatOf } from './seats.js';
@@ -129,25 +129,27 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
   const { node, store } = s.identity;
   const trust = 'stop every other process of this node, mark its directory as trusted, and start it again';
   if (s.refusal === 'secondCluster')
-    return new StoreRefusedError(
-      withReason(
-        `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
-          'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
-          'Remove no directory. Only to keep a second cluster: ' +
-          `stop the older one, ${trust}`,
-        'SECOND_CLUSTER',
-      ),
+    return errorWithReason(
+      StoreRefusedError,
+      `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
+        'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
+        'Remove no directory. Only to keep a second cluster: ' +
+        `stop the older one, ${trust}`,
+      'SECOND_CLUSTER',
     );
   if (s.refusal === 'copy')
-    return new StoreRefusedError(
-      withReason(
-        `this data directory (${store}) is a copy: ` +
-          `another process of ${node} was running with the original. To try out ` +
-          'a copy, recover it into a cluster of its own. ' +
-          `Only if the original has not run since this copy was made: ${trust}`,
-        'RUNNING_COPY',
+    return because(
+      'RUNNING_COPY',
+      new StoreRefusedError(
+        withReason(
+          `this data directory (${store}) is a copy: ` +
+            `another process of ${node} was running with the original. To try out ` +
+            'a copy, recover it into a cluster of its own. ' +
+            `Only if the original has not run since this copy was made: ${trust}`,
+          'RUNNING_COPY',
+        ),
+        true,
       ),
-      true,
     );
   return storeRefusedError(
     s,
@@ -161,5 +163,6 @@ function storeRefusedError({ identity: { node } }: ConsensusState, why: string, 
   const text =
     `${why}. If other nodes have lost their directories too, remove nothing. Otherwise stop ${node}, renew it by a ` +
     'membership change, and meanwhile let it join with an empty directory';
-  return new StoreRefusedError(withReason(text, isOldCopy ? 'OLD_COPY' : 'LOST_DIRECTORY', node), isOldCopy);
+  const reason = isOldCopy ? 'OLD_COPY' : 'LOST_DIRECTORY';
+  return because(reason, new StoreRefusedError(withReason(text, reason, node), isOldCopy), { node });
 }

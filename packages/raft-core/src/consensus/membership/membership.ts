@@ -11,6 +11,7 @@ import {
 import { EntryDraft } from '../../model/entry-draft.js';
 import type { NodeId } from '../../model/ids.js';
 import { goalOf, leave, nextStep, promotionGoal, type MembershipGoal } from '../../model/membership.js';
+import { because } from '../../model/reason.js';
 import { dateRemovals } from '../../model/removals.js';
 import { appendAsLeader, configurationEntry } from '../replication/append.js';
 import { checkNewVoters, checkVersionRaise } from './builds.js';
@@ -47,7 +48,10 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     checkReturns(s, goal.configuration);
     for (const [id, store] of goal.renewed) {
       if (s.peerStores.get(id) === store || id === s.identity.node)
-        throw new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`);
+        throw because(
+          'NOT_LOST',
+          new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`),
+        );
     }
     checkVersionRaise(s, goal.configuration, 'not_applied', goal.ignoresAbsent);
     checkNewVoters(s, goal.configuration);

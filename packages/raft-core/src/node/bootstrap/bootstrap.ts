@@ -5,7 +5,7 @@ import { clusterId, nodeId, storeId, type ClusterId, type NodeId } from '../../m
 import { sha256Hex } from '../../model/sha256.js';
 import type { SnapshotRecord } from '../../model/state.js';
 import { CLUSTER_VERSION } from '../../model/versions.js';
-import { withReason } from '../../model/reason.js';
+import { errorWithReason } from '../../model/reason.js';
 import type { RaftStorage, StoredState } from '../../ports/storage.js';
 import { wasRestored } from './restore.js';
 
@@ -158,13 +158,12 @@ export async function establishIdentity(
     // An initial member runs on, so that the members which were added to the list find it, and bootstrap nothing.
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
-    throw new IdentityMismatchError(
-      withReason(
-        `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored ` +
-          `snapshots give ${cluster}: use the settings it was bootstrapped with, ` +
-          "or set initial to 'existing' and name the cluster by its id",
-        'OTHER_CLUSTER_ID',
-      ),
+    throw errorWithReason(
+      IdentityMismatchError,
+      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored ` +
+        `snapshots give ${cluster}: use the settings it was bootstrapped with, ` +
+        "or set initial to 'existing' and name the cluster by its id",
+      'OTHER_CLUSTER_ID',
     );
   }
   await storage.bind({ cluster, node: options.id });

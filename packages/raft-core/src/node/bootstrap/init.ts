@@ -11,12 +11,13 @@ import {
   StorageFullError,
   UnavailableError,
 } from '../../model/errors.js';
+import { readFailure } from '../../model/failure.js';
 import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../../model/ids.js';
 import { drawIncarnation } from '../../model/incarnation.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
 import { sha256Hex } from '../../model/sha256.js';
 import { BUILD_VERSIONS } from '../../model/versions.js';
-import { withReason } from '../../model/reason.js';
+import { because, errorWithReason, type Failure, withReason } from '../../model/reason.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
 import type { Clock } from '../../ports/clock.js';
 import type { MountedService } from '../../ports/mounted-service.js';
@@ -75,7 +76,7 @@ export interface InitOptions {
    */
   readonly onConflict?: ((error: IdentityMismatchError) => void) | undefined;
   /** @internal Called if a member runs, but the handshake or the access check fails. `onWaiting` is delayed then. */
-  readonly onRefused?: ((peer: string, reason: string) => void) | undefined;
+  readonly onRefused?: ((peer: string, reason: string, refusal: Failure) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly clock?: Clock | undefined;
 }
@@ -158,7 +159,7 @@ class InitWaiter {
    */
   readonly #connected = new Map<string, boolean>();
   /** Why the last search at a member has failed, although that runs. */
-  readonly #refusals = new Map<string, string>();
+  readonly #refusals = new Map<string, Failure>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
@@ -240,11 +241,12 @@ class InitWaiter {
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError => {
       const text = `${id} has no cluster yet, and waits to be initialized`;
-      const [refusal] = this.#refusals;
-      return new UnavailableError(
-        refusal === undefined ? withReason(text, 'NOT_INITIALIZED') : `${text}. It cannot ask ${refusal.join(': ')}`,
-        'not_applied',
-      );
+      const [[peer, refusal] = []] = this.#refusals;
+      const message =
+        refusal === undefined
+          ? withReason(text, 'NOT_INITIALIZED')
+          : `${text}. It cannot ask ${peer}: ${refusal.message}`;
+      return because('NOT_INITIALIZED', new UnavailableError(message, 'not_applied'), { node: id, peer, refusal });
     };
     const ignore = (): void => undefined;
     return transport.start(
@@ -435,8 +437,10 @@ class InitWaiter {
       // Otherwise the member is down, or waits too.
       const isRefused = error instanceof ProtocolError || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code);
       if (isRefused && this.#peers.includes(peer)) {
-        if (this.#refusals.get(peer.id) !== error.message) this.#options.onRefused?.(peer.id, error.message);
-        this.#refusals.set(peer.id, error.message);
+        const refusal = readFailure(error);
+        if (this.#refusals.get(peer.id)?.message !== error.message)
+          this.#options.onRefused?.(peer.id, error.message, refusal);
+        this.#refusals.set(peer.id, refusal);
       } else this.#refusals.delete(peer.id);
       return undefined;
     }
@@ -452,12 +456,11 @@ class InitWaiter {
     if (connected !== undefined) throw uncheckedCluster(id, connected);
     const [caller] = this.#recentCallers();
     if (caller !== undefined)
-      throw new IdentityMismatchError(
-        withReason(
-          `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. ` +
-            `If ${id} has lost its data, keep that cluster. For a new cluster, stop the old one first`,
-          'CLUSTER_CONFLICT',
-        ),
+      throw errorWithReason(
+        IdentityMismatchError,
+        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. ` +
+          `If ${id} has lost its data, keep that cluster. For a new cluster, stop the old one first`,
+        'CLUSTER_CONFLICT',
       );
     await this.#checkSpace(space);
     const nodes = await Promise.all(
@@ -504,12 +507,11 @@ class InitWaiter {
         );
       if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
       if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
-        throw new InvalidArgumentError(
-          withReason(
-            `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
-              'that have the role read',
-            'PEER_DENIES_READ',
-          ),
+        throw errorWithReason(
+          InvalidArgumentError,
+          `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
+            'that have the role read',
+          'PEER_DENIES_READ',
         );
       const reason =
         peer.id === own.id

@@ -1,7 +1,7 @@
 import type { NodeStatus } from '../../model/service.js';
 import { IdentityMismatchError } from '../../model/errors.js';
 import { sha256Hex } from '../../model/sha256.js';
-import { withReason } from '../../model/reason.js';
+import { errorWithReason } from '../../model/reason.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
 import type { WaitingNode } from './init-service.js';
 import { RESTORE_GAP } from './restore.js';
@@ -44,27 +44,25 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
     : `${member === undefined ? 'add' : 'renew'} ${id} once the cluster has a leader`;
   const reason = member === undefined ? 'RESTORE_NEEDS_ADD' : 'RESTORE_NEEDS_RENEW';
   // The advice that deletes nothing comes first.
-  return new IdentityMismatchError(
-    withReason(
-      `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
-        `To keep that cluster, ${keep}. If it has lost directories, remove nothing. ` +
-        `Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
-        'other node that has that cluster, start them with empty data directories, and initialize them',
-      isBound ? 'RESTORE_CONFLICT' : reason,
-      id,
-    ),
+  return errorWithReason(
+    IdentityMismatchError,
+    `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
+      `To keep that cluster, ${keep}. If it has lost directories, remove nothing. ` +
+      `Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
+      'other node that has that cluster, start them with empty data directories, and initialize them',
+    isBound ? 'RESTORE_CONFLICT' : reason,
+    id,
   );
 }
 
 /** For a node with a backup that `peer` has dialled, and that cannot ask `peer` about its cluster. */
 export function uncheckedCluster(id: string, peer: string): IdentityMismatchError {
-  return new IdentityMismatchError(
-    withReason(
-      `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. ` +
-        `So ${id} restores nothing, and waits. To join that cluster, start ${id} without the backup, or correct its ` +
-        `members. Only if it is an earlier attempt to restore: stop ${peer}, empty its data directory, and ` +
-        'initialize the cluster',
-      'RESTORE_CONFLICT',
-    ),
+  return errorWithReason(
+    IdentityMismatchError,
+    `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. ` +
+      `So ${id} restores nothing, and waits. To join that cluster, start ${id} without the backup, or correct its ` +
+      `members. Only if it is an earlier attempt to restore: stop ${peer}, empty its data directory, and ` +
+      'initialize the cluster',
+    'RESTORE_CONFLICT',
   );
 }

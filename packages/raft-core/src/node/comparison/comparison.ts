@@ -1,6 +1,7 @@
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { UnavailableError } from '../../model/errors.js';
 import { PeerTopic } from '../../model/messages.js';
+import { because } from '../../model/reason.js';
 import type { AppliedCommand } from '../../ports/app.js';
 import {
   areComparable,
@@ -62,9 +63,9 @@ export class Comparison {
   /** The error with which a replica that has stopped refuses to serve its state. */
   get refusal(): UnavailableError | undefined {
     if (this.#deps.consensus.state.divergence === undefined) return undefined;
-    return new UnavailableError(
-      this.divergence.status?.message ?? 'this replica differs from the others',
-      'not_applied',
+    return because(
+      'DIVERGED',
+      new UnavailableError(this.divergence.status?.message ?? 'this replica differs from the others', 'not_applied'),
     );
   }
 

@@ -8,7 +8,7 @@ import {
 import type { NodeId } from '../../model/ids.js';
 import type { ConfigurationChange } from '../../model/membership.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
-import { withReason } from '../../model/reason.js';
+import { errorWithReason } from '../../model/reason.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import { hashText } from '../comparison/check-entry.js';
 import { intervalOf } from '../comparison/deps.js';
@@ -54,8 +54,10 @@ export function refuseRemoval(driver: GroupDriver, changes: readonly Configurati
     .find(mayBeOnly);
   return (
     id &&
-    new ChangeInProgressError(
-      withReason(`replicas differ, and ${id} may have the only right state: first keep one`, 'DIVERGED'),
+    errorWithReason(
+      ChangeInProgressError,
+      `replicas differ, and ${id} may have the only right state: first keep one`,
+      'DIVERGED',
     )
   );
 }

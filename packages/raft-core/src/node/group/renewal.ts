@@ -5,6 +5,7 @@ import { InvalidArgumentError, RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import type { MemberChange } from '../../model/membership.js';
 import { PeerTopic } from '../../model/messages.js';
+import { because } from '../../model/reason.js';
 import type { CallerOptions } from '../calls/call-options.js';
 import type { HostServices } from '../host/host-services.js';
 
@@ -75,8 +76,11 @@ export async function checkLost(
   const request = { topic: PeerTopic.IsConnected, payload: new TextEncoder().encode(store) };
   const checks = state.others().map(async (other) => {
     if ((await host.requests.request(other.id, group, request, state.options.electionTimeoutMin)) === undefined) return;
-    throw new InvalidArgumentError(
-      `${id} runs with the data directory that it is bound to, and ${other.id} is connected to it: it is not lost`,
+    throw because(
+      'NOT_LOST',
+      new InvalidArgumentError(
+        `${id} runs with the data directory that it is bound to, and ${other.id} is connected to it: it is not lost`,
+      ),
     );
   });
   await Promise.all(checks);

@@ -409,14 +409,14 @@ export class RaftHost {
         this.#groups.peerUp(peer);
         this.events.emit('peerUp', { peer: peer.node });
       },
-      onPeerDown: (peer, reason) => {
+      onPeerDown: (peer, reason, kind) => {
         if (!this.#peers.has(peer.node)) this.#peerMessageLimits.delete(peer.node);
         this.#peersUp.delete(peer.node);
         this.#outbox.drop(peer.node);
         this.#liveness.peerDown(peer.node);
         this.#requests.peerDown(peer.node);
         this.#groups.peerDown(peer.node);
-        this.events.emit('peerDown', { peer: peer.node, reason });
+        this.events.emit('peerDown', { peer: peer.node, reason, ...(kind !== undefined && { kind }) });
       },
       onFound: (node, address) => {
         this.events.emit('memberFound', { node, address });
@@ -430,8 +430,8 @@ export class RaftHost {
       onDropped: (peer, messages) => {
         this.events.emit('messagesDropped', { peer, messages });
       },
-      onRefused: (reason, remote) => {
-        this.events.emit('connectionRefused', { reason, remote });
+      onRefused: (reason, remote, details) => {
+        this.events.emit('connectionRefused', { reason, remote, ...details });
       },
       onCall: callHandler((request, context, end) => this.#service.handle(request, context, end)),
       onStream: (request, context) => this.#service.stream(request, context),

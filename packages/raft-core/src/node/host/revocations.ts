@@ -1,8 +1,10 @@
 // A removal revokes the certificates that the node had until then, also after its id has returned.
 import type { ConsensusState } from '../../consensus/state.js';
 import { findMember, membersOf, type Removal } from '../../model/configuration.js';
+import { hasReason, readFailure } from '../../model/failure.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import type { PeerMessage } from '../../model/messages.js';
+import type { Failure } from '../../model/reason.js';
 import { removalOf } from '../../model/removals.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
 import type { PeerIdentity } from '../../ports/transport.js';
@@ -37,9 +39,9 @@ function reasonOf(node: NodeId, time: number): string {
   );
 }
 
-/** Whether this message of an error says that the certificate of `node` is revoked. */
-export function isRevocation(message: string, node: NodeId): boolean {
-  return message.includes(`the certificate of ${node} is revoked`);
+/** Whether this error says that the certificate of `node` is revoked. */
+export function isRevocation(error: Failure, node: NodeId): boolean {
+  return hasReason(error, 'CERTIFICATE_REVOKED') && readFailure(error).facts?.node === node;
 }
 
 /** Dates a removal so that it revokes each certificate that this host has seen, even if its clock is behind. */

@@ -10,6 +10,9 @@ import { asEtcdError } from '../failures.js';
 import { EventEncoding, EventsResponse } from './watch-events.js';
 import { type Int64, proto } from '../wire.js';
 
+/** etcd sends the message of such a refusal without a gRPC status. */
+class InvalidWatch extends Error {}
+
 const { FilterType } = proto.WatchCreateRequest;
 
 /** The watch id that means no watch, or all watches. */
@@ -101,13 +104,12 @@ export class EtcdWatches {
       this.#deps.admit();
       this.#deps.permit?.(bounds);
       if (start_revision < 0) throw etcdError('compacted');
-      if (bounds.to !== undefined && bounds.from >= bounds.to) throw new Error('mvcc: watcher range is empty');
+      if (bounds.to !== undefined && bounds.from >= bounds.to) throw new InvalidWatch('mvcc: watcher range is empty');
       if (watch_id !== 0 && (this.#watches.has(watch_id) || this.#compactedIds.has(watch_id)))
-        throw new Error('mvcc: duplicate watch ID provided on the WatchStream');
+        throw new InvalidWatch('mvcc: duplicate watch ID provided on the WatchStream');
       this.#reserve(bytes);
     } catch (error) {
-      const isOwn = error instanceof Error && error.message.startsWith('mvcc:');
-      const reason = isOwn ? error.message : cancelReason(asEtcdError(error));
+      const reason = error instanceof InvalidWatch ? error.message : cancelReason(asEtcdError(error));
       const refused = { created: true, canceled: true, cancel_reason: reason };
       this.#send({ ...refused, watch_id: NO_WATCH, header: this.#deps.header(hub.revision) });
       return;

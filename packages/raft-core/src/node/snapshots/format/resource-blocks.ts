@@ -2,7 +2,7 @@ import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { MANIFEST_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
-import { withReason } from '../../../model/reason.js';
+import { errorWithReason } from '../../../model/reason.js';
 import type { SavedSnapshot } from '../../../ports/snapshots.js';
 
 /**
@@ -109,10 +109,14 @@ function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   const version = found[name] ?? 0;
   if (version === 0) throw new CorruptionError('a snapshot has no version');
   if (version === SNAPSHOT_VERSION || version === otherVersion) return;
-  throw new UnknownEntryError(
-    version > MANIFEST_VERSION && version !== STORE_FILE_MARK
-      ? `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`
-      : withReason('this file is not a backup, and only its own node can use it', 'NOT_A_BACKUP'),
+  if (version > MANIFEST_VERSION && version !== STORE_FILE_MARK)
+    throw new UnknownEntryError(
+      `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`,
+    );
+  throw errorWithReason(
+    UnknownEntryError,
+    'this file is not a backup, and only its own node can use it',
+    'NOT_A_BACKUP',
   );
 }
 

@@ -1,0 +1,24 @@
+// A node that runs with an empty directory responds to each request with an error.
+import { type Failure, hasReason, readFailure } from '@lolraft/raft-core/client/internal';
+import { refusalRemedy } from './certificates.js';
+import { errorOf, type Problem } from './problem.js';
+import type { Remedy } from './remedy.js';
+
+/** @param error A `RaftError`, or its plain data from `readFailure`. */
+export function isWaitingError(error: Failure | undefined): boolean {
+  return hasReason(error, 'NOT_INITIALIZED');
+}
+
+/** Undefined for any other error. */
+export function waitingNodeId(error: Failure | undefined): string | undefined {
+  return error !== undefined && isWaitingError(error) ? readFailure(error).facts?.node : undefined;
+}
+
+/** @param error The node's error. If a member refuses the node, `remedy` cannot help yet. */
+export function waitingErrorProblem(node: string, remedy: Remedy, error?: Failure): Problem {
+  const { peer, refusal } = (error && readFailure(error).facts) ?? {};
+  if (peer === undefined || refusal === undefined)
+    return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
+  const text = `${node} runs without data, and cannot ask ${peer} for its cluster (${refusal.message})`;
+  return errorOf('waiting', text, refusalRemedy(refusal, node, peer));
+}
