@@ -228,7 +228,7 @@ export const KVS: NodeApp<KvsSettings> = {
     {
       key: 'shardTokenFile',
       flag: '--shard-token-file <file>',
-      description: 'with --shards and --access-file: a token of the role admin, by which nodes move keys',
+      description: 'with --shards and --access-file, but no TLS: an admin token, by which nodes move keys',
     },
   ],
   // etcd's flags for the settings that mean the same.

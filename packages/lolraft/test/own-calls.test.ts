@@ -1,9 +1,10 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { nodeId } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
-import { defineApp, type NodeOptions, start } from '../src/index.js';
-import { failure, testNodes } from './support/cluster.js';
+import { defineApp, type NodeOptions, RaftClient, start, WsClientTransport } from '../src/index.js';
+import { failure, freeMembers, testNodes } from './support/cluster.js';
 
 const app = defineApp({
   name: 'counter',
@@ -47,11 +48,57 @@ describe("a node's calls to itself", () => {
     expect(sockets).to.equal(0);
   });
 
-  it('have the rights of its certificate if it has no token', async () => {
-    const node = await startWith({ ...secure, access: { tokens: [], certificates: [], anonymous: undefined } });
-    expect(await node.queries.count()).to.equal(0);
+  const viewer = createToken('viewer', 'read', Infinity);
+  const access = { tokens: [viewer.record], certificates: [], anonymous: undefined };
+  async function problemOf({ raft }: Awaited<ReturnType<typeof startWith>>): Promise<string | undefined> {
+    const transport = new WsClientTransport({ tls: { ca: authority.cert } });
+    await using client = new RaftClient({ transport, endpoints: [raft.address], credential: viewer.token });
+    return (await client.status()).problems?.find(({ name }) => name === 'credential')?.text;
+  }
+
+  it('need no token if it has a certificate', async () => {
+    const node = await startWith({ ...secure, access });
+    expect([await node.commands.add(), await node.queries.count()]).to.deep.equal([1, 1]);
+    expect((await node.watch.count().next()).value).to.equal(1);
+    expect(sockets).to.equal(0);
+    expect(await problemOf(node)).to.equal(undefined);
+  });
+
+  it('need a token if authorizePeer decides who is a node', async () => {
+    const node = await startWith({ ...secure, tls: { ...secure.tls, authorizePeer: () => 'unknown' }, access });
     expect((await failure(node.commands.add())).code).to.equal('PERMISSION_DENIED');
-    expect((await failure(node.commands.add())).message).to.include('credential');
-    expect(sockets).to.be.above(0);
+  });
+
+  const { token: credential, record } = createToken('old', 'write', 1);
+  for (const [what, options, problem] of [
+    [
+      'an expired token',
+      { ...secure, credential, access: { ...access, tokens: [record, viewer.record] } },
+      'old has expired',
+    ],
+    ['an unknown token', { ...secure, credential, access }, 'not in the access file'],
+    ['neither token nor TLS', { access }, 'has no token'],
+    ['an unchecked certificate', { ...secure, tls: { ...secure.tls, require: 'nobody' }, access }, 'has no token'],
+  ] as const)
+    it(`fail with ${what}, which the node reports`, async () => {
+      const node = await startWith(options);
+      expect((await failure(node.commands.add())).code).to.equal('UNAUTHENTICATED');
+      expect(await problemOf(node)).to.include(problem);
+    });
+
+  it('need no token after it has joined, or has lost its disk', async () => {
+    const plain = Object.entries(await freeMembers(['n1', 'n2']));
+    const members = Object.fromEntries(plain.map(([id, at]) => [id, at.replace('ws:', 'wss:')]));
+    const first = await startWith({ ...secure, access, members: { n1: members['n1']! }, autoRenew: true });
+    await first.commands.add();
+    const tls = { ca: authority.cert, ...authority.issue('n2') };
+    const join = (folder: string) =>
+      startWith({ id: 'n2', members, join: true, tls, access, folder: nodes.path(folder) });
+    const second = await join('first-disk');
+    expect((await failure(second.commands.add())).code).to.equal('PERMISSION_DENIED');
+    await first.client.changeMembership([{ type: 'add', id: nodeId('n2'), address: members['n2']!, role: 'learner' }]);
+    expect(await second.commands.add()).to.equal(2);
+    await second.close();
+    expect(await (await join('second-disk')).commands.add()).to.equal(3);
   });
 });

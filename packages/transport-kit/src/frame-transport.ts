@@ -60,7 +60,7 @@ import type { NodeName } from './security/node-name.js';
 import { RefusalLog } from './security/refusal-log.js';
 import { Renewals } from './security/renewals.js';
 import { revocationCheck } from './security/revocation.js';
-import { nodeNameOf, peerProblem, type TlsOptions } from './security/tls.js';
+import { identifiesMembers, nodeNameOf, ownSecurity, peerProblem, type TlsOptions } from './security/tls.js';
 import { FlushScheduler } from './connection/flush-scheduler.js';
 
 export interface FrameTransportOptions {
@@ -209,6 +209,7 @@ export class FrameTransport implements Transport {
     this.#nodes = nodeNameOf(tls, identity.cluster);
     this.#gate.nodes = this.#nodes;
     this.#gate.revocation = revocationCheck(this.#nodes, handlers);
+    this.#gate.isMember = (node, date) => identifiesMembers(this.#tls) && handlers.isMember?.(node, date);
     const clock = new AwakeClock(tickPeriod(this.#timings), () => this.#tick());
     this.#clock = clock;
     const now = (): number => clock.now;
@@ -314,6 +315,7 @@ export class FrameTransport implements Transport {
         return isKnown;
       },
       ...(handlers.revocation && { revocation: handlers.revocation.bind(handlers) }),
+      isMember: handlers.isMember?.bind(handlers) ?? (() => false),
       onMessages: (from, envelopes) => notify(() => handlers.onMessages(from, envelopes)),
       onPeerUp: (peer) => notify(() => handlers.onPeerUp(peer)),
       onPeerDown: (peer, reason, kind) => notify(() => handlers.onPeerDown(peer, reason, kind)),
@@ -439,11 +441,11 @@ export class FrameTransport implements Transport {
 
   /**
    * Connects a client in this process, without a socket. Its calls have the limits and the access checks of a client
-   * without a certificate.
+   * without a certificate, or with this node's current one if `asNode` is set.
    * @throws {UnavailableError} unless the transport is running.
    * @internal
    */
-  async connectLocally({ signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+  async connectLocally({ signal }: { readonly signal?: AbortSignal } = {}, asNode = false): Promise<ClientConnection> {
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     const handlers = this.#handlers;
     if (this.#state !== 'started' || handlers === undefined)
@@ -452,8 +454,15 @@ export class FrameTransport implements Transport {
       new Connection(end, NO_OWNER, this.#flusher, this.#connectionOptions);
     const local = new LocalChannel();
     this.#track(local.ended);
+    const security = (): Channel['security'] => (asNode ? ownSecurity(this.#tls) : undefined);
+    // Read again when the certificate expires: the connection outlives it.
+    const credentials = {
+      get security() {
+        return security();
+      },
+    };
     // The listener's admission limits sockets, so it has nothing to count.
-    const guard = new ConnectionGuard(this.#gate, local, () => undefined);
+    const guard = new ConnectionGuard(this.#gate, credentials, () => undefined);
     this.#serve(connectionOf(local), guarded(handlers, guard, local.remote));
     return new PipelinedClient(connectionOf(local.other), this.#limits, this.#timings, { duplex: true });
   }

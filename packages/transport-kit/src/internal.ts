@@ -1,7 +1,7 @@
 // Only for other packages of lol, and not stable.
 export { certificateEnd, expiryWarning } from './security/expiry.js';
 export { appendLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
-export { certificatesIn, lostNodeName } from './security/tls.js';
+export { certificatesIn, identifiesMembers, lostNodeName } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
 export { revocationCheck } from './security/revocation.js';
 export { connectRenewing } from './client/renewing-connection.js';

@@ -11,6 +11,7 @@ import {
   type RaftHost,
   type RestoreSource,
 } from '@lolraft/raft-core';
+import { identifiesMembers } from '@lolraft/transport-kit/internal';
 import { ShardRuntime } from '@lolraft/sharding';
 import {
   backupService,
@@ -247,10 +248,11 @@ export function composeSharded(
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));
       const credential = shardTokenFile === undefined ? undefined : readTokenFile(shardTokenFile);
-      if (credential === undefined && security.hasPolicy())
+      if (credential === undefined && security.hasPolicy() && !identifiesMembers(security.tls))
         throw new InvalidArgumentError(
-          'accessFile works with shards only if shardTokenFile names a token of the role admin: nodes move keys',
+          'nodes move keys, so accessFile with shards needs TLS, or a token of the role admin in shardTokenFile',
         );
+      security.checkOwnCalls?.(credential);
       const transport = new AnyClientTransport(security.tls);
       security.onTls((tls) => transport.reload(tls));
       const clients = security.tls === undefined ? transport : tlsOnly(transport);

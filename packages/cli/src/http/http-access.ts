@@ -61,7 +61,7 @@ export class HttpAccess {
     }
     const security = certificate === undefined ? undefined : { authorized: true, problem: '', certificate };
     const caller = this.#authenticator.authenticate({ security }, credentialOf(headers), Date.now());
-    // Over HTTP, a node's certificate grants only read access.
+    // Over HTTP, a node's certificate grants only read access: a member presents it with the requests that it forwards.
     const role = caller.type === 'node' ? 'read' : caller.role;
     if (!grants(role, needed))
       throw new PermissionDeniedError(`this needs the role ${needed}, and ${caller.name} has ${role}`);

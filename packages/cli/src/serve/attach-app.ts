@@ -51,6 +51,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
     hasPolicy: () => access.hasPolicy,
     authorize,
     checkRevocation,
+    checkOwnCalls: (credential) => security.checkOwnCalls(credential),
     tls: security.tls,
     onTls: (renew) => security.onTls(renew),
     warn: (text) => log.warn(text),

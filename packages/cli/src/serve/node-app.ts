@@ -76,6 +76,8 @@ export interface AppSecurity {
    * @throws {UnauthenticatedError} if the certificate is that of a node which has been removed since.
    */
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
+  /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */
+  readonly checkOwnCalls?: (credential: string | undefined) => void;
   /** Undefined if the node uses no TLS. */
   readonly tls: TlsOptions | undefined;
   /** Registers a callback for reloaded certificates. */

@@ -29,6 +29,8 @@ export function networkOf(options: CheckedOptions): Network {
   const { transport: own } = options;
   const security = new NodeSecurity({ ...options, handlesSignals: options.endOnSignals });
   const { tls, access } = security;
+  // A user's transport may have certificates that are not among the options.
+  if (own === undefined || tls !== undefined) security.checkOwnCalls(options.credential);
   const id = idOf(options.id);
   const members = Object.entries(options.members).map(([name, address]) => ({ id: idOf(name), address }));
   const address = options.address ?? members.find((member) => member.id === id)?.address;
@@ -64,7 +66,7 @@ function reloadable<T extends object>(transport: T): T & { reload(options: objec
 
 /**
  * The transport of the node's own client, which reaches this node without a socket. A user's `clientTransport` gets all
- * calls. So does TLS if the rights depend on the node's certificate, which only a handshake verifies.
+ * calls.
  */
 export function ownClientTransport(
   { transport, clientTransport, security }: Network,
@@ -72,13 +74,12 @@ export function ownClientTransport(
 ): ClientTransport {
   const needsCertificate =
     security.tls !== undefined && security.access !== undefined && options.credential === undefined;
-  if (options.clientTransport !== undefined || needsCertificate || !(transport instanceof WsTransport))
-    return clientTransport;
+  if (options.clientTransport !== undefined || !(transport instanceof WsTransport)) return clientTransport;
   return {
     checkAddress: (address) => clientTransport.checkAddress?.(address),
     connect: (address, connectOptions) =>
       address === transport.address
-        ? transport.connectLocally(connectOptions)
+        ? transport.connectLocally(connectOptions, needsCertificate)
         : clientTransport.connect(address, connectOptions),
   };
 }

@@ -143,8 +143,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** A fixed access policy instead of `accessFile`, such as from `parseAccessFile` of `@lolraft/transport-ws`. */
   readonly access?: AccessPolicy;
   /**
-   * Token for this node's own calls. With an access policy, `node.commands` need one of the role `write`, and a sharded
-   * app one of the role `admin`. A new token needs a restart.
+   * Token for this node's own calls, which then have its role. A member with a certificate needs none. Without TLS, an
+   * access policy requires one of the role `write`, or `admin` for a sharded app. A new token needs a restart.
    */
   readonly credential?: string;
   /**

@@ -190,7 +190,7 @@ describe('start of a sharded app', function () {
       tls: { ca: authority.cert, ...authority.issue('n1') },
       access: { tokens: [record], certificates: [], anonymous: 'read' as const },
     };
-    await rejects(run('n1', options), /need the role admin/);
+    await rejects(run('n1', { access: options.access }), /need the role admin/);
     const access = { ...options.access, tokens: [{ ...record, role: 'write' as const }] };
     await rejects(run('n1', { ...options, access, credential: token }), /need the role admin/);
     const node = await run('n1', { ...options, credential: token });
@@ -199,6 +199,32 @@ describe('start of a sharded app', function () {
     await using client = connect(sharded, address, { tls: { ca: authority.cert } });
     expect(await client.queries.balance('zoe')).to.equal(1);
     await rejects(client.commands.deposit('zoe'), /role write/);
+  });
+
+  it('needs no token with TLS, once a host has been added', async () => {
+    const authority = new Authority('test');
+    const plain = { ...nodes.members, ...(await freeMembers(['n2'])) };
+    const members = Object.fromEntries(Object.entries(plain).map(([id, at]) => [id, at.replace('ws:', 'wss:')]));
+    const secure = (id: string) => ({
+      tls: { ca: authority.cert, ...authority.issue(id) },
+      access: { tokens: [], certificates: [], anonymous: undefined },
+    });
+    const n1 = await run('n1', { members: { n1: members['n1']! }, ...secure('n1') });
+    await n1.commands.deposit('zoe');
+    await until(async () => (await n1.admin.map()).policy, 'the map has its policy');
+    await n1.admin.configure({ automatic: false });
+    const n2 = await run('n2', { members, join: true, shards: { zone: 'b' }, ...secure('n2') });
+    await nodes.logged(/no host of the service yet: run "raftctl add n2 /);
+    await rejects(n2.commands.deposit('zoe'), { code: 'PERMISSION_DENIED' });
+    await n1.admin.register('n3', members['n2']!);
+    expect((await n1.admin.map()).hosts).to.have.all.keys('n1');
+    await n1.admin.register('n2', members['n2']!);
+    expect((await n1.admin.map()).hosts['n2']?.zone).to.equal('b');
+    await ready(n2);
+    await n2.commands.deposit('zoe');
+    await n2.admin.split('m', { hosts: ['n2'] });
+    await n1.commands.deposit('zoe');
+    expect(await n2.queries.balance('zoe')).to.equal(3);
   });
 
   it('revokes the certificate of a removed host, but not of one that has only left its groups', async () => {

@@ -13,7 +13,7 @@ import {
   TokenTable,
   WatchedFiles,
 } from '@lolraft/transport-kit';
-import { fileNamed, lostNodeName, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
+import { fileNamed, identifiesMembers, lostNodeName, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
 import { UNUSABLE_FILES } from '@lolraft/raft-client/internal';
 import type { Check } from '../health/check.js';
 import type { Log } from '../log/log.js';
@@ -40,6 +40,7 @@ export class NodeSecurity {
   readonly #files: string[] = [];
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
+  #ownCalls: { readonly credential: string | undefined } | undefined;
   #watched: WatchedFiles | undefined;
   readonly #onHangUp = (): void => void this.#watched?.reload();
 
@@ -66,10 +67,33 @@ export class NodeSecurity {
   /** @param credential The token with which the node calls itself and the others. */
   notes(credential: string | undefined): Check[] {
     const files: Check = { name: 'files', problem: () => this.problem && `${this.problem}; ${UNUSABLE_FILES}` };
-    if (credential === undefined) return [files];
-    const isUnknown = (): boolean => this.access !== undefined && !new TokenTable(this.access.tokens).find(credential);
-    const unknown = 'its own token is not in the access file, so its calls fail: restart it with one that is';
-    return [files, { name: 'credential', problem: () => (isUnknown() ? unknown : undefined) }];
+    if (credential !== undefined) this.checkOwnCalls(credential);
+    return [files, { name: 'credential', problem: () => this.#credentialProblem() }];
+  }
+
+  /** Declares that the node calls its cluster as a client, with this token or none. `notes` reports if it cannot. */
+  checkOwnCalls(credential: string | undefined): void {
+    this.#ownCalls = { credential };
+  }
+
+  /** Whether a member's certificate suffices for its own calls. */
+  get identifiesMembers(): boolean {
+    return identifiesMembers(this.tls);
+  }
+
+  #credentialProblem(): string | undefined {
+    const { access, tls } = this;
+    if (access === undefined || this.#ownCalls === undefined) return undefined;
+    const { credential } = this.#ownCalls;
+    if (credential === undefined) {
+      if (access.anonymous !== undefined || (tls !== undefined && tls.require !== 'nobody')) return undefined;
+      return 'it has no token, and no certificate that nodes check, so its calls fail: restart it with a credential';
+    }
+    const record = new TokenTable(access.tokens).find(credential);
+    if (record !== undefined && Date.now() < record.expires) return undefined;
+    const cause = record === undefined ? 'is not in the access file' : `${record.id} has expired`;
+    const remedy = this.identifiesMembers ? 'without a token, or with a valid one' : 'with a valid one';
+    return `its own token ${cause}, so its calls fail: restart it ${remedy}`;
   }
 
   /** Also calls the listener at once, so that it cannot miss a reload. */

@@ -102,6 +102,11 @@ export interface TransportHandlers {
    * Call it as `peer` at both ends of a handshake and regularly after that, and as `client` for each call.
    */
   revocation?(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined;
+  /**
+   * Optional to call: whether a certificate of `node` with this `notBefore` is that of a current member, whose own calls
+   * need no token. Undefined if this node does not know the members now. Call it for each call, after `revocation`.
+   */
+  isMember?(node: NodeId, certificateDate: number): boolean | undefined;
   /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
   onPeerUp(peer: PeerIdentity): void;
   /** The peer's connection has closed, with a human-readable reason. `kind` is `PLANNED_CLOSE` for a stop or move. */

@@ -9,6 +9,7 @@ import type { PlannedChange, PlannedLeader } from '../planner/plan.js';
 import { recover, type RecoveryOptions, type RecoveryResult } from '../recovery/recover.js';
 import { withRelay } from '../relay/relay-transport.js';
 import { healthOf, type ServiceHealth } from '../survey/health.js';
+import { surveyHost } from '../survey/survey.js';
 import { type AdminCallOptions, AdminClient, ADMIN_TIMEOUT } from './admin-client.js';
 import { LeaderBalance } from './leader-balance.js';
 import { checkNoLearner } from './learners.js';
@@ -188,6 +189,18 @@ export class ShardAdmin implements AsyncDisposable {
   /** @internal Lets a host with a removed name join, if it has another data directory. */
   async admit(host: string): Promise<void> {
     if (isRemovedHost(await this.map(), host)) await this.#client.directory.change({ type: 'admitHost', id: host });
+  }
+
+  /**
+   * @internal Enters a host in the map, if it runs at this address and waits for that. So a mistyped id or address
+   * changes nothing.
+   */
+  async register(id: string, address: string): Promise<void> {
+    const map = await this.map();
+    if (Object.hasOwn(map.hosts, id)) return;
+    const report = await surveyHost(id, { ...map, hosts: { ...map.hosts, [id]: { address } } }, this.#client.groups);
+    if ('failure' in report || report.joining === undefined || report.mapId !== map.id) return;
+    await this.#client.directory.change({ type: 'host', id, address, zone: report.joining.zone });
   }
 
   async #checkNoLearner(host: string): Promise<void> {

@@ -20,7 +20,7 @@ import { isForgottenStore, isRemovedHost, type ShardMap } from '../directory/sha
 import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { COORDINATOR_TIMES, type CoordinatorTimes } from '../moves/move-coordinator.js';
-import type { Reports } from '../survey/reports.js';
+import type { HostReport, Reports } from '../survey/reports.js';
 import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
@@ -61,6 +61,7 @@ export class HostAgent {
   #conflict: string | undefined;
   #removal: string | undefined;
   #otherCluster: string | undefined;
+  #notAdded: string | undefined;
   /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
@@ -78,7 +79,12 @@ export class HostAgent {
 
   /** A readable reason why the host is not part of the service. */
   get refusal(): string | undefined {
-    return this.#exclusion ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
+    return this.#exclusion ?? this.#otherCluster ?? this.#duplicate ?? this.#removal ?? this.#notAdded;
+  }
+
+  /** Set if the host only waits to be added. */
+  get joining(): HostReport['joining'] {
+    return this.#notAdded !== undefined && this.problem === this.#notAdded ? { zone: this.#options.zone } : undefined;
   }
 
   /** The time of the clock at which the directory last responded with the map of this host. */
@@ -142,7 +148,7 @@ export class HostAgent {
     this.#options.onMap(map);
     replicas.follow(map);
     if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
-    await this.#register(map);
+    await this.#join(map);
     await this.#completeMap(map);
     if (this.#confirmedAt - this.#bootstrappedAt < INITIAL_RAISE_TIMEOUT) await this.#raiseVersion(REMOVALS_SINCE);
     await raiseGroupVersions(host, map);
@@ -271,6 +277,21 @@ export class HostAgent {
     };
     const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
     await directory.change(clusterVersion >= STORES_SINCE ? { type: 'withStores', change, stores } : change);
+  }
+
+  /** A certificate alone makes no member, so a new host without a token waits for an administrator. */
+  async #join(map: ShardMap): Promise<void> {
+    const { host, warn } = this.#options;
+    try {
+      await this.#register(map);
+      this.#notAdded = undefined;
+    } catch (error) {
+      if (error instanceof RaftError && error.code === 'PERMISSION_DENIED' && !Object.hasOwn(map.hosts, host.id)) {
+        this.#notAdded = `${host.id} is no host of the service yet: run "raftctl add ${host.id} ${host.address}"`;
+        warn('notAdded', this.#notAdded);
+      }
+      throw error;
+    }
   }
 
   async #register(map: ShardMap): Promise<void> {

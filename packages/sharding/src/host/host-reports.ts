@@ -25,7 +25,7 @@ interface RunningHost {
   readonly host: RaftHost;
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
-  readonly agent: Pick<HostAgent, 'problem' | 'confirmedAt'>;
+  readonly agent: Pick<HostAgent, 'joining' | 'problem' | 'confirmedAt'>;
   readonly conversion: Pick<Conversion, 'problem'>;
   readonly note: HostNote;
   readonly clock: Clock;
@@ -65,7 +65,7 @@ export class HostReports implements MapServiceDeps {
       problem: agent.problem,
       mapId: note.mapId,
       isExcluded: note.isExcluded,
-    });
+    }).then((report) => ({ ...report, joining: agent.joining }));
   }
 
   survey(): Promise<Survey> {

@@ -239,6 +239,10 @@ export class ShardRuntime implements AsyncDisposable {
       policy,
     } = this.#options;
     host.useRemovalTimes((node) => this.directory?.committed.removals?.find(({ id }) => id === node)?.time);
+    host.useHosts((node) => {
+      const map = this.directory?.recent;
+      return map === undefined || map.epoch === 0 ? undefined : Object.hasOwn(map.hosts, node);
+    });
     const warn = warnings(this.#options);
     if (!host.hasSnapshotStore)
       warn(

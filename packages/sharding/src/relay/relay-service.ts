@@ -51,7 +51,7 @@ interface Upstream {
  * Relays requests to other hosts, for clients that reach only this one.
  *
  * The other host cannot see the client's certificate. So this host checks the role that the relayed request needs, and
- * sends its own credential if the client has no token.
+ * calls with its own token or certificate if the client has no token.
  */
 export function relayService(options: RelayOptions): MountedService {
   const relay = new Relay(options);

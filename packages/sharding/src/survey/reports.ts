@@ -22,6 +22,8 @@ export interface HostReport {
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */
   readonly mapId?: string | undefined;
+  /** Set if the host may not enter itself in the map, and waits for an administrator to do so. */
+  readonly joining?: { readonly zone?: string | undefined } | undefined;
   /** See `HostNote.isExcluded`. */
   readonly isExcluded?: boolean | undefined;
   readonly isDiskFull: boolean;

@@ -13,7 +13,7 @@ export type Caller = {
   readonly until: number;
 } & (
   | { readonly type: 'client'; readonly role: AccessRole }
-  /** Another node of the cluster. It may read, and forward the requests of its own clients. */
+  /** A node. It may read, and forward the requests of its clients. A current member may also make any call itself. */
   | { readonly type: 'node'; readonly node: NodeId }
 );
 

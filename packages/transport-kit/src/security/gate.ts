@@ -12,6 +12,7 @@ import {
   type AccessRole,
   type AnyRequest,
   type CallContext,
+  type NodeId,
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
@@ -30,6 +31,8 @@ export type ServiceHandlers = Pick<
 export class Gate {
   /** @internal Applies with or without a policy, and whichever token the caller has. */
   revocation: RevocationCheck | undefined;
+  /** @internal Without it, no node counts as a member. */
+  isMember: TransportHandlers['isMember'];
   #nodes: NodeName;
   #policy: AccessPolicy | undefined;
   #authenticator: Authenticator | undefined;
@@ -85,6 +88,8 @@ export class ConnectionGuard {
   #isAdmitted = false;
   /** Cached, because each read parses the certificate, and a closed socket has none. */
   readonly #security: ConnectionCredentials['security'];
+  /** The `notBefore` of that certificate. */
+  readonly #certificateDate: number;
   /** Caches the last caller, since a connection rarely changes its token. */
   #last: { readonly credential: string | undefined; readonly version: number; readonly caller: Caller } | undefined;
 
@@ -93,6 +98,7 @@ export class ConnectionGuard {
     this.#gate = gate;
     this.#credentials = credentials;
     this.#security = credentials.security;
+    this.#certificateDate = Date.parse(this.#security?.certificate?.valid_from ?? '');
     this.#onAdmitted = onAdmitted;
   }
 
@@ -122,6 +128,7 @@ export class ConnectionGuard {
    * @param needs Returns the role that a request needs. By default, its type and `services` determine that.
    * @throws {UnauthenticatedError}
    * @throws {PermissionDeniedError}
+   * @throws {UnavailableError} if the caller should try another node.
    * @throws {OverloadedError} if a connection limit is reached.
    * @throws {RaftError} from `needs`.
    */
@@ -139,17 +146,31 @@ export class ConnectionGuard {
     const problem = this.#admit();
     if (problem !== undefined) throw new OverloadedError(problem);
     if (caller === undefined) return;
-    // The forwarding node has authorized its own client. Otherwise, a node only needs to read, in order to join.
+    // The forwarding node has authorized its own client.
     if (caller.type === 'node' && forwarded && isForwardable(request)) return;
     const needed = needs === undefined ? roleOf(request, services) : needs(request);
     if (caller.type === 'node') {
+      // A node needs to read in order to join.
       if (grants('read', needed)) return;
-      throw new PermissionDeniedError(
-        `${caller.name} may only read, and forward client requests: give it a token as its credential`,
-      );
+      // The rights of a member are for its own calls only.
+      if (forwarded) throw new PermissionDeniedError(`${caller.name} may not forward ${request.type}`);
+      this.#checkMember(caller.node);
+      return;
     }
     if (grants(caller.role, needed)) return;
     throw new PermissionDeniedError(`${request.type} needs the role ${needed}, and ${caller.name} has ${caller.role}`);
+  }
+
+  /** Never cached, so that a removal applies to open connections. */
+  #checkMember(node: NodeId): void {
+    const isMember = this.#gate.isMember !== undefined && this.#gate.isMember(node, this.#certificateDate);
+    if (isMember === true) return;
+    if (isMember === undefined)
+      throw new UnavailableError(`this node does not know yet whether ${node} is a member`, 'not_applied');
+    throw new PermissionDeniedError(
+      `node ${node} is not known as a member, so it may only read, and forward client requests: ` +
+        'add it to the cluster, or give it a token as its credential',
+    );
   }
 
   #identify(credential: string | undefined): Caller | undefined {

@@ -172,6 +172,18 @@ export function securityOf(socket: Socket): ChannelSecurity | undefined {
   };
 }
 
+/** Whether a node with these options accepts a member's certificate in place of a token. */
+export function identifiesMembers(tls: TlsOptions | undefined): boolean {
+  // `authorizePeer` may refuse a certificate that has a member's name, and it cannot be asked about a client.
+  return tls !== undefined && tls.require !== 'nobody' && tls.authorizePeer === undefined;
+}
+
+/** What a node would see in a handshake with itself. */
+export function ownSecurity(tls: TlsOptions | undefined): ChannelSecurity | undefined {
+  if (tls === undefined || tls.require === 'nobody') return undefined;
+  return { authorized: true, problem: '', certificate: certificatesIn(tls.cert)[0]?.toLegacyObject() };
+}
+
 /** Reading a chain is slow. */
 const expiries = new WeakMap<TLSSocket, number>();
 

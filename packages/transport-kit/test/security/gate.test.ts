@@ -116,6 +116,39 @@ describe('a gate', () => {
     });
   }
 
+  describe('with the certificate of a member', () => {
+    const { token, record } = createToken('t', 'read', Infinity);
+    const visitAs = (isMember: Gate['isMember'], authorized = true): ConnectionGuard => {
+      const gate = Object.assign(new Gate({ ...EMPTY, tokens: [record] }, NODES), { isMember });
+      return new ConnectionGuard(gate, { security: shown('URI:lol://node/n1', { authorized }) }, () => undefined);
+    };
+
+    it('allows all its own calls, while it is one', () => {
+      const members = new Set(['n1', 'n2']);
+      const guard = visitAs((node) => members.has(node));
+      for (const type of TYPES) expect(codeOf(guard, type, context()), type).to.equal('ok');
+      members.delete('n1');
+      for (const type of TYPES)
+        expect(codeOf(guard, type, context()), type).to.equal(NEEDED[type] === 'read' ? 'ok' : 'PERMISSION_DENIED');
+    });
+
+    it('adds no rights to a token, a forwarded call or an untrusted certificate', () => {
+      const always = (): boolean => true;
+      const guard = visitAs(always);
+      expect(codeOf(guard, 'write', context(token))).to.equal('PERMISSION_DENIED');
+      expect(codeOf(guard, 'write', context(token, true))).to.equal('PERMISSION_DENIED');
+      expect(codeOf(guard, 'write', context('wrong'))).to.equal('UNAUTHENTICATED');
+      expect(codeOf(guard, 'readSnapshot', context(undefined, true))).to.equal('PERMISSION_DENIED');
+      expect(codeOf(visitAs(always, false), 'write', context())).to.equal('UNAUTHENTICATED');
+    });
+
+    it('lets it try another node while the members are not known', () => {
+      expect(() => visitAs(() => undefined).check(request('write'), context()))
+        .to.throw()
+        .that.includes({ code: 'UNAVAILABLE', outcome: 'not_applied' });
+    });
+  });
+
   it('rejects a wrong or expired token, even with a valid certificate', () => {
     const good = createToken('t', 'read', Date.now() + DAY);
     const old = createToken('old', 'read', Date.now());

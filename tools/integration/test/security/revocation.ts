@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Journal } from '../support/journal.js';
 import { failureOf } from '../support/outcome.js';
+import { codeOf } from './recording-node.js';
 import type { TransportUnderTest } from './transports.js';
 
 const GROUPS = ['main', 'other'];
@@ -43,6 +44,7 @@ export function revocationScenarios(adapter: TransportUnderTest): void {
       const transport = adapter.node({
         listen,
         tls: { ...certificate, ca: authority.cert },
+        access: { tokens: [], certificates: [], anonymous: undefined },
         timings: { reconnect: { cap: 100 } },
       });
       const groups = Object.fromEntries(GROUPS.map((group) => [group, { app: new Journal() }]));
@@ -129,6 +131,29 @@ export function revocationScenarios(adapter: TransportUnderTest): void {
 
       await start('n3', fresh, 'existing');
       await until(storeOfN3, 'n3 is bound again');
+    });
+
+    it('replaces a token only while its node is a member', async () => {
+      const certificates = [old, authority.issue('n4')];
+      const connect = (own: Certificate) => adapter.client({ ...own, ca: authority.cert }).connect(addressOf('n1'));
+      const open = await Promise.all(certificates.map(connect));
+      // Only an administrator learns that a method does not exist.
+      const request = { type: 'invoke', service: 'no.Service', method: 'None', payload: new Uint8Array() } as const;
+      const codes = () =>
+        until(async () => {
+          const found = await Promise.all(open.map((each) => codeOf(each.call(request))));
+          return !found.includes('UNAVAILABLE') && found;
+        }, 'n1 knows a leader');
+      try {
+        expect(await codes()).to.deep.equal(['METHOD_NOT_FOUND', 'PERMISSION_DENIED']);
+        for (const group of GROUPS) await setMember(group, false);
+        open.push(await connect(authority.issue('n3', 1, new Date())));
+        expect(await codes()).to.deep.equal(['UNAUTHENTICATED', 'PERMISSION_DENIED', 'PERMISSION_DENIED']);
+        await setMember('main', true);
+        expect(await codes()).to.deep.equal(['UNAUTHENTICATED', 'PERMISSION_DENIED', 'METHOD_NOT_FOUND']);
+      } finally {
+        await Promise.all(open.map((each) => each.close()));
+      }
     });
 
     it('of another member or a client does not renew an empty node', async () => {

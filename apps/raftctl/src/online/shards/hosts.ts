@@ -139,7 +139,7 @@ async function renew(admin: ShardAdmin, call: HostCall, id: string): Promise<num
 async function untilUp(
   admin: ShardAdmin,
   { namedTimeout = NEW_HOST_TIMEOUT, terminal, json }: HostCall,
-  id: string,
+  { id, address }: NewHost,
 ): Promise<ShardMap> {
   const deadline = performance.now() + namedTimeout;
   for (let isFirst = true; ; isFirst = false) {
@@ -152,6 +152,7 @@ async function untilUp(
           'After a removal, it needs an empty data directory and, with TLS, a new certificate',
       );
     if (isFirst && !json) terminal.note(`raftctl: waits for ${id}: ${START}`);
+    if (!Object.hasOwn(map.hosts, id)) await admin.register(id, address);
     await sleep(INTERVAL);
   }
 }
@@ -164,7 +165,7 @@ async function join(admin: ShardAdmin, call: HostCall, before: ShardMap, added: 
   }
   for (const { id } of added) await admin.admit(id);
   for (const host of added) {
-    const map = await untilUp(admin, call, host.id);
+    const map = await untilUp(admin, call, host);
     checkAddress(map, host);
     if (map.hosts[host.id]?.isLeaving === true) await admin.drain(host.id, false);
   }

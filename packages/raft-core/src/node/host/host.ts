@@ -49,6 +49,7 @@ import { restoreDigest, type RestoreSource } from '../bootstrap/restore.js';
 import { Service } from '../calls/service.js';
 import { Semaphore } from '../snapshots/transfer/semaphore.js';
 import { type RemovalTimes, Revocations } from './revocations.js';
+import { CurrentMembers, type HostCheck } from './current-members.js';
 import { RecordedStart } from './start-history.js';
 import { Scheduler } from './scheduler.js';
 import { waitFor } from '../wait-for.js';
@@ -98,6 +99,7 @@ export class RaftHost {
   /** Fallback addresses of members, from the options and from `lookFor`. */
   readonly #fallbackAddresses: Map<NodeId, string>;
   readonly #found: FoundMembers;
+  readonly #members: CurrentMembers;
   readonly #revocations: Revocations;
   readonly #service: Service;
   /** @internal Runs the checks of the option `problems`. */
@@ -214,6 +216,7 @@ export class RaftHost {
     const services = this.#services(options);
     this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
     this.#revocations = new Revocations(this.#groups.drivers, options.groups.keys());
+    this.#members = new CurrentMembers(this.id, this.#groups.drivers, this.#revocations);
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
       if (change !== 'started') this.#found.forget(group);
@@ -393,6 +396,7 @@ export class RaftHost {
       },
       knows: (peer) => [...this.#groups.drivers.values()].some((driver) => driver.knows(peer)),
       revocation: (node, certificateDate, as) => this.revocation(node, certificateDate, as),
+      isMember: (node, certificateDate) => this.#members.has(node, certificateDate),
       onPeerUp: (peer) => {
         if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
         else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
@@ -620,6 +624,11 @@ export class RaftHost {
   /** @internal For the code that places groups on this host: these removals count, and those of groups do not. */
   useRemovalTimes(times: RemovalTimes): void {
     this.#revocations.times = times;
+  }
+
+  /** @internal For the code that places groups on this host: these hosts count as members too. */
+  useHosts(isHost: HostCheck): void {
+    this.#members.isHost = isHost;
   }
 
   /** @internal Without a snapshot store, no log is ever compacted. */

@@ -101,7 +101,7 @@ export class Revocations {
   }
 
   /** Whether the group takes no message from this peer, and sends it none but `memberRemoved`. */
-  excludes(group: GroupId, peer: PeerIdentity | undefined): boolean {
+  excludes(group: GroupId, peer: Pick<PeerIdentity, 'node' | 'certificateDate'> | undefined): boolean {
     if (peer?.certificateDate === undefined) return false;
     const { node, certificateDate } = peer;
     if (this.times !== undefined) return revokes(this.times(node), certificateDate);

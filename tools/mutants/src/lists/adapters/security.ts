@@ -20,6 +20,15 @@ export const SECURITY: readonly Mutant[] = [
     'if (revoked !== undefined)',
     'if (revoked !== undefined && forwarded)',
   ),
+  host('every-node-is-a-member', BREAKS, 'current-members', 'hasMember(state, node) && ', ''),
+  kit('a-doubtful-member-is-one', BREAKS, 'security/gate', 'if (isMember === true)', 'if (isMember !== false)'),
+  kit(
+    'a-forwarded-call-is-one-of-the-member',
+    BREAKS,
+    'security/gate',
+    'if (forwarded) throw',
+    'if (forwarded && credential) throw',
+  ),
   kit('a-local-client-has-all-rights', BREAKS, 'frame-transport', 'guarded(handlers, guard, local.remote)', 'handlers'),
   kit(
     'any-trusted-certificate-speaks-as-any-node',
