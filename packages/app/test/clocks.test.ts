@@ -1,6 +1,6 @@
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
-import { compareClocks, UNKNOWN_CLOCK } from '../src/host/clocks.js';
+import { compareClocks, UNKNOWN_CLOCK } from '@lolraft/raft-core/internal';
 import { defineApp, effect, RetryAfterError } from '../src/index.js';
 import { AppCluster, HOUR, MINUTE } from './support/cluster.js';
 import { rejection } from './support/log.js';

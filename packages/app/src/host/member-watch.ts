@@ -1,15 +1,16 @@
 import { type AppHost, type Timer, UnavailableError } from '@lolraft/raft-core';
-import { backoff, hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
 import {
+  backoff,
+  hostOfReplica,
+  onAbort,
   type ClockComparison,
-  clockProblem,
   compareClocks,
-  hasBetterClock,
   type Offset,
   OWN_CLOCK,
   RIGHT_CLOCK,
   UNKNOWN_CLOCK,
-} from './clocks.js';
+} from '@lolraft/raft-core/internal';
+import { clockProblem, hasBetterClock } from './clocks.js';
 import { type Description, parseDescription } from './members.js';
 
 /** The clock of timers, retries and cron jobs. See `AppClock`. */

@@ -1,3 +1,5 @@
+import type { ProblemCheck } from '@lolraft/raft-core';
+
 /** The result of one health check. */
 export interface CheckResult {
   readonly name: string;
@@ -13,10 +15,7 @@ export function isPassed(results: readonly CheckResult[]): boolean {
 }
 
 /** A check of the app, run on every health request. `problem` returns undefined if it passes, and must be quick. */
-export interface Check {
-  readonly name: string;
-  problem(): string | undefined;
-}
+export type Check = ProblemCheck;
 
 /** Formats the results with one line per check, as Kubernetes' own servers do. */
 export function checkReport(endpoint: string, results: readonly CheckResult[]): string {

@@ -487,7 +487,28 @@ export interface NodeStatus {
   /** Only for a declared app whose code has previous versions. */
   readonly appVersions?: AppVersions;
   /** The failed checks of the host option `problems`, if any. Only in the response to a status request. */
-  readonly problems?: readonly { readonly name: string; readonly text: string }[];
+  readonly problems?: readonly FailedCheck[];
+  /** The host's clock, in milliseconds since 1970. Only in the response to a status request, and not before 0.3. */
+  readonly date?: number;
+  /** Only in the response to a status request, if the node has continuous backup. */
+  readonly backup?: BackupStatus;
+}
+
+/** The part of a status that all groups of a host have in common. */
+export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup'>;
+
+/** See `ProblemCheck`. Builds before 0.3 send only the name and the text. */
+export interface FailedCheck {
+  readonly name: string;
+  readonly text: string;
+  readonly kind?: string;
+  readonly severity?: 'error' | 'warning';
+  readonly peers?: readonly string[];
+}
+
+export interface BackupStatus {
+  /** Milliseconds since the latest moment whose state can be restored. Only the node that writes the archive knows. */
+  readonly age?: number;
 }
 
 export interface AppVersions {

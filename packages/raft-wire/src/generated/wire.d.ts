@@ -7302,6 +7302,12 @@ export namespace lol {
             /** The failed checks of the host; at most 256. */
             problems: lol.v1.HostProblem.$Properties[];
 
+            /** The host's clock, in milliseconds since 1970. */
+            date?: (number|null);
+
+            /** Absent without continuous backup. */
+            backup?: (lol.v1.BackupStatus.$Properties|null);
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7413,6 +7419,12 @@ export namespace lol {
                 /** The failed checks of the host; at most 256. */
                 problems?: (lol.v1.HostProblem.$Properties[]|null);
 
+                /** The host's clock, in milliseconds since 1970. */
+                date?: (number|null);
+
+                /** Absent without continuous backup. */
+                backup?: (lol.v1.BackupStatus.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7448,6 +7460,8 @@ export namespace lol {
               divergence?: lol.v1.DivergenceStatus.$Shape|null;
               appVersions?: lol.v1.AppVersions.$Shape|null;
               problems?: lol.v1.HostProblem.$Shape[]|null;
+              date?: number|null;
+              backup?: lol.v1.BackupStatus.$Shape|null;
               $unknowns?: Uint8Array[];
             };
         }
@@ -7474,8 +7488,17 @@ export namespace lol {
             /** HostProblem name. */
             name: string;
 
-            /** HostProblem text. */
+            /** Only for people. */
             text: string;
+
+            /** Builds before 0.3 leave out this field and the following ones. */
+            kind: string;
+
+            /** True for an error, false for a warning. */
+            failing?: (boolean|null);
+
+            /** The members to which the host cannot connect because of it. */
+            peers: string[];
 
             /**
              * Encodes the specified HostProblem message. Does not implicitly {@link lol.v1.HostProblem.verify|verify} messages.
@@ -7504,8 +7527,17 @@ export namespace lol {
                 /** HostProblem name */
                 name?: (string|null);
 
-                /** HostProblem text */
+                /** Only for people. */
                 text?: (string|null);
+
+                /** Builds before 0.3 leave out this field and the following ones. */
+                kind?: (string|null);
+
+                /** True for an error, false for a warning. */
+                failing?: (boolean|null);
+
+                /** The members to which the host cannot connect because of it. */
+                peers?: (string[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -7513,6 +7545,63 @@ export namespace lol {
 
             /** Shape of a HostProblem. */
             type $Shape = lol.v1.HostProblem.$Properties;
+        }
+
+        /**
+         * Properties of a BackupStatus.
+         * @deprecated Use lol.v1.BackupStatus.$Properties instead.
+         */
+        interface IBackupStatus extends lol.v1.BackupStatus.$Properties {
+        }
+
+        /** Represents a BackupStatus. */
+        class BackupStatus {
+
+            /**
+             * Constructs a new BackupStatus.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.BackupStatus.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Milliseconds since the latest moment whose state can be restored. Only at the node that writes the archive. */
+            age?: (number|null);
+
+            /**
+             * Encodes the specified BackupStatus message. Does not implicitly {@link lol.v1.BackupStatus.verify|verify} messages.
+             * @param message BackupStatus message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.BackupStatus.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a BackupStatus message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.BackupStatus & lol.v1.BackupStatus.$Shape} BackupStatus
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.BackupStatus & lol.v1.BackupStatus.$Shape;
+        }
+
+        namespace BackupStatus {
+
+            /** Properties of a BackupStatus. */
+            interface $Properties {
+
+                /** Milliseconds since the latest moment whose state can be restored. Only at the node that writes the archive. */
+                age?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a BackupStatus. */
+            type $Shape = lol.v1.BackupStatus.$Properties;
         }
 
         /**

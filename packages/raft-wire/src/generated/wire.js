@@ -3159,6 +3159,8 @@ class lol_v1_NodeStatus {
     this.divergence = null;
     this.appVersions = null;
     this.problems = [];
+    this.date = null;
+    this.backup = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3193,6 +3195,8 @@ class lol_v1_NodeStatus {
     if ((v = m.divergence) != null) lol_v1_DivergenceStatus.encode(v, w.uint32(218).fork(), depth + 1).ldelim();
     if ((v = m.appVersions) != null) lol_v1_AppVersions.encode(v, w.uint32(226).fork(), depth + 1).ldelim();
     if ((v = m.problems) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_HostProblem.encode(v[i], w.uint32(234).fork(), depth + 1).ldelim();
+    if ((v = m.date) != null) w.uint32(241).double(v);
+    if ((v = m.backup) != null) lol_v1_BackupStatus.encode(v, w.uint32(250).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3230,6 +3234,8 @@ class lol_v1_NodeStatus {
         case 218: m.divergence = lol_v1_DivergenceStatus.decode(r, r.size(), depth + 1, m.divergence); break;
         case 226: m.appVersions = lol_v1_AppVersions.decode(r, r.size(), depth + 1, m.appVersions); break;
         case 234: m.problems.push(lol_v1_HostProblem.decode(r, r.size(), depth + 1)); break;
+        case 241: m.date = r.double(); break;
+        case 250: m.backup = lol_v1_BackupStatus.decode(r, r.size(), depth + 1, m.backup); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3242,6 +3248,9 @@ class lol_v1_HostProblem {
   constructor(properties) {
     this.name = "";
     this.text = "";
+    this.kind = "";
+    this.failing = null;
+    this.peers = [];
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3249,6 +3258,9 @@ class lol_v1_HostProblem {
     let v;
     if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
     if ((v = m.text) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.kind) != null && v !== "") w.uint32(26).string(v);
+    if ((v = m.failing) != null) w.uint32(32).bool(v);
+    if ((v = m.peers) != null && v.length) for (let i = 0; i < v.length; i++) w.uint32(42).string(v[i]);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3259,6 +3271,35 @@ class lol_v1_HostProblem {
       switch (tag) {
         case 10: m.name = r.stringVerify(); break;
         case 18: m.text = r.stringVerify(); break;
+        case 26: m.kind = r.stringVerify(); break;
+        case 32: m.failing = r.bool(); break;
+        case 42: m.peers.push(r.stringVerify()); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_BackupStatus {
+  constructor(properties) {
+    this.age = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.age) != null) w.uint32(9).double(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_BackupStatus();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 9: m.age = r.double(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3802,6 +3843,7 @@ const lol_v1 = {
   NodeRole: lol_v1_NodeRole,
   NodeStatus: lol_v1_NodeStatus,
   HostProblem: lol_v1_HostProblem,
+  BackupStatus: lol_v1_BackupStatus,
   AppVersions: lol_v1_AppVersions,
   DivergenceStatus: lol_v1_DivergenceStatus,
   VersionRange: lol_v1_VersionRange,

@@ -5,10 +5,11 @@ import { bounded, measured, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { cutText } from '../protobuf/text.js';
-import { MAX_ADDRESS_BYTES, MAX_FAILURE_BYTES, MAX_PEERS, MAX_PROBLEMS } from './limits.js';
+import { MAX_ADDRESS_BYTES, MAX_FAILURE_BYTES, MAX_PEERS } from './limits.js';
 import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { membershipFromProto, membershipToProto } from './membership-codec.js';
 import { rangeFromProto, rangeToProto, reportFromProto, reportToProto } from './report-codec.js';
+import { conditionFromProto, conditionToProto } from './condition-codec.js';
 
 type PeerRole = PeerStatus['role'];
 type Replication = Exclude<PeerStatus['replication'], undefined>;
@@ -63,16 +64,10 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
     snapshot: snapshotToProto(status.snapshot),
     membership: membershipToProto(status.membership),
     ...reportToProto(status),
-    problems: limitProblems(status.problems ?? []),
+    ...conditionToProto(status),
     appVersions: status.appVersions ?? null,
     divergence: divergence ? { ...divergence, message: cutText(divergence.message, MAX_FAILURE_BYTES) } : null,
   };
-}
-
-function limitProblems(problems: NonNullable<NodeStatus['problems']>): { name: string; text: string }[] {
-  return problems
-    .slice(0, MAX_PROBLEMS)
-    .map(({ name, text }) => ({ name: cutText(name, MAX_FAILURE_BYTES), text: cutText(text, MAX_FAILURE_BYTES) }));
 }
 
 function snapshotToProto(status: SnapshotStatus): proto.SnapshotStatus.$Properties | null {
@@ -120,7 +115,6 @@ function peerToProto({
 export function statusFromProto(message: proto.NodeStatus.$Properties | null | undefined): NodeStatus {
   const m = present('the status', message);
   const s = scalars(m);
-  const problems = limitProblems((m.problems ?? []).map((problem) => scalars(problem)));
   const peers = m.peers ?? [];
   if (peers.length > MAX_PEERS)
     throw new ProtocolError(`a status has ${peers.length} peers, over the limit of ${MAX_PEERS}`);
@@ -148,7 +142,7 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     snapshot: snapshotFromProto(m.snapshot),
     membership: membershipFromProto(m.membership),
     ...reportFromProto(m),
-    ...(problems.length > 0 && { problems }),
+    ...conditionFromProto(m),
     ...(m.appVersions ? { appVersions: appVersionsFromProto(m.appVersions) } : undefined),
     ...(m.divergence ? { divergence: divergenceFromProto(m.divergence) } : undefined),
   };

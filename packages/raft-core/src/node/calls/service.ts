@@ -2,6 +2,7 @@ import { onAbort } from '../../internal/abort.js';
 import { ClosedError, InternalError, type RaftError } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type {
+  HostCondition,
   InvokeDuplexRequest,
   InvokeItem,
   QueryRequest,
@@ -19,7 +20,7 @@ import type { Events, HostEvents } from '../events.js';
 import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
-import { type ProblemCheck, withProblems } from './host-problems.js';
+import { withCondition } from './host-problems.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
@@ -38,7 +39,7 @@ export class Service {
   readonly #clock: Clock;
   readonly #isClosed: () => boolean;
   readonly #mounts: () => Mounts;
-  readonly #problems: readonly ProblemCheck[];
+  readonly #condition: () => HostCondition;
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -47,9 +48,9 @@ export class Service {
     clock: Clock,
     isClosed: () => boolean,
     mounts: () => Mounts,
-    problems: readonly ProblemCheck[],
+    condition: () => HostCondition,
   ) {
-    this.#problems = problems;
+    this.#condition = condition;
     this.#mounts = mounts;
     this.#group = group;
     this.#driver = driver;
@@ -87,7 +88,7 @@ export class Service {
           .then((info) => ({ type: 'session', ...info }));
       }
       case 'status':
-        return Promise.resolve({ type: 'status', status: withProblems(group.status(), this.#problems) });
+        return Promise.resolve({ type: 'status', status: withCondition(group.status(), this.#condition()) });
       case 'changeMembership': {
         const { changes, expected, force } = request;
         return group

@@ -3,7 +3,7 @@ import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/i
 import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
 import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '../../model/replica-ids.js';
 import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
-import type { NodeStatus } from '../../model/service.js';
+import type { BackupStatus, FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../../model/versions.js';
 import { callHandler } from '../../ports/call-handler.js';
 import type { Clock } from '../../ports/clock.js';
@@ -54,6 +54,7 @@ import { RecordedStart } from './start-history.js';
 import { Scheduler } from './scheduler.js';
 import { waitFor } from '../wait-for.js';
 import { warnOfUnknownOptions } from '../../model/unknown-options.js';
+import { dateOf } from '../system-clock.js';
 
 /** The restore sources of the groups that are not in the storage yet. */
 function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
@@ -103,7 +104,11 @@ export class RaftHost {
   readonly #revocations: Revocations;
   readonly #service: Service;
   /** @internal Runs the checks of the option `problems`. */
-  readonly failedChecks: () => readonly { readonly name: string; readonly text: string }[];
+  readonly failedChecks: () => readonly FailedCheck[];
+  /** @internal What a status request adds to the status of each group. */
+  readonly condition: () => HostCondition;
+  /** @internal Set by the continuous backup, which runs outside the core. */
+  backupStatus: (() => BackupStatus) | undefined;
   #mounts = new Mounts([]);
   readonly #build: VersionRange;
   #limits: HostLimits;
@@ -170,6 +175,10 @@ export class RaftHost {
     if (options.forward !== undefined)
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.failedChecks = () => failedChecks(options.problems);
+    this.condition = () => {
+      const [problems, backup] = [this.failedChecks(), this.backupStatus?.()];
+      return { date: dateOf(options.clock), ...(problems.length > 0 && { problems }), ...(backup && { backup }) };
+    };
     this.#service = new Service(
       (group) => this.group(group),
       (group) => this.#driver(group),
@@ -177,7 +186,7 @@ export class RaftHost {
       options.clock,
       () => this.#closed,
       () => this.#mounts,
-      options.problems,
+      this.condition,
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {

@@ -1,0 +1,50 @@
+import { scalars } from '@lolraft/proto-kit';
+import type { FailedCheck, HostCondition } from '@lolraft/raft-core/internal';
+import { measured } from '../protobuf/check.js';
+import type { proto } from '../protobuf/generated.js';
+import { cutText } from '../protobuf/text.js';
+import { MAX_FAILURE_BYTES, MAX_PEERS, MAX_PROBLEMS } from './limits.js';
+
+type Fields = Pick<proto.NodeStatus.$Properties, 'problems' | 'date' | 'backup'>;
+
+/** @limit Bytes of the text of a failed check. */
+const MAX_PROBLEM_BYTES = 8_192;
+
+const cutName = (name: string): string => cutText(name, MAX_FAILURE_BYTES);
+
+export function conditionToProto({ problems = [], date, backup }: HostCondition): Fields {
+  return {
+    problems: problems.slice(0, MAX_PROBLEMS).map(({ name, text, kind = '', severity, peers = [] }) => ({
+      name: cutName(name),
+      text: cutText(text, MAX_PROBLEM_BYTES),
+      kind: cutName(kind),
+      failing: severity === undefined ? null : severity === 'error',
+      peers: peers.slice(0, MAX_PEERS).map(cutName),
+    })),
+    date: date ?? null,
+    backup: backup ?? null,
+  };
+}
+
+/** @throws {ProtocolError} */
+export function conditionFromProto({ problems: sent, date, backup }: Fields): HostCondition {
+  const problems = (sent ?? []).slice(0, MAX_PROBLEMS).map(checkFromProto);
+  const age = backup?.age;
+  return {
+    ...(problems.length > 0 && { problems }),
+    ...(typeof date === 'number' && Number.isFinite(date) && { date }),
+    ...(backup && { backup: typeof age === 'number' ? { age: measured('the age of the backup', age) } : {} }),
+  };
+}
+
+function checkFromProto(m: proto.HostProblem.$Properties): FailedCheck {
+  const { name, text, kind } = scalars(m);
+  const peers = (m.peers ?? []).slice(0, MAX_PEERS).map(cutName);
+  return {
+    name: cutName(name),
+    text: cutText(text, MAX_PROBLEM_BYTES),
+    ...(kind !== '' && { kind: cutName(kind) }),
+    ...(typeof m.failing === 'boolean' && { severity: m.failing ? 'error' : 'warning' }),
+    ...(peers.length > 0 && { peers }),
+  };
+}
