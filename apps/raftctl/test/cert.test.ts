@@ -57,6 +57,37 @@ describe('raftctl cert', () => {
     expect(certificate('n1').subjectAltName).to.equal(subjectAltName);
   });
 
+  function save(name: string, files: { readonly cert: string; readonly key: string }): void {
+    writeFileSync(path.join(folder, `${name}.pem`), files.cert);
+    writeFileSync(path.join(folder, `${name}.key`), files.key);
+  }
+
+  it("keeps a node's name of another pattern", async () => {
+    save('n1', new Authority('other').issueFor('n1', 1, ['lol://prod/node/n1']));
+    await cert('create-node n1');
+    expect(certificate('n1').subjectAltName).to.include('URI:lol://prod/node/n1');
+  });
+
+  it('signs with an intermediate authority, and adds it to the certificate', async () => {
+    const intermediate = new Authority('team', 1, new Authority('root'));
+    save('ca', intermediate);
+    await cert('create-node n1 --host localhost');
+    expect(certificate('n1').subject).to.equal('CN=n1');
+    expect(read('n1.pem')).to.include(intermediate.cert);
+  });
+
+  it('writes no certificate that a node would refuse', async () => {
+    const commands = ['create-node n1 --host localhost', 'create-client orders'];
+    for (const line of commands) await cert(line);
+    const files = (): string[] => ['n1.pem', 'n1.key', 'orders.pem', 'orders.key'].map(read);
+    const before = files();
+    const expired = new Authority('root', -1);
+    const intermediate = new Authority('team', 1, expired);
+    save('ca', { cert: intermediate.cert + expired.cert, key: intermediate.key });
+    for (const line of commands) expect(await cert(line, 2)).to.match(/would refuse.*expired/i);
+    expect(files()).to.deep.equal(before);
+  });
+
   it('signs with the authority of another program, among several, and warns if that ends first', async () => {
     const other = new Authority('other');
     writeFileSync(path.join(folder, 'ca.pem'), read('ca.pem') + other.cert);

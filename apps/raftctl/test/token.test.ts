@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { readTextFile } from '@lolraft/cli';
-import { parseAccessFile } from '@lolraft/transport-ws';
+import { parseAccessFile, TokenTable } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { run } from '../src/index.js';
@@ -56,6 +56,37 @@ describe('raftctl token create', () => {
       expect((await create('ci', '--role', 'write', '--expires', 'never', '--append', file)).code).to.equal(0);
       const { anonymous, tokens } = parseAccessFile(readTextFile(file));
       expect([anonymous, tokens[0]?.id], encoding).to.deep.equal(['read', 'ci']);
+    }
+  });
+
+  const utf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le');
+
+  it('renews a token under an id of its own, and the old ones keep their roles', async () => {
+    const file = path.join(folder, 'access');
+    for (const content of ['', '# a\r\n', '\uFEFF# a', utf16('# a\r\n'), utf16('# a').swap16()]) {
+      await writeFile(file, content);
+      const tokens: string[] = [];
+      for (const role of ['read', 'admin', 'write'])
+        tokens.push(...(await create('ops', '--role', role, '--expires', '90d', '--append', file)).out);
+      const table = new TokenTable(parseAccessFile(readTextFile(file)).tokens);
+      const found = tokens.map((token) => `${table.find(token)?.id} ${table.find(token)?.role}`);
+      expect(found).to.deep.equal(['ops read', 'ops--2 admin', 'ops--3 write']);
+    }
+  });
+
+  it('changes no file that a node would refuse afterwards', async () => {
+    const file = path.join(folder, 'access');
+    const id = 'a'.repeat(32);
+    for (const content of [
+      'anonymous root\n',
+      `token ${id} read never sha256:${'0'.repeat(64)}`,
+      Array.from({ length: 10_000 }, (_, i) => `certificate CN:${i} read\n`).join(''),
+      utf16('# cut').subarray(0, -1),
+    ]) {
+      await writeFile(file, content);
+      const result = await create(id, '--role', 'read', '--expires', '1d', '--append', file);
+      expect(result).to.deep.include({ code: 2, out: [] });
+      expect((await readFile(file)).equals(Buffer.from(content))).to.equal(true);
     }
   });
 

@@ -2,6 +2,7 @@ import { mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { until } from '@lolraft/tool-process-kit';
+import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { defineApp, start } from '../src/index.js';
 import { failure, testNodes } from './support/cluster.js';
@@ -45,6 +46,20 @@ describe('the certificate and access files of start', () => {
     await until(async () => (await warnings()).length === 1, 'only the authority ends soon');
     for (const [kind, days] of Object.entries({ certificate: 14.1, token: 14.1, authority: 1 }))
       expect(daysOf(kind)).to.be.closeTo(days, 0.01);
+  });
+
+  it('cause no warning of a renewed token, unless the node still uses it', async () => {
+    const old = createToken('ops', 'write', Date.now() + 3_600_000);
+    const renewed = { ...createToken('ops', 'write', Infinity).record, id: 'ops--2' };
+    const access = { tokens: [renewed, old.record], certificates: [], anonymous: 'read' } as const;
+    for (const own of [{}, { credential: old.token }]) {
+      const node = nodes.adopt(await start({ ...nodes.options('n1'), app, access, ...own }));
+      const { problems = [] } = await node.client.status();
+      const warning = problems.find(({ name }) => name === 'tokens')?.text ?? 'none';
+      expect(warning).to.include('credential' in own ? 'this node still uses it' : 'none');
+      expect(node.metrics().includes('kind="token"')).to.equal('credential' in own);
+      await node.close();
+    }
   });
 
   it('must be paths, and come with their key', async () => {

@@ -42,13 +42,16 @@ export class Authority implements Certificate {
   readonly #name: string;
   readonly #signer: KeyObject;
 
-  /** @param days Validity from now on. */
-  constructor(commonName: string, days = 1) {
+  /**
+   * @param days Validity from now on.
+   * @param issuer Makes this an intermediate authority.
+   */
+  constructor(commonName: string, days = 1, issuer?: Authority) {
     this.#name = commonName;
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     this.#signer = privateKey;
     this.key = pemOf(privateKey);
-    this.cert = this.#sign(commonName, publicKey, true, days, []);
+    this.cert = (issuer ?? this).#sign(commonName, publicKey, true, days, []);
   }
 
   /**

@@ -1,9 +1,10 @@
 // Only for other packages of lol, and not stable.
 export { certificateEnd, expiryWarning } from './security/expiry.js';
-export { appendLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
-export { certificatesIn, identifiesMembers, lostNodeName } from './security/tls.js';
+export { appendLine, appendMadeLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
+export { certificatesIn, identifiesMembers, lostNodeName, trustOptions } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
 export { revocationCheck } from './security/revocation.js';
 export { connectRenewing } from './client/renewing-connection.js';
 export { socketReason } from './connection/socket-reason.js';
 export { parseDate, readDate } from './date.js';
+export { nextTokenId, tokenName } from './security/token.js';

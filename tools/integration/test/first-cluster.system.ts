@@ -82,8 +82,8 @@ describe('docs/first-cluster.md', function () {
       [commandsOf('With kvs or lock'), startNodes('kvs.env', `KVS_DATA_DIR=data ${BOOTSTRAP} exec kvs serve`)],
       [
         'export KVS_ENDPOINTS=$RAFTCTL_ENDPOINTS KVS_TLS_CA=ca.pem',
-        'kvs put greeting hello --token-file shop.token --timeout 60000',
-        'kvs get greeting --token-file shop.token',
+        'kvs put greeting hello --token-file ops.token --timeout 60000',
+        'kvs get greeting --token-file ops.token',
         'kvs snapshot save backup.kvs --token-file ops.token',
         'kvs snapshot info backup.kvs',
       ],

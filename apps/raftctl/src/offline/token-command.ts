@@ -1,14 +1,15 @@
-import { appendLine, EXIT } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage, parseDuration, type Warn } from '@lolraft/raft-core/internal';
-import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';
+import { checkRole, createToken, formatToken, parseAccessFile, type TokenRecord } from '@lolraft/transport-kit';
 import { Command } from 'commander';
-import { parseDate, readDate } from '@lolraft/transport-kit/internal';
+import { appendMadeLine, nextTokenId, parseDate, readDate } from '@lolraft/transport-kit/internal';
 import type { Call, Calls } from '../command.js';
 
 const HELP = `
 Prints the token, and then the line to add to the access file of each node. The token is stored nowhere, so keep it. With --append,
-the line is added to that file, and only the token is printed. A node reads its file again when it changes. See docs/security.md.
+the line is added to that file, and only the token is printed. A node reads its file again when it changes.
+To renew a token, repeat its command with --append. The old one works until it expires or its line is deleted. See docs/security.md.
 `;
 
 const MAX_LIFETIME = 100_000 * 86_400_000;
@@ -24,7 +25,7 @@ export function tokenCommand(calls: Calls): Command {
     .description('create access tokens for clients')
     .addCommand(
       new Command('create')
-        .description('create a new token')
+        .description('create or renew a token')
         .argument('<id>', 'its name in logs and in the access file')
         .requiredOption('--role <role>', 'read, write or admin')
         .requiredOption('--expires <when>', 'a time from now, as in 90d, a date like 2027-01-31T00:00:00Z, or never')
@@ -38,8 +39,13 @@ function create(call: Call<TokenOptions>, id: string): Promise<number> {
   const { options } = call;
   const expires = expiryOf(options.expires, (text) => call.terminal.note(`raftctl: warning: ${text}`));
   const { token, record } = createToken(id, checkRole(options.role), expires);
-  const line = formatToken(record);
-  if (options.append !== undefined) append(options.append, line);
+  const stored = options.append === undefined ? record : append(options.append, record);
+  const line = formatToken(stored);
+  if (stored.id !== id)
+    call.terminal.note(
+      `raftctl: renewed ${id} as the line ${stored.id}. Its earlier tokens work until they expire or their lines are ` +
+        'deleted. If nodes of an older build refuse the new token, create one with another name',
+    );
   call.show(
     () => (options.append === undefined ? [token, line] : token),
     () => ({ token, line }),
@@ -61,10 +67,19 @@ function expiryOf(text: string, warn: Warn): number {
   throw new InvalidArgumentError(`expires must be a time below 100000d, a date in the future, or never, not ${text}`);
 }
 
-/** @throws {InvalidArgumentError} */
-function append(file: string, line: string): void {
+/**
+ * @returns The record as it is in the file.
+ * @throws {InvalidArgumentError} without a change, if a node would refuse the result.
+ */
+function append(file: string, record: TokenRecord): TokenRecord {
+  let stored = record;
+  const makeLine = (text: string): string => {
+    stored = { ...record, id: nextTokenId(record.id, parseAccessFile(text).tokens) };
+    return formatToken(stored);
+  };
   try {
-    appendLine(file, line, 0o600);
+    appendMadeLine(file, 0o600, makeLine, parseAccessFile);
+    return stored;
   } catch (error) {
     throw new InvalidArgumentError(`${file}: ${errorMessage(error)}`);
   }

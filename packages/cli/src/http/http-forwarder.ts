@@ -1,7 +1,9 @@
 import { type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
+import type { SecureContextOptions } from 'node:tls';
 import { UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { trustOptions } from '@lolraft/transport-kit/internal';
 import type { HttpResponse, HttpRequest } from '@lolraft/node';
 import type { TlsOptions } from '@lolraft/transport-ws';
 
@@ -70,17 +72,12 @@ export class HttpForwarder {
     return { response, isSent: () => isConnected };
   }
 
-  #tlsOptions(): { ca?: (string | Buffer)[]; cert?: string | Buffer; key?: string | Buffer } {
+  #tlsOptions(): SecureContextOptions {
     if (this.#tls === undefined) return {};
     const { cert, key, ca } = this.#tls;
     const pem = (value: string | Uint8Array): string | Buffer =>
       typeof value === 'string' ? value : Buffer.from(value);
-    const authorities = ca === undefined ? undefined : typeof ca === 'string' || ca instanceof Uint8Array ? [ca] : ca;
-    return {
-      cert: pem(cert),
-      key: pem(key),
-      ...(authorities === undefined ? undefined : { ca: authorities.map(pem) }),
-    };
+    return { cert: pem(cert), key: pem(key), ...trustOptions(ca) };
   }
 }
 

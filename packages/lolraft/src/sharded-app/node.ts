@@ -114,14 +114,17 @@ export async function startShardedApp(input: ShardedStartOptions<StartableApp>):
 
 function checkForShards(options: CheckedOptions): void {
   const { members, sqlite, credential } = options;
-  const { access, identifiesMembers } = new NodeSecurity(options);
+  const security = new NodeSecurity(options);
+  security.checkOwnCalls(credential);
+  const { access, identifiesMembers, ownToken } = security;
   if (sqlite !== undefined) throw noSqlite();
   if (Object.values(members).some(hasPortZero))
     throw new InvalidArgumentError('the map of shards records the addresses of members, so they need a fixed port');
   if (access === undefined || access.anonymous === 'admin') return;
   // A user's transport may have certificates that are not among the options.
   if (credential === undefined && (identifiesMembers || options.transport !== undefined)) return;
-  const own = access.tokens.filter(({ id }) => credential?.startsWith(`lol_${id}_`));
+  // A token that is not valid any more is reported as a problem, and does not prevent a start.
+  const own = ownToken ? [ownToken] : access.tokens.filter(({ id }) => credential?.startsWith(`lol_${id}_`));
   if (![...own, ...access.certificates].some(({ role }) => role === 'admin'))
     throw new InvalidArgumentError(
       'nodes move keys, so with shards and access they need the role admin: give it to their credential, or ' +

@@ -2,6 +2,7 @@ import { request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
 import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { trustOptions } from '@lolraft/transport-kit/internal';
 
 export interface HealthProbeTls {
   readonly ca?: string | undefined;
@@ -43,7 +44,13 @@ export async function probeHealth(
     };
     const outgoing = request(
       `${url}/${endpoint}?verbose`,
-      { ...tls, agent: false, signal: AbortSignal.timeout(timeout), checkServerIdentity: () => undefined },
+      {
+        ...tls,
+        ...trustOptions(tls?.ca),
+        agent: false,
+        signal: AbortSignal.timeout(timeout),
+        checkServerIdentity: () => undefined,
+      },
       (response) => {
         let report = '';
         response.setEncoding('utf8');

@@ -2,6 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { constants } from 'node:crypto';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { trustOptions } from '@lolraft/transport-kit/internal';
 
 /** PEM text or bytes. */
 export type Pem = string | Uint8Array;
@@ -17,7 +18,6 @@ export interface HttpTls {
   readonly requestCertificate?: boolean;
 }
 
-const isList = (ca: Pem | readonly Pem[]): ca is readonly Pem[] => Array.isArray(ca);
 const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value : Buffer.from(value));
 
 /** @throws {InvalidArgumentError} if the certificates cannot be used. */
@@ -30,7 +30,7 @@ export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): S
     secureOptions: constants.SSL_OP_NO_TICKET,
     cert: pem(cert),
     key: pem(key),
-    ...(ca === undefined ? undefined : { ca: (isList(ca) ? ca : [ca]).map(pem) }),
+    ...trustOptions(ca),
   };
   try {
     createSecureContext(options);

@@ -1,7 +1,7 @@
 import { reissueRemedy } from '@lolraft/raft-client/internal';
 import type { MetricSource, ValueDescription } from '@lolraft/raft-metrics';
 import type { TokenRecord } from '@lolraft/transport-kit';
-import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
+import { certificateEnd, expiryWarning, tokenName } from '@lolraft/transport-kit/internal';
 import type { Check } from '../health/check.js';
 import type { NodeSecurity } from './node-security.js';
 
@@ -20,39 +20,53 @@ const EXPIRY: ValueDescription = {
 export function expiryReport(node: string, security: NodeSecurity): { notes: Check[]; metrics: MetricSource[] } {
   if (security.tls === undefined && security.access === undefined) return { notes: [], metrics: [] };
   let [certificate, authority] = [Infinity, Infinity];
-  let tokens: readonly TokenRecord[] = [];
+  let newest: readonly TokenRecord[] = [];
   security.onTls(({ cert, ca }) => {
     [certificate, authority] = [certificateEnd(cert), certificateEnd(ca)];
   });
   security.onAccess((policy) => {
-    tokens = policy.tokens.filter(({ expires }) => expires < Infinity).sort((a, b) => a.expires - b.expires);
+    newest = [...new Map(policy.tokens.toSorted(byExpiry).map((each) => [tokenName(each.id), each])).values()];
   });
+  // A token that has been renewed needs no more attention, unless this node still uses it.
+  const tokens = (): TokenRecord[] =>
+    [...new Set([newest, security.ownToken ?? []].flat())].filter(({ expires }) => expires < Infinity).sort(byExpiry);
   const renew = reissueRemedy(node).advice;
   const change = 'run "raftctl cert create-ca --dir new", and change the authority as docs/security.md says';
   const read: MetricSource['read'] = () => {
     const series = [
       { kind: 'certificate', name: node, expires: certificate },
       { kind: 'authority', name: 'ca', expires: authority },
-      ...tokens.slice(0, MAX_TOKENS).map(({ id, expires }) => ({ kind: 'token', name: id, expires })),
+      ...tokens()
+        .slice(0, MAX_TOKENS)
+        .map(({ id, expires }) => ({ kind: 'token', name: id, expires })),
     ].flatMap(({ expires, ...labels }) => (expires < Infinity ? { labels, value: expires / 1000 } : []));
     return [{ type: 'gauge', metric: EXPIRY, series }];
   };
-  // A token that has expired, and was left in the file, must not hide the next one.
-  const nextToken = (): TokenRecord | undefined => tokens.find(({ expires }) => expires > Date.now());
+  const tokenProblem = (): string | undefined => {
+    const all = tokens();
+    const warning = (token: TokenRecord | undefined): string | undefined =>
+      token && tokenWarning(token, !newest.includes(token));
+    // A token that has expired, and was left in the file, must not hide the next one.
+    return warning(all.find(({ expires }) => expires > Date.now())) ?? warning(all[0]);
+  };
   return {
     notes: [
       { name: 'certificate', problem: () => expiryWarning('its certificate', certificate, renew) },
       { name: 'authority', problem: () => expiryWarning('an authority', authority, change) },
-      { name: 'tokens', problem: () => tokenWarning(nextToken()) ?? tokenWarning(tokens[0]) },
+      { name: 'tokens', problem: tokenProblem },
     ],
     metrics: [{ metrics: [EXPIRY], read }],
   };
 }
 
-function tokenWarning(token: TokenRecord | undefined): string | undefined {
-  if (token === undefined) return undefined;
-  const advice =
-    `run "raftctl token create NEW-ID --role ${token.role} --expires 90d --append ACCESS-FILE", and delete the old ` +
-    'line once its users have the new token';
-  return expiryWarning(`the token ${token.id}`, token.expires, advice);
+function byExpiry(a: TokenRecord, b: TokenRecord): number {
+  return a.expires === b.expires ? 0 : a.expires - b.expires;
+}
+
+function tokenWarning({ id, role, expires }: TokenRecord, isRenewed: boolean): string | undefined {
+  const advice = isRenewed
+    ? 'this node still uses it, so restart it with the renewed one'
+    : `run "raftctl token create ${tokenName(id)} --role ${role} --expires 90d --append ACCESS-FILE", and give its ` +
+      'users the new token. If it has none, delete its line';
+  return expiryWarning(`the token ${id}`, expires, advice);
 }

@@ -10,6 +10,7 @@ import {
   parseAccessFile,
   type ReloadOptions,
   type TlsOptions,
+  type TokenRecord,
   TokenTable,
   WatchedFiles,
 } from '@lolraft/transport-kit';
@@ -81,6 +82,12 @@ export class NodeSecurity {
     return identifiesMembers(this.tls);
   }
 
+  /** The record of the token that `checkOwnCalls` has got, if the policy has it. */
+  get ownToken(): TokenRecord | undefined {
+    const credential = this.#ownCalls?.credential;
+    return credential === undefined ? undefined : new TokenTable(this.access?.tokens ?? []).find(credential);
+  }
+
   #credentialProblem(): string | undefined {
     const { access, tls } = this;
     if (access === undefined || this.#ownCalls === undefined) return undefined;
@@ -89,7 +96,7 @@ export class NodeSecurity {
       if (access.anonymous !== undefined || (tls !== undefined && tls.require !== 'nobody')) return undefined;
       return 'it has no token, and no certificate that nodes check, so its calls fail: restart it with a credential';
     }
-    const record = new TokenTable(access.tokens).find(credential);
+    const record = this.ownToken;
     if (record !== undefined && Date.now() < record.expires) return undefined;
     const cause = record === undefined ? 'is not in the access file' : `${record.id} has expired`;
     const remedy = this.identifiesMembers ? 'without a token, or with a valid one' : 'with a valid one';

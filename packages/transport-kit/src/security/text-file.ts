@@ -41,13 +41,30 @@ export function readTextFile(file: string, name = file): string {
 
 /** Appends a line to a text file, in the file's encoding. `mode` applies to a new file. @throws file system errors. */
 export function appendLine(file: string, line: string, mode: number): void {
+  appendMadeLine(file, mode, () => line);
+}
+
+/**
+ * As `appendLine`, for a line that depends on the text of the file.
+ * @param check Gets the text that a reader would find afterwards. If it throws, nothing is written.
+ */
+export function appendMadeLine(
+  file: string,
+  mode: number,
+  makeLine: (text: string) => string,
+  check?: (text: string) => unknown,
+): void {
   // Nothing is read back from a terminal or pipe.
   const before = existsSync(file) && statSync(file).isFile() ? readFileSync(file) : new Uint8Array();
-  const isNewLine = before.length === 0 || decodeText(before).endsWith('\n');
-  const text = `${isNewLine ? '' : '\n'}${line}\n`;
+  const text = decodeText(before);
+  const isNewLine = before.length === 0 || text.endsWith('\n');
   const encoding = encodingOf(before);
-  const bytes = Buffer.from(text, encoding === 'utf-8' ? 'utf8' : 'utf16le');
-  appendFileSync(file, encoding === 'utf-16be' ? bytes.swap16() : bytes, { mode });
+  if (encoding !== 'utf-8' && before.length % 2 !== 0)
+    throw new InvalidArgumentError('it ends within a UTF-16 character: save it as UTF-8');
+  const bytes = Buffer.from(`${isNewLine ? '' : '\n'}${makeLine(text)}\n`, encoding === 'utf-8' ? 'utf8' : 'utf16le');
+  if (encoding === 'utf-16be') bytes.swap16();
+  check?.(decodeText(Buffer.concat([before, bytes])));
+  appendFileSync(file, bytes, { mode });
 }
 
 /** Certificates or a key. @throws {InvalidArgumentError} */

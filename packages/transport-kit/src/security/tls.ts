@@ -87,15 +87,39 @@ export function certificatesIn(texts: Pem | readonly Pem[] = []): X509Certificat
   });
 }
 
-function credentials(
-  tls: ClientTlsOptions,
-): Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase' | 'minVersion' | 'secureOptions'> {
+/** OpenSSL's trust settings, which follow a certificate: the DER of `{ trust: [serverAuth, clientAuth] }`. */
+const TRUSTED_FOR_TLS = '3016301406082b0601050507030106082b06010505070302';
+
+function asTrustAnchor({ raw }: X509Certificate): string {
+  const text = Buffer.concat([raw, Buffer.from(TRUSTED_FOR_TLS, 'hex')]).toString('base64');
+  return `-----BEGIN TRUSTED CERTIFICATE-----\n${text.replaceAll(/.{1,64}/g, '$&\n')}-----END TRUSTED CERTIFICATE-----\n`;
+}
+
+/**
+ * The options of Node that trust these authorities. By default, OpenSSL ends a chain only at a self-signed one. Node's
+ * servers ignore `allowPartialTrustChain`, so an intermediate without its issuer is also marked as trusted.
+ */
+export function trustOptions(
+  texts: Pem | readonly Pem[] | undefined,
+): Pick<SecureContextOptions, 'ca' | 'allowPartialTrustChain'> {
+  if (texts === undefined) return {};
+  const ca = [texts].flat().map(pem);
+  const all = certificatesIn(texts);
+  // The mark alone makes OpenSSL skip the dates of that certificate.
+  const anchors = all.filter(
+    (each) => each.ca && Date.parse(each.validTo) > Date.now() && !all.some((issuer) => each.checkIssued(issuer)),
+  );
+  // OpenSSL keeps the first copy of a certificate.
+  return anchors.length === 0 ? { ca } : { ca: [...anchors.map(asTrustAnchor), ...ca], allowPartialTrustChain: true };
+}
+
+function credentials(tls: ClientTlsOptions): SecureContextOptions {
   warnOfUnknownOptions<Partial<TlsOptions>>('tls', tls, TLS_OPTIONS);
   return {
     minVersion: 'TLSv1.2',
     // Connections are long-lived. A session ticket would be one more secret, and could outlive its certificate.
     secureOptions: constants.SSL_OP_NO_TICKET,
-    ca: authorities(tls),
+    ...trustOptions(tls.ca),
     cert: tls.cert === undefined ? undefined : pem(tls.cert),
     key: tls.key === undefined ? undefined : pem(tls.key),
     passphrase: tls.passphrase,

@@ -33,31 +33,57 @@ export function createToken(
   return { token, record: { id, role, expires, hash: digestOf(token).toString('hex') } };
 }
 
+/**
+ * The name that a token shares with its renewals: `ops` for the ids `ops` and `ops--2`. Each needs its own id, because
+ * released builds refuse an access file that has an id twice.
+ */
+export function tokenName(id: string): string {
+  return id.replace(/--\d+$/, '');
+}
+
+/** The id for one more token of this name. @throws {InvalidArgumentError} */
+export function nextTokenId(name: string, records: readonly TokenRecord[]): string {
+  const numbers = records
+    .filter(({ id }) => id === name || tokenName(id) === name)
+    .map(({ id }) => (id === name ? 1 : Number(id.slice(`${name}--`.length))));
+  if (numbers.length === 0) return name;
+  const id = `${name}--${Math.max(...numbers) + 1}`;
+  if (!ID.test(id)) throw new InvalidArgumentError(`the id ${id} of the renewed token is too long: use a shorter name`);
+  return id;
+}
+
 // A slow password hash is unnecessary: 256 random bits cannot be guessed.
 function digestOf(token: string): Buffer {
   return createHash('sha256').update(token).digest();
 }
 
 /** Compared against for an unknown id, so that the timing is the same. */
-const DUMMY_DIGEST = Buffer.alloc(32);
+const UNKNOWN = [{ record: undefined, digest: Buffer.alloc(32) }];
 
 /** Token records, which can be looked up only with the token itself. */
 export class TokenTable {
-  readonly #records = new Map<string, { readonly record: TokenRecord; readonly digest: Buffer }>();
+  readonly #records = new Map<string, { readonly record: TokenRecord; readonly digest: Buffer }[]>();
+  readonly #size: number;
 
   constructor(records: readonly TokenRecord[]) {
-    for (const record of records) this.#records.set(record.id, { record, digest: Buffer.from(record.hash, 'hex') });
+    const byId = new Map(records.map((record) => [record.id, record]));
+    this.#size = byId.size;
+    for (const [id, record] of byId) {
+      const entry = { record, digest: Buffer.from(record.hash, 'hex') };
+      for (const name of new Set([id, tokenName(id)]))
+        this.#records.set(name, [...(this.#records.get(name) ?? []), entry]);
+    }
   }
 
   get size(): number {
-    return this.#records.size;
+    return this.#size;
   }
 
   /** The record of this token, even if it has expired; undefined for an unknown token. */
   find(token: string): TokenRecord | undefined {
     const id = TOKEN.exec(token)?.[1];
-    const entry = id === undefined ? undefined : this.#records.get(id);
-    const isEqual = timingSafeEqual(digestOf(token), entry?.digest ?? DUMMY_DIGEST);
-    return isEqual ? entry?.record : undefined;
+    const entries = (id === undefined ? undefined : this.#records.get(id)) ?? UNKNOWN;
+    const digest = digestOf(token);
+    return entries.find((entry) => timingSafeEqual(digest, entry.digest))?.record;
   }
 }

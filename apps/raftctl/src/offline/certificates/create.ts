@@ -9,6 +9,7 @@ import { renameSync } from '@lolraft/storage-kit/internal';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { type Issuer, sign, type Subject } from './sign.js';
+import { tryHandshake } from './trial-handshake.js';
 
 type CertCall = Call<{ readonly dir: string; readonly validFor: string; readonly host?: readonly string[] }>;
 
@@ -38,8 +39,10 @@ export async function createNode(call: CertCall, id: string): Promise<number> {
   const wrong = hosts.find((host) => (isIP(host) === 0 ? !HOST_NAME.test(host) : /%|:.*\./.test(host)));
   if (wrong !== undefined)
     throw new InvalidArgumentError(`--host takes a name or an IP address without scheme or port, not "${wrong}"`);
+  // A node with its own `tlsNodeName` refuses a certificate that has lost that name.
+  const ownUri = previous.match(/(?<=URI:)lol:[^,]+/g)?.find((each) => each.split('/').includes(name));
   // Not backdated: a certificate from before the removal of its node is refused.
-  const subject = { name, node: { uri: `lol://node/${name}`, hosts }, ...validity(call, 0) };
+  const subject = { name, node: { uri: ownUri ?? `lol://node/${name}`, hosts }, ...validity(call, 0) };
   return await create(call, name, subject, issuerOf(call, subject));
 }
 
@@ -104,6 +107,7 @@ function readKey(file: string): KeyObject {
 
 async function create(call: CertCall, name: string, subject: Subject, issuer?: Issuer): Promise<number> {
   const { cert, key } = await sign(subject, issuer);
+  if (issuer) await tryHandshake({ cert, key, ca: readPemFile(filesOf(call, 'ca').cert) }, subject.node !== undefined);
   const files = filesOf(call, name);
   // A running node must never read half a file. An authority is written in place, where `wx` protects an existing one.
   const suffix = issuer ? `.${randomBytes(4).toString('hex')}` : '';

@@ -42,7 +42,9 @@ export async function sign(subject: Subject, issuer?: Issuer): Promise<{ cert: s
     ],
   });
   const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
-  return { cert: `${certificate.toString('pem').trimEnd()}\n`, key };
+  // A node that trusts only the root needs the intermediate authority too.
+  const chain = authority && authority.subject !== authority.issuer ? [certificate, authority] : [certificate];
+  return { cert: chain.map((each) => `${each.toString('pem').trimEnd()}\n`).join(''), key };
 }
 
 function leafExtensions({ node }: Subject, authority: x509.X509Certificate): x509.Extension[] {

@@ -84,8 +84,8 @@ export const SECURITY: readonly Mutant[] = [
     'the-id-of-a-token-is-enough',
     BREAKS,
     'security/token',
-    'const isEqual = timingSafeEqual(digestOf(token), entry?.digest ?? DUMMY_DIGEST);',
-    'const isEqual = entry !== undefined || timingSafeEqual(digestOf(token), DUMMY_DIGEST);',
+    'timingSafeEqual(digest, entry.digest)',
+    'timingSafeEqual(digest, entry.digest) || entries.length > 0',
   ),
   kit(
     'authenticated-caller-has-every-role',
