@@ -28,8 +28,10 @@ describe('an intermediate authority as ca', () => {
   ): Promise<void> {
     await call(tlsOf(trusted, trusted));
     await call({ ...trusted.issue('b'), ca: root.cert });
-    for (const tls of [tlsOf(other, trusted), tlsOf(root, trusted), tlsOf(trusted, other)])
+    for (const tls of [tlsOf(other, trusted), tlsOf(root, trusted)])
       expect(await codeOf(call(tls))).to.be.oneOf(['UNAUTHENTICATED', 'UNAVAILABLE']);
+    // Here the client refuses the server.
+    expect(await codeOf(call(tlsOf(trusted, other)))).to.be.oneOf(['PROTOCOL', 'UNAVAILABLE']);
   }
 
   for (const adapter of TRANSPORTS)

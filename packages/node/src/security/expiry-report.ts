@@ -51,9 +51,9 @@ export function expiryReport(node: string, security: NodeSecurity): { notes: Che
   };
   return {
     notes: [
-      { name: 'certificate', problem: () => expiryWarning('its certificate', certificate, renew) },
-      { name: 'authority', problem: () => expiryWarning('an authority', authority, change) },
-      { name: 'tokens', problem: tokenProblem },
+      { name: 'certificate', kind: 'expiry', problem: () => expiryWarning('its certificate', certificate, renew) },
+      { name: 'authority', kind: 'expiry', problem: () => expiryWarning('an authority', authority, change) },
+      { name: 'tokens', kind: 'expiry', problem: tokenProblem },
     ],
     metrics: [{ metrics: [EXPIRY], read }],
   };

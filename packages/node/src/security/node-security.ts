@@ -67,9 +67,16 @@ export class NodeSecurity {
 
   /** @param credential The token with which the node calls itself and the others. */
   notes(credential: string | undefined): Check[] {
-    const files: Check = { name: 'files', problem: () => this.problem && `${this.problem}; ${UNUSABLE_FILES}` };
+    const files: Check = {
+      name: 'files',
+      kind: 'files',
+      problem: () => this.problem && `${this.problem}; ${UNUSABLE_FILES}`,
+    };
     if (credential !== undefined) this.checkOwnCalls(credential);
-    return [files, { name: 'credential', problem: () => this.#credentialProblem() }];
+    return [
+      files,
+      { name: 'credential', kind: 'credential', severity: 'error', problem: () => this.#credentialProblem() },
+    ];
   }
 
   /** Declares that the node calls its cluster as a client, with this token or none. `notes` reports if it cannot. */

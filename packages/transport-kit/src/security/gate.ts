@@ -19,6 +19,7 @@ import {
 import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
+import { namesOf } from './certificate-names.js';
 import type { NodeName } from './node-name.js';
 import type { RevocationCheck } from './revocation.js';
 
@@ -49,6 +50,12 @@ export class Gate {
   set nodes(nodes: NodeName) {
     this.#nodes = nodes;
     this.#authenticator = this.#createAuthenticator(this.#policy);
+  }
+
+  /** @internal The nodes that a certificate names. Several nodes may share one. */
+  nodesIn(security: ConnectionCredentials['security']): NodeId[] {
+    const names = security?.certificate === undefined ? [] : namesOf(security.certificate);
+    return names.flatMap((name) => this.#nodes.nodeOf(name) ?? []);
   }
 
   #createAuthenticator(policy: AccessPolicy | undefined): Authenticator | undefined {
@@ -90,6 +97,7 @@ export class ConnectionGuard {
   readonly #security: ConnectionCredentials['security'];
   /** The `notBefore` of that certificate. */
   readonly #certificateDate: number;
+  #certifiedNodes: readonly NodeId[] | undefined;
   /** Caches the last caller, since a connection rarely changes its token. */
   #last: { readonly credential: string | undefined; readonly version: number; readonly caller: Caller } | undefined;
 
@@ -163,9 +171,11 @@ export class ConnectionGuard {
 
   /** Never cached, so that a removal applies to open connections. */
   #checkMember(node: NodeId): void {
-    const isMember = this.#gate.isMember !== undefined && this.#gate.isMember(node, this.#certificateDate);
-    if (isMember === true) return;
-    if (isMember === undefined)
+    const { isMember } = this.#gate;
+    const nodes = (this.#certifiedNodes ??= this.#gate.nodesIn(this.#security));
+    const results = nodes.map((each) => isMember !== undefined && isMember(each, this.#certificateDate));
+    if (results.includes(true)) return;
+    if (results.includes(undefined))
       throw new UnavailableError(`this node does not know yet whether ${node} is a member`, 'not_applied');
     throw new PermissionDeniedError(
       `node ${node} is not known as a member, so it may only read, and forward client requests: ` +

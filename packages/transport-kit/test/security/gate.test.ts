@@ -120,7 +120,11 @@ describe('a gate', () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const visitAs = (isMember: Gate['isMember'], authorized = true): ConnectionGuard => {
       const gate = Object.assign(new Gate({ ...EMPTY, tokens: [record] }, NODES), { isMember });
-      return new ConnectionGuard(gate, { security: shown('URI:lol://node/n1', { authorized }) }, () => undefined);
+      return new ConnectionGuard(
+        gate,
+        { security: shown('URI:lol://node/n0, URI:lol://node/n1', { authorized }) },
+        () => undefined,
+      );
     };
 
     it('allows all its own calls, while it is one', () => {

@@ -21,7 +21,13 @@ export const SECURITY: readonly Mutant[] = [
     'if (revoked !== undefined && forwarded)',
   ),
   host('every-node-is-a-member', BREAKS, 'current-members', 'hasMember(state, node) && ', ''),
-  kit('a-doubtful-member-is-one', BREAKS, 'security/gate', 'if (isMember === true)', 'if (isMember !== false)'),
+  kit(
+    'a-doubtful-member-is-one',
+    BREAKS,
+    'security/gate',
+    'if (results.includes(true))',
+    'if (!results.includes(false))',
+  ),
   kit(
     'a-forwarded-call-is-one-of-the-member',
     BREAKS,
