@@ -7,7 +7,10 @@ export { diagnose } from './diagnosis/diagnose.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
-export { formatQuotaNote } from './diagnosis/quota-note.js';
+export { backupSummary, backupText } from './diagnosis/backup.js';
+export { checkProblem } from './diagnosis/checks.js';
+export { clockProblems, measureClock } from './diagnosis/clocks.js';
+export * from './diagnosis/local-problems.js';
 export type {
   AppOverview,
   CallRow,

@@ -1,6 +1,46 @@
 # Suggestions of alerts for lol, in the form of a Prometheus rules file. Thresholds suit the default options; look at each before
 # you let it wake somebody. `job` is what your scrape configuration calls the cluster.
 groups:
+  # These cover all that `raftctl status` reports. Each node exports the problems of the whole cluster.
+  - name: lol-health
+    rules:
+      - alert: LolRaftUnhealthy
+        # Not by kind or subject: those change while a node crashes again and again.
+        expr: max by (job) (sum by (job, instance) (lol_problems{severity="error"})) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster {{ $labels.job }} is not healthy
+          description: The labels of lol_problems say why, and `raftctl status` says what to do. See docs/runbooks/README.md.
+      - alert: LolRaftWarning
+        # Nodes that may not read each other's status still report their own problems.
+        expr: max by (job, kind) (lol_problems{severity!="error", kind!="statusRefused"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cluster {{ $labels.job }} has a problem of the kind {{ $labels.kind }}
+          description: It needs attention, although it may still serve. `raftctl status` says what to do.
+      - alert: LolRaftAbsent
+        # The first part names a cluster among several. The second has no time limit, and spares builds before 0.3.
+        expr: >-
+          (count by (job) (count_over_time(lol_problems{kind=""}[1d])) unless count by (job) (lol_problems or lol_raft_groups))
+          or on () (absent(lol_problems) and absent(lol_raft_groups))
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: No node of the cluster {{ $labels.job }} reports
+          description: All nodes are down, or Prometheus cannot scrape them. No other alert can fire meanwhile.
+      - alert: LolRaftNoRedundancy
+        expr: max by (job) (lol_nodes_may_fail) == 0 and max by (job) (max_over_time(lol_nodes_may_fail[1d])) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cluster {{ $labels.job }} no longer tolerates the failure of a node
+          description: Start or replace the missing members. See docs/runbooks/replacing-a-dead-node.md.
   - name: lol-raft
     rules:
       - alert: LolRaftNoLeader

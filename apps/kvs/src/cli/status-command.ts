@@ -73,8 +73,9 @@ async function watch(client: KvsClient, endpoints: readonly string[], json: bool
 export function statusCommand(): Command {
   return addClientOptions(new Command('status').description('show every node of the cluster'))
     .option('--watch', 'show it again after each change of a role, term, leader or member, until Ctrl-C')
+    .option('--strict', 'exit with 1 for a warning too')
     .addHelpText('after', STATUS_HELP)
-    .action(async (options: ClientOptions & { readonly watch?: true }) => {
+    .action(async (options: ClientOptions & { readonly watch?: true; readonly strict?: true }) => {
       await reportFailure(options.json === true, async () => {
         const connection = withRelay(connectionOf(options));
         const { endpoints } = connection;
@@ -85,12 +86,13 @@ export function statusCommand(): Command {
             shardsStatus({ ...connection, endpoints: responding }, table),
           ),
         );
-        const { nodes, shards, isHealthy, mayFail, summary } = found;
-        show(nodes, options.json === true, { healthy: isHealthy, mayFail });
-        if (options.json === true) warn(shards?.problems ?? []);
-        else print([...(shards === undefined ? [] : ['', ...shards.lines]), summary].join('\n'));
-        warn(statusWarnings(found));
-        return isHealthy ? EXIT.ok : EXIT.failed;
+        const { nodes, shards, problems, isHealthy, mayFail, backup, backupLine, summary } = found;
+        show(nodes, options.json === true, { healthy: isHealthy, mayFail, backup });
+        if (options.json !== true)
+          print([...(shards === undefined ? [] : ['', ...shards.lines]), backupLine, summary].join('\n'));
+        // JSON lacks the lines of the shards, which have their problems.
+        warn(statusWarnings(options.json === true ? { ...found, shards: undefined } : found));
+        return (options.strict === true ? problems.length === 0 : isHealthy) ? EXIT.ok : EXIT.failed;
       });
     });
 }

@@ -1,4 +1,3 @@
-import { formatQuotaNote } from '@lolraft/raft-client/internal';
 import type { Store } from './state/store.js';
 
 /** History keeps this fraction of the quota even in a full store, so that watches and paged ranges can continue. */
@@ -56,7 +55,9 @@ export function quotaProblem(use: QuotaUse): string | undefined {
   const needed = neededBytes(use);
   if (needed < use.quota * NEARLY_FULL_AT && !isFull(use)) return undefined;
   const size = `${mebibytes(needed)} of ${mebibytes(use.quota)} MiB`;
-  return formatQuotaNote({ isFull: isFull(use), size, advice: 'delete keys, or raise --quota-bytes' });
+  // The command lines of builds before 0.3 read this wording.
+  const state = isFull(use) ? 'full, and refuses puts' : 'nearly full';
+  return `the store is ${state} (${size}): delete keys, or raise --quota-bytes`;
 }
 
 /** Warns once when a store becomes nearly full, and once when it becomes full. */

@@ -41,7 +41,16 @@ export function quotaMetrics(gauges: readonly QuotaGauge[], use: () => QuotaUse)
 /** How a node shows the use of its quota: in its status, its health and its metrics. */
 export function quotaReport(use: () => QuotaUse): Pick<Composition, 'notes' | 'metrics'> {
   return {
-    notes: [{ name: 'quota', problem: () => quotaProblem(use()) }],
+    notes: [
+      {
+        name: 'quota',
+        kind: 'quota',
+        get severity() {
+          return isFull(use()) ? 'error' : 'warning';
+        },
+        problem: () => quotaProblem(use()),
+      },
+    ],
     metrics: () => [quotaMetrics(QUOTA_GAUGES, use)],
   };
 }

@@ -25,6 +25,8 @@ export class ValueScrubber {
   /** For status and health. It names no key, because their readers may have no right to keys. */
   readonly note = {
     name: 'values',
+    kind: 'values',
+    severity: 'error' as const,
     problem: (): string | undefined =>
       this.#reported.size === 0 ? undefined : `stored values are damaged: the log names their keys. ${ADVICE}`,
   };

@@ -1,6 +1,13 @@
 // Without shards, no map lists the groups. The metrics of the nodes do, also in older builds and for a reader.
 import { RaftClient } from '@lolraft/raft-client';
-import { diagnose, failsStatus, type Findings, survey, withoutNote } from '@lolraft/raft-client/internal';
+import {
+  diagnose,
+  failsStatus,
+  type Findings,
+  survey,
+  withoutNote,
+  distinctProblems,
+} from '@lolraft/raft-client/internal';
 import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
 import { readMetrics } from '@lolraft/raft-metrics/client';
 import type { OnlineCall } from '../command.js';
@@ -46,10 +53,8 @@ export async function withOtherGroups(call: OnlineCall, found: Status): Promise<
   const groups = await findGroups(call.client, responding);
   groups.delete(call.connection.group);
   const others = await Promise.all([...groups].map(([group, endpoints]) => findingsOf(call, group, endpoints)));
-  const problems = [...found.problems];
   // Each group repeats the problems of a node. A note belongs in the table, which shows only the first group.
-  for (const problem of others.flatMap((each) => each.problems))
-    if (!problems.some(({ text }) => text === problem.text)) problems.push(withoutNote(problem));
+  const problems = distinctProblems([...found.problems, ...others.flatMap((each) => each.problems).map(withoutNote)]);
   return {
     ...found,
     problems,

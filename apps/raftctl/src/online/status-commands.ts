@@ -11,7 +11,7 @@ import {
   table,
 } from '@lolraft/cli';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { failsStatus, type Problem, replicationOf } from '@lolraft/raft-client/internal';
+import { failsStatus, type Problem, replicationOf, asStated, warningOf } from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -76,42 +76,48 @@ async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Statu
 }
 
 function problemToJson(problem: Problem): object {
-  const { kind, text, detail, advice, command } = problem;
-  return { kind, failing: failsStatus(problem), text, detail, advice, command };
+  const { kind, severity, subject, text, detail, advice, command } = problem;
+  return { kind, severity, subject, failing: failsStatus(problem), text, detail, advice, command };
 }
 
-/** No node knows this certificate. The warning comes first, because an expired one fails the survey. */
-function warnOfOwnCertificate({ options: { tlsCert }, terminal }: OnlineCall): void {
+/** No node knows this certificate. */
+function ownCertificateProblems({ options: { tlsCert } }: OnlineCall): Problem[] {
   // A pipe has been read already.
-  if (tlsCert === undefined || statSync(tlsCert, { throwIfNoEntry: false })?.isFile() !== true) return;
+  if (tlsCert === undefined || statSync(tlsCert, { throwIfNoEntry: false })?.isFile() !== true) return [];
   const advice = 'run "raftctl cert create-client NAME" in the folder of ca.key';
-  const warning = expiryWarning(`your certificate ${tlsCert}`, certificateEnd(readPemFile(tlsCert)), advice);
-  if (warning !== undefined) terminal.note(`raftctl: ${warning}`);
+  const text = expiryWarning(`your certificate ${tlsCert}`, certificateEnd(readPemFile(tlsCert)), advice);
+  return text === undefined ? [] : [warningOf('expiry', text, asStated(text))];
 }
 
-async function status(call: OnlineCall): Promise<number> {
-  warnOfOwnCertificate(call);
-  const found = await healthReport(async () =>
-    withoutOtherHosts(call, await withOtherGroups(call, await statusOf(call))),
-  );
-  const { nodes, shards, isHealthy, mayFail, summary } = found;
-  if (shards === undefined) requireResponse(nodes);
+async function status(call: OnlineCall<{ readonly strict?: true }>): Promise<number> {
+  const own = ownCertificateProblems(call);
+  // This comes first, because an expired certificate fails the survey.
+  for (const { text } of own) call.terminal.note(`raftctl: warning: ${text}`);
+  const found = await healthReport(async () => {
+    const surveyed = await withoutOtherHosts(call, await withOtherGroups(call, await statusOf(call)));
+    return { ...surveyed, problems: [...surveyed.problems, ...own] };
+  });
+  const { nodes, shards, problems, isHealthy, mayFail, backup = { state: 'unknown' }, backupLine, summary } = found;
+  if (shards === undefined && !problems.some(({ kind }) => kind === 'waiting')) requireResponse(nodes);
   call.show(
     () => [
       ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
       ...(shards === undefined ? [] : ['', ...shards.lines]),
+      backupLine,
       summary,
     ],
     () => ({
       healthy: isHealthy,
       mayFail,
-      problems: found.problems.map(problemToJson),
+      backup,
+      problems: problems.map(problemToJson),
       nodes: nodes.answers.map(responseToJson),
       shards: shards?.health,
     }),
   );
-  if (call.options.json !== true) for (const line of statusWarnings(found)) call.terminal.note(`raftctl: ${line}`);
-  return isHealthy ? EXIT.ok : EXIT.failed;
+  const lines = statusWarnings({ ...found, problems: problems.filter((problem) => !own.includes(problem)) });
+  if (call.options.json !== true) for (const line of lines) call.terminal.note(`raftctl: ${line}`);
+  return (call.options.strict === true ? problems.length === 0 : isHealthy) ? EXIT.ok : EXIT.failed;
 }
 
 async function info(call: OnlineCall): Promise<number> {
@@ -173,6 +179,7 @@ export function statusCommands(calls: Calls): Command[] {
       .action(calls.online(members, { showsNodes: true })),
     new Command('status')
       .description('show whether the cluster is healthy, how many more nodes may fail, and what to do')
+      .option('--strict', 'exit with 1 for a warning too')
       .addHelpText('after', STATUS_HELP)
       .action(calls.online(status, { showsNodes: true })),
     new Command('info')

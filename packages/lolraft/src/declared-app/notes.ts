@@ -14,5 +14,5 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     { name: 'tasks', problem: () => (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },
     { name: 'clock', problem: () => local.localReport().clockProblem },
-  ];
+  ].map((check) => ({ ...check, kind: check.name }));
 }

@@ -97,7 +97,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
   // A user's transport may have restrictions of its own.
   const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
-  if (options.drill === true) monitoring.notes.push({ name: 'drill', problem: () => DRILL });
+  if (options.drill === true) monitoring.notes.push({ name: 'drill', kind: 'drill', problem: () => DRILL });
   let isNew = false;
   const run = async (signal: AbortSignal): Promise<RunningNode> => {
     if (http !== undefined) await monitoring.listen({ listen: String(http) }, log);

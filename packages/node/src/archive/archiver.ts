@@ -3,7 +3,7 @@ import { waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import { type BackupSource, Backups } from './backups.js';
-import { type ArchiveDeps, repeat } from './deps.js';
+import { type ArchiveDeps, repeat, ArchiveProblem } from './deps.js';
 import { LogTail } from './log-tail.js';
 import { LogUpload } from './log-upload.js';
 import { MemberCheck } from './member-check.js';
@@ -65,6 +65,7 @@ export class Archiver {
         const batch = host.groups.get(group)?.log.cached(index - entries + 1, index, Infinity);
         if (batch !== undefined) this.#tail.add(batch, Date.now());
       });
+    host.backupStatus = () => this.report.status();
     this.#timer = setInterval(() => this.#update(host), POLL_INTERVAL).unref();
   }
 
@@ -122,7 +123,7 @@ export class Archiver {
     const stop = new AbortController();
     const deps = this.#depsOf(group, history, stop);
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
-    const backups = new Backups(deps, sourceOf(group, app), upload);
+    const backups = new Backups(deps, withoutAppData(sourceOf(group, app), this.#options.log), upload);
     void repeat(deps, 'backup', MAX_BACKUP_RETRY, async () => {
       // While the log cannot be stored, neither can a backup.
       if (upload === undefined || upload.end !== undefined) await backups.step();
@@ -142,6 +143,7 @@ export class Archiver {
           if (upload.end === undefined)
             await upload.open(() => app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT }));
           await upload.upload();
+          if (!stop.signal.aborted) this.report.completeAt = startedAt;
         } finally {
           clearTimeout(slow);
         }
@@ -161,6 +163,21 @@ function sourceOf(group: RaftGroup, app: AppParts): BackupSource {
     async *save(signal) {
       await group.takeSnapshot();
       yield* group.readSnapshot(signal);
+    },
+  };
+}
+
+/** The error of a snapshot or a shard may quote keys and values, and a problem is shown without a token. */
+function withoutAppData(source: BackupSource, log: Log): BackupSource {
+  return {
+    ...source,
+    async *save(signal) {
+      try {
+        yield* source.save(signal);
+      } catch (err) {
+        if (!signal.aborted) log.warn({ err }, 'the state cannot be saved for a backup');
+        throw new ArchiveProblem('gets no backup, because the state cannot be saved: read the log', { cause: err });
+      }
     },
   };
 }

@@ -1,4 +1,4 @@
-import { durationText } from '@lolraft/raft-core/internal';
+import { durationText, type BackupStatus } from '@lolraft/raft-core/internal';
 import type { MetricSource, ValueDescription } from '@lolraft/raft-metrics';
 import type { Check } from '../health/check.js';
 import { type Log, notice } from '../log/log.js';
@@ -29,6 +29,8 @@ export class ArchiveReport {
   /** Known at the leader, and at a follower that has found it too old. */
   newestEntry: Point | undefined;
   newestBackup: Point | undefined;
+  /** At the leader: the last time of `performance.now` at which the archive had the whole log. */
+  completeAt: number | undefined;
   readonly #location: string;
   readonly #log: Log;
   readonly #problems = new Map<ProblemKind, { text: string; readonly since: number; isLogged: boolean }>();
@@ -54,7 +56,15 @@ export class ArchiveReport {
   /** The next leader reports what still holds. */
   endTerm(): void {
     for (const kind of ['members', 'log', 'backup', 'gap'] as const) this.#problems.delete(kind);
-    this.newestEntry = this.newestBackup = undefined;
+    this.newestEntry = this.newestBackup = this.completeAt = undefined;
+  }
+
+  /** The archive of an idle cluster is current, however old its newest entry is. A log needs a backup before it. */
+  status(): BackupStatus {
+    const { newestBackup, newestEntry = newestBackup, completeAt } = this;
+    if (newestBackup === undefined || newestEntry === undefined) return {};
+    const isCurrent = completeAt !== undefined && this.#lasting.length === 0;
+    return { age: isCurrent ? performance.now() - completeAt : Math.max(0, Date.now() - newestEntry.date) };
   }
 
   /** Call it regularly. */
@@ -78,6 +88,7 @@ export class ArchiveReport {
 
   readonly note: Check = {
     name: 'archive',
+    kind: 'archive',
     // Later problems usually follow from the first.
     problem: () => this.#lasting.map(({ text }) => this.#describe(text))[0],
   };

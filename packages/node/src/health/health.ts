@@ -8,7 +8,7 @@ import {
   type RaftHost,
   StorageFailedError,
 } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions, type FailedCheck, failedChecks } from '@lolraft/raft-core/internal';
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import type { Check, CheckResult } from './check.js';
@@ -89,24 +89,38 @@ export class Health implements Disposable {
     return [
       // A response proves that the event loop runs.
       ok('event-loop'),
-      { name: 'storage', problem: storage && withAdvice(storage) },
+      { name: 'storage', problem: storage && failureText(storage) },
       ...runChecks(this.#options.live),
     ];
   }
 
   /** The readiness checks: this node knows a leader for each of its groups, and has caught up with that leader. */
   ready(): CheckResult[] {
-    const checks: CheckResult[] = [
-      { name: 'shutdown', problem: this.#isDraining ? 'the server is shutting down' : undefined },
-      { name: 'started', problem: this.#startProblem() },
-    ];
+    const checks = [this.#shutdownResult(), { name: 'started', problem: this.#startProblem() }];
     const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
     const groupResults =
       this.#placement === undefined
         ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
         : placementResults(this.#placement, groups);
-    const warnings = runChecks(this.#options.notes).map((warning) => ({ ...warning, isNote: true }));
+    const warnings = (this.#options.notes ?? []).map((note) => ({
+      name: note.name,
+      problem: failedChecks([note])[0]?.text,
+      isNote: true,
+    }));
     return [...checks, ...groupResults, ...runChecks(this.#options.ready), ...warnings];
+  }
+
+  /** @internal The failed checks that are about no group. A survey covers the others. */
+  failedChecks(): FailedCheck[] {
+    const { live = [], ready = [], notes = [] } = this.#options;
+    const shutdown = { name: 'shutdown', kind: 'shutdown', problem: () => this.#shutdownResult().problem };
+    const placement = { name: 'placement', kind: 'notMember', problem: () => this.#placement?.problem?.() };
+    const errors = failedChecks([shutdown, placement, ...live, ...ready]);
+    return [...errors.map((check): FailedCheck => ({ ...check, severity: 'error' })), ...failedChecks(notes)];
+  }
+
+  #shutdownResult(): CheckResult {
+    return { name: 'shutdown', problem: this.#isDraining ? 'the server is shutting down' : undefined };
   }
 
   #startProblem(): string | undefined {
@@ -121,6 +135,11 @@ export class Health implements Disposable {
   }
 }
 
+/** The error of an app may quote its data, and the readers of a health check need no token. */
+function failureText(failure: Error): string {
+  return failure instanceof AppFailedError ? 'the app has failed: read why in the log' : withAdvice(failure);
+}
+
 /** Also of the app's own files: a restart repeats a failed write, and gets damaged files from a peer. */
 function isStorageFailure(failure: Error | undefined): boolean {
   if (!(failure instanceof AppFailedError)) return failure instanceof StorageFailedError;
@@ -133,7 +152,7 @@ function runChecks(checks: readonly Check[] = []): CheckResult[] {
 
 function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup {
   const status = group.status();
-  const { leader, appliedIndex, commitIndex, membership, failure, divergence } = status;
+  const { leader, appliedIndex, commitIndex, membership, divergence } = status;
   const result = (check: string, problem: string | undefined): CheckResult => ({
     name: `group/${id}/${check}`,
     problem,
@@ -146,7 +165,7 @@ function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup
         : 'no leader is known';
   const lagProblem = lag.problem(performance.now(), appliedIndex, commitIndex);
   const applyProblem = catchUp.isDone ? lagProblem : 'the node is not known to have what the leader had committed';
-  const own = [result('running', failure && withAdvice(failure))];
+  const own = [result('running', group.failure && failureText(group.failure))];
   // A replica that continues to serve stays ready, because all nodes may report the same divergence.
   if (divergence !== undefined)
     own.push({ ...result('replica', withAdvice(divergence.message)), isNote: !divergence.repairing });

@@ -3,13 +3,19 @@ import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import type { Check } from '../health/check.js';
 import { Health } from '../health/health.js';
-import { healthRoutes } from '../health/routes.js';
+import { healthRoutesWith } from '../health/routes.js';
 import type { Route } from '../http/route.js';
 import { HttpServer, type HttpServerOptions } from '../http/server.js';
 import type { Log } from '../log/log.js';
 import { groupStatusSource, type StatusCaller } from '../status-page/group-source.js';
-import { StatusPage } from '../status-page/status-page.js';
+import { PageRoute } from '../status-page/page-route.js';
 import type { AppParts } from './composition.js';
+import { ProblemList } from '../problems/problem-list.js';
+import { ProblemLog } from '../problems/problem-log.js';
+import { problemMetrics } from '../problems/problem-metrics.js';
+
+/** Milliseconds between two looks at the list of problems. */
+const POLL_INTERVAL = 1_000;
 
 interface MonitoringOptions {
   readonly id: string;
@@ -28,14 +34,34 @@ export class Monitoring {
   /** Undefined before `listen`. */
   http: HttpServer | undefined;
   readonly #options: MonitoringOptions;
-  readonly #page: StatusPage | undefined;
+  readonly #problems: ProblemList;
+  readonly #problemMetrics = problemMetrics(() => this.#problems.latest());
+  readonly #page: PageRoute | undefined;
+  #timer: NodeJS.Timeout | undefined;
   #counted: CountedMetrics | undefined;
   #sources: readonly MetricSource[] = [];
   #hasStarted = false;
 
   constructor(options: MonitoringOptions) {
     this.#options = options;
-    this.#page = options.statusPage === true ? new StatusPage({ node: options.id, health: this.health }) : undefined;
+    this.#problems = new ProblemList(options.id, () => this.health.failedChecks());
+    this.#page = options.statusPage === true ? new PageRoute(options.id, this.#problems) : undefined;
+    options.metricsPage?.attach(this.#problemMetrics);
+  }
+
+  /** Keeps the list of problems current, and logs its changes, until `drain` or `close`. */
+  watchProblems(log: Log): void {
+    const problemLog = new ProblemLog(log);
+    this.#timer = setInterval(() => {
+      this.#problems.poll();
+      problemLog.update(this.#problems.latest().problems, performance.now());
+    }, POLL_INTERVAL).unref();
+  }
+
+  /** Reports "not ready" from now on. */
+  drain(): void {
+    clearInterval(this.#timer);
+    this.health.drain();
   }
 
   /** @throws {RaftError} if the address is wrong or in use. */
@@ -51,7 +77,11 @@ export class Monitoring {
       ...options,
       // Avoid 404 before an app has mounted its routes: there it means that a key or a lease does not exist.
       isStarting: () => !this.#hasStarted,
-      routes: [...healthRoutes(this.health), this.#options.metricsPage?.route ?? plain, ...(page ? [page] : [])],
+      routes: [
+        ...healthRoutesWith(this.health, () => this.#problems.latest().problems),
+        this.#options.metricsPage?.route ?? plain,
+        ...(page ? [page] : []),
+      ],
       onError: (err) => log.error({ err }, 'a request over HTTP failed'),
     });
     log.info({ url: this.http.url }, 'health and metrics');
@@ -63,26 +93,26 @@ export class Monitoring {
     this.#counted = new CountedMetrics(host);
     this.#sources = [this.#counted, ...sources];
     for (const source of this.#sources) this.#options.metricsPage?.attach(source);
-    return new MetricsService(host, { metrics: this.#counted, sources }).mounted;
+    return new MetricsService(host, { metrics: this.#counted, sources: [...sources, this.#problemMetrics] }).mounted;
   }
 
   /** Call it once the host and its app have started. */
   attach(host: RaftHost, app: AppParts, caller: StatusCaller): void {
     this.health.attach(host, app.barrier, app.placement?.());
-    if (this.#page !== undefined) {
-      const source = app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller);
-      this.#page.attach(host, async (signal) => ({ ...(await source(signal)), app: app.overview?.() }));
-    }
+    this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
+    this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;
   }
 
   /** The metrics of the host and the app, in the text format of Prometheus. */
   metrics(): string {
-    return this.#sources.map(prometheusText).join('');
+    return [...this.#sources, this.#problemMetrics].map(prometheusText).join('');
   }
 
   async close(): Promise<void> {
-    for (const part of [this.health, this.#options.metricsPage, this.#counted, this.#page]) part?.[Symbol.dispose]();
+    clearInterval(this.#timer);
+    for (const part of [this.health, this.#problems, this.#options.metricsPage, this.#counted, this.#page])
+      part?.[Symbol.dispose]();
     await this.http?.close();
   }
 }

@@ -95,6 +95,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       throw new InvalidArgumentError('continuous backup needs a snapshot store, and one group or shards');
     opened = options.archive && (await openArchive(options.archive.to, backup.openBucket));
     security.watch(id, log);
+    monitoring.watchProblems(log);
     const expiry = expiryReport(id, security);
     monitoring.notes.push(...security.notes(credential), ...expiry.notes);
     if (storage.tornEnd !== undefined)
@@ -214,7 +215,7 @@ function running(host: RaftHost, group: string, detach: () => MaybePromise<void>
       (err: unknown) => log.error({ err }, 'the search for moved members failed'),
     );
   const shutDown = async (): Promise<void> => {
-    monitoring.health.drain();
+    monitoring.drain();
     search.abort();
     try {
       if ([...host.groups.values()].some(({ failure }) => failure === undefined)) {

@@ -1,15 +1,11 @@
 import {
   type ClusterReport,
   diagnose,
-  divergenceProblem,
   isRefusal,
-  isWaiting,
-  mergeDetails,
-  nodeList,
+  isWaitingError,
   lagOf,
   type Member,
   type MemberRow,
-  type Problem,
   stateOf,
   type Survey,
   withoutNote,
@@ -23,16 +19,17 @@ import type { NodeStatus } from '@lolraft/raft-core';
  */
 export function groupReport(own: NodeStatus, { answers }: Survey, group?: string): ClusterReport {
   const suffix = group === undefined ? '' : ` in group ${group}`;
-  const { best = own, members, leader, problems, quorums, backlogs } = diagnose(answers, own, suffix);
+  const { best = own, members, leader, problems, quorums, backlogs, backup } = diagnose(answers, own, suffix);
   const learners = members.filter(({ role }) => role === 'learner').length;
   const ofLearners = learners === 0 ? '' : ` (${learners} ${learners === 1 ? 'learner' : 'learners'})`;
   const responding = members.filter(
     ({ status, error, obstacle }) => (status !== undefined && obstacle === undefined) || isRefusal(error),
   );
   return {
-    problems: mergeDivergence(problems.map(withoutNote), suffix),
+    problems: problems.map(withoutNote),
     quorums,
     backlogs,
+    backup,
     summary: [
       ['Leader', leader ?? 'none known'],
       ['Members responding', `${responding.length} of ${members.length}${ofLearners}`],
@@ -47,14 +44,6 @@ export function groupReport(own: NodeStatus, { answers }: Survey, group?: string
   };
 }
 
-/** Makes one problem of all replicas that differ. */
-function mergeDivergence(problems: readonly Problem[], suffix: string): readonly Problem[] {
-  const diverged = problems.filter(({ kind }) => kind === 'diverged');
-  if (diverged.length === 0) return problems;
-  const others = problems.filter(({ kind }) => kind !== 'diverged');
-  return [...others, divergenceProblem(nodeList(diverged) + suffix, mergeDetails(diverged))];
-}
-
 function rowOf(member: Member, best: NodeStatus): MemberRow {
   const { id, address, role, status } = member;
   // The role and the indexes of a refused node are not those of the member.
@@ -63,7 +52,7 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
   return {
     id,
     address,
-    state: isWaiting(member.error?.message) ? 'waiting' : stateOf(member),
+    state: isWaitingError(member.error) ? 'waiting' : stateOf(member),
     role: role === 'voter' || current === 'leader' ? current : role,
     lag: lagOf(member, best),
     applied: status?.appliedIndex,

@@ -37,7 +37,9 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
         const own = group.status();
         // The node may be unable to dial its own address, or lack the right to call itself.
         const status = (address: string, { timeout }: { readonly timeout: number }): Promise<NodeStatus> =>
-          address === host.address ? Promise.resolve(own) : peers.status(address, group.id, timeout);
+          address === host.address
+            ? Promise.resolve({ ...own, ...host.condition() })
+            : peers.status(address, group.id, timeout);
         return groupReport(own, await survey({ status }, [host.address]), groups.length > 1 ? group.id : undefined);
       }),
     );
@@ -53,7 +55,7 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
   };
 }
 
-/** The connections of one survey, which all groups share. So none stays open while nobody views the page. */
+/** The connections of one survey, which all groups share. New ones also show a handshake that has begun to fail. */
 class PeerConnections implements Disposable {
   readonly #caller: StatusCaller;
   readonly #connections = new Map<string, Promise<ClientConnection>>();

@@ -1,5 +1,11 @@
 import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
-import { type ClusterReport, mergeProblems, noteProblem, Progress, stallProblems } from '@lolraft/raft-client/internal';
+import {
+  type ClusterReport,
+  mergeProblems,
+  checkProblem,
+  Progress,
+  stallProblems,
+} from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupReport } from '../../src/status-page/group-report.js';
@@ -105,14 +111,16 @@ describe('the problems of a group', () => {
   it('name all replicas that differ at once', () => {
     const changes = IDS.map((id) => [id, { divergence: { message: `node ${id}, group main: why` } }] as const);
     const { problems } = reportWith(Object.fromEntries(changes));
-    expect(problems.map(({ text, detail }) => [text, detail])).to.deep.equal([
+    expect(mergeProblems(problems).map(({ text, detail }) => [text, detail])).to.deep.equal([
       ['replicas differ on n1, n2, n3', 'why'],
     ]);
   });
 
-  it('show a full store as one error with advice', () => {
+  it('show the full store of released nodes as one error with advice', () => {
     const note = 'the store is full, and refuses puts (1 of 1 MiB): delete keys';
-    expect(mergeProblems(['n10', 'n2', 'n1', 'n2'].map((id) => noteProblem(id, note)))).to.deep.equal([
+    expect(
+      mergeProblems(['n10', 'n2', 'n1'].map((id) => checkProblem(id, { name: 'quota', text: note }))),
+    ).to.deep.equal([
       {
         kind: 'quota',
         severity: 'error',

@@ -9,7 +9,7 @@ import {
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { SharedSurvey } from '../../src/status-page/shared-survey.js';
+import { SharedSurvey } from '../../src/problems/shared-survey.js';
 import { html } from '../../src/status-page/view/html.js';
 import { renderPage } from '../../src/status-page/view/page.js';
 

@@ -2,7 +2,7 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/client/internal';
 import { CONNECTION_ADVICE } from './node-problems.js';
-import { type Problem, warningOf } from './problem.js';
+import { type Problem, errorOf } from './problem.js';
 import type { Quorum } from './quorum.js';
 import { byHand } from './remedy.js';
 
@@ -19,7 +19,7 @@ export function connectionProblems(quorums: readonly Quorum[]): Problem[] {
     for (const { id, unreached = [] } of voters)
       for (const peer of voters.filter((each) => unreached.includes(hostOfReplica(each.id)))) {
         const text = `${[id, peer.id].sort().join(' and ')} are not connected to each other`;
-        problems.set(text, warningOf('notConnected', text, byHand(CONNECTION_ADVICE), { separates: [[id, peer.id]] }));
+        problems.set(text, errorOf('notConnected', text, byHand(CONNECTION_ADVICE), { separates: [[id, peer.id]] }));
       }
   }
   return [...problems.values()];

@@ -15,10 +15,13 @@ import {
   type SurveyedNode,
 } from './members.js';
 import { CONNECTION_ADVICE, groupFlag, hostProblems, oldCopyProblem, replicaProblems } from './node-problems.js';
-import { errorOf, isWaiting, type Problem, problemLine, unknownOf, warningOf } from './problem.js';
+import { errorOf, type Problem, problemLine, warningOf } from './problem.js';
 import { type Backlog, type Findings, spareVoters } from './quorum.js';
 import { byCommand, byHand, majorityRemedy } from './remedy.js';
 import { bestOf, type NodeResponse, statusesOf } from './survey.js';
+import { backupSummary } from './backup.js';
+import { clockProblems } from './clocks.js';
+import { isWaitingError } from './waiting.js';
 
 interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -46,7 +49,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const oldCopies = new Set<string>(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
   const nodes = own === undefined ? withOtherNodes(members, answers, oldCopies) : members;
   const ofNodes = (find: (node: SurveyedNode) => Problem[]): Problem[] =>
-    nodes.flatMap((node) => find(node).map((problem) => ({ ...problem, endpoint: node.endpoint })));
+    nodes.flatMap((node) => find(node).map((problem) => ({ subject: node.id, ...problem, endpoint: node.endpoint })));
   const inGroup = (problem: Problem): Problem => ({ ...problem, text: problem.text + suffix });
   const ofHosts = (hasLeader: boolean): Problem[] =>
     ofNodes((node) => hostProblems(node, best, hasLeader)).map((problem) =>
@@ -72,7 +75,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
     // Only a leader can promote a learner, and knows whether that is under way.
-    ...(leader === best.id ? learnerProblems(best) : []),
+    ...(leader === best.id ? [...learnerProblems(best), ...recoveryProblems(best)] : []),
   ];
   const working = members.filter((member) => leader !== undefined && stateOf(member) === 'up' && follows(member, best));
   const quorum = {
@@ -86,14 +89,10 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     isConfirmed: best.membership.committed,
   };
   const backlogs = members.flatMap((member) => backlogOf(member, best));
-  return {
-    best,
-    members,
-    leader,
-    problems: [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined), ...connectionProblems([quorum])],
-    quorums: [quorum],
-    backlogs,
-  };
+  const problems = [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined), ...connectionProblems([quorum])];
+  const clocks = new Map(members.filter(({ status }) => status !== undefined).map(({ id, clock }) => [id, clock]));
+  problems.push(...clockProblems(clocks, problems));
+  return { best, members, leader, problems, quorums: [quorum], backlogs, backup: backupSummary(statuses, problems) };
 }
 
 function backlogOf(member: Member, { commitIndex: target }: NodeStatus): Backlog[] {
@@ -157,7 +156,9 @@ function availabilityProblems(
       `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
       'there. Only a new node needs';
     return [
-      unknownOf('notMember', `${own.id} is not a member`, byCommand(`raftctl add ${own.id} ADDRESS${flags}`, advice)),
+      errorOf('notMember', `${own.id} is not a member`, byCommand(`raftctl add ${own.id} ADDRESS${flags}`, advice), {
+        subject: own.id,
+      }),
     ];
   }
   if (leader !== undefined) return [];
@@ -167,7 +168,7 @@ function availabilityProblems(
 function majorityProblem(self: string | undefined, members: readonly Member[], flags: string): Problem {
   const missing = members.filter((member) => member.role !== 'learner' && !mayRun(member));
   const idsOf = (selects: (member: Member) => boolean): string[] => missing.filter(selects).map(({ id }) => id);
-  const withoutData = idsOf(({ obstacle, error }) => obstacle === 'otherDirectory' || isWaiting(error?.message));
+  const withoutData = idsOf(({ obstacle, error }) => obstacle === 'otherDirectory' || isWaitingError(error));
   const down = idsOf((member) => stateOf(member) === 'down' && !withoutData.includes(member.id));
   const unable = idsOf(({ id }) => !down.includes(id));
   const detail =
@@ -191,7 +192,8 @@ function learnerProblems(leader: NodeStatus): Problem[] {
     ({ id, promoting }) => promoting === true || catchingUp.some((each) => each.id === id),
   );
   const wait = byHand('keep it running: the leader promotes it when it has caught up');
-  if (intended.length > 0) return intended.map(({ id }) => warningOf('promoting', `${id} does not vote yet`, wait));
+  if (intended.length > 0)
+    return intended.map(({ id }) => errorOf('promoting', `${id} does not vote yet`, wait, { subject: id }));
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
   if (!lacksVote || joint) return [];
@@ -200,7 +202,16 @@ function learnerProblems(leader: NodeStatus): Problem[] {
       'learner',
       `${id} is a learner, and does not vote`,
       byCommand(`raftctl promote ${id}${groupFlag(leader)}`, 'if it should, run'),
-      { detail: `voters: ${voters} of ${members.length} members` },
+      { subject: id, detail: `voters: ${voters} of ${members.length} members` },
     ),
   );
+}
+
+/** A recovery removes the lost members, so the next loss may be that of the last copy. */
+function recoveryProblems(leader: NodeStatus): Problem[] {
+  const { length } = leader.membership.members;
+  if (!(eraOf(leader.term) > 0 && length < 3)) return [];
+  const text = `the cluster was recovered, and has only ${length === 1 ? '1 member' : '2 members'}`;
+  const remedy = byCommand(`raftctl add ID ADDRESS${groupFlag(leader)}`, 'start new nodes, and for each run');
+  return [warningOf('fewVoters', text, remedy)];
 }

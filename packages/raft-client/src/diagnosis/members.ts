@@ -1,6 +1,7 @@
 // Matches the responses of a survey to the members of a group.
 import type { ErrorCode, MemberStatus, NodeStatus, RaftError } from '@lolraft/raft-core';
 import { ProtocolError } from '@lolraft/raft-core/client/internal';
+import type { Offset } from '@lolraft/raft-core/internal';
 import { spareVoters } from './quorum.js';
 import { type NodeResponse, statusesOf } from './survey.js';
 
@@ -23,6 +24,7 @@ export interface SurveyedNode {
   readonly id: string;
   readonly endpoint?: string;
   readonly status?: NodeStatus;
+  readonly clock?: Offset;
   readonly error?: RaftError;
   readonly obstacle?: Obstacle | undefined;
   /** Whether another node reports a connection to it. */

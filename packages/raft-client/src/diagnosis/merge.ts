@@ -1,6 +1,7 @@
 import type { Problem } from './problem.js';
+import { divergenceProblem } from './local-problems.js';
 
-type OfNode = Pick<Problem, 'node' | 'detail'>;
+type OfNode = Pick<Problem, 'subject' | 'detail'>;
 
 const compare = (a = '', b = ''): number => a.localeCompare(b, 'en', { numeric: true });
 
@@ -11,15 +12,15 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T
   return [...groups].sort(([a], [b]) => compare(a, b));
 }
 
-export function nodeList(items: readonly OfNode[]): string {
+function nodeList(items: readonly OfNode[]): string {
   return items
-    .map(({ node }) => node)
+    .map(({ subject }) => subject)
     .sort(compare)
     .join(', ');
 }
 
 /** Gives each distinct detail once, and names its nodes if the details differ. */
-export function mergeDetails(items: readonly OfNode[]): string {
+function mergeDetails(items: readonly OfNode[]): string {
   const groups = groupBy(items, ({ detail = '' }) => detail);
   return groups
     .map(([detail, same]) => (groups.length === 1 ? detail : `${nodeList(same)}: ${detail}`))
@@ -27,24 +28,36 @@ export function mergeDetails(items: readonly OfNode[]): string {
     .join('; ');
 }
 
-/** Lists each problem once. Those with a `node` come last, in an order that is the same on every node. */
-export function mergeProblems(problems: readonly Problem[]): Problem[] {
-  // Several groups report the same problem of a node.
-  const distinct = [...new Map(problems.map((problem) => [problem.text, problem])).values()];
-  const ofNodes = distinct.filter(({ node }) => node !== undefined);
-  const merged = groupBy(ofNodes, ({ node = '', text }) => text.slice(node.length)).flatMap(([rest, same]) =>
-    same.slice(0, 1).map(({ kind, severity, advice, command }) => {
-      return { kind, severity, text: nodeList(same) + rest, detail: mergeDetails(same), advice, command };
-    }),
-  );
-  return [...distinct.filter(({ node }) => node === undefined), ...merged];
+/** Several groups report the same problem of a node. */
+export function distinctProblems(problems: readonly Problem[]): Problem[] {
+  const distinct = new Map<string, Problem>();
+  for (const problem of problems) {
+    const key = JSON.stringify([problem.kind, problem.subject, problem.severity, problem.text]);
+    if (!distinct.has(key)) distinct.set(key, problem);
+  }
+  return [...distinct.values()];
 }
 
-/** For a command line. A check that fails on several nodes gets one line, at the end. */
+/** For people. A check that fails alike on several nodes is listed once, at the end, in the same order everywhere. */
 export function mergeChecks(problems: readonly Problem[]): Problem[] {
-  const checks = mergeProblems(problems.filter(({ kind }) => kind === 'check'));
-  return [
-    ...problems.filter(({ kind }) => kind !== 'check'),
-    ...checks.map((each) => ({ ...each, detail: undefined })),
-  ];
+  const checks = problems.filter(({ check }) => check !== undefined);
+  const restOf = ({ subject = '', text }: Problem): string => text.slice(subject.length);
+  const merged = groupBy(checks, (each) => each.severity + restOf(each)).flatMap(([, same]) =>
+    same.slice(0, 1).map((first) => {
+      const { kind, severity, advice, command } = first;
+      const detail = mergeDetails(same) || undefined;
+      return { kind, severity, text: nodeList(same) + restOf(first), detail, advice, command };
+    }),
+  );
+  return [...problems.filter(({ check }) => check === undefined), ...merged];
+}
+
+/** For the page. It also makes one problem of all replicas of a group that differ. */
+export function mergeProblems(problems: readonly Problem[]): Problem[] {
+  const diverged = problems.filter(({ kind }) => kind === 'diverged');
+  const groupOf = ({ subject = '', text }: Problem): string => text.slice(divergenceProblem(subject, '').text.length);
+  return mergeChecks([
+    ...problems.filter(({ kind }) => kind !== 'diverged'),
+    ...groupBy(diverged, groupOf).map(([group, same]) => divergenceProblem(nodeList(same) + group, mergeDetails(same))),
+  ]);
 }

@@ -2,30 +2,17 @@ import type { NodeStatus, RaftError } from '@lolraft/raft-core';
 import { DEFAULT_GROUP, hostOfReplica } from '@lolraft/raft-core/client/internal';
 import { DAMAGED, withAdvice } from './advice.js';
 import { refusalRemedy } from './certificates.js';
-import { failsHandshake, follows, isLoading, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
-import {
-  diskFullProblem,
-  divergenceProblem,
-  errorOf,
-  diskHangs,
-  diskHangsProblem,
-  lagProblem,
-  loadingProblem,
-  MAX_LAG,
-  noteProblem,
-  type Problem,
-  warningOf,
-  isWaiting,
-  renewalRemedy,
-  waitingProblem,
-} from './problem.js';
+import { failsHandshake, follows, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
+import { errorOf, lagProblem, MAX_LAG, type Problem, renewalRemedy } from './problem.js';
 import { byCommand, byHand, type Remedy } from './remedy.js';
+import { checkProblem, failedChecksOf } from './checks.js';
+import { diskProblems, localProblems } from './local-problems.js';
+import { isWaitingError, waitingErrorProblem, waitingNodeId } from './waiting.js';
 
 export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
 const DROP = 'drop it from the endpoints';
-const READ_WHY = byHand('read why in its log');
 
 export function groupFlag({ group }: NodeStatus): string {
   return group === DEFAULT_GROUP ? '' : ` --group ${group}`;
@@ -50,51 +37,27 @@ export function oldCopyProblem({ id, endpoint, status }: SurveyedNode, best: Nod
 export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader: boolean): Problem[] {
   const { id, status } = node;
   if (status === undefined) return [];
-  const { failure, divergence, commitIndex, appliedIndex } = status;
+  const { failure, commitIndex, appliedIndex } = status;
+  const local = localProblems(id, status);
   if (failure !== undefined) {
-    const remedy = isOutside(id, best) ? byHand(`it is not a member, so end its process, and ${DROP}`) : READ_WHY;
-    return [errorOf('stopped', `${id} has stopped`, remedy, { note: withAdvice(failure) })];
+    const ifOutside = byHand(`it is not a member, so end its process, and ${DROP}`);
+    return isOutside(id, best) ? local.map((problem) => ({ ...problem, ...ifOutside })) : local;
   }
-  const problems = [obstacleProblem(node, best, hasLeader) ?? [], snapshotProblem(id, status) ?? []].flat();
-  if (divergence !== undefined) {
-    const detail = divergence.message.replace(`node ${id}, group ${status.group}: `, '');
-    problems.push({ ...divergenceProblem(id, detail), node: id, note: withAdvice(divergence.message) });
-  }
+  const problems = [obstacleProblem(node, best, hasLeader) ?? [], local].flat();
   // An error explains why the node is behind.
   if (problems.some(({ severity }) => severity === 'error')) return problems;
   if (best.role === 'leader' && !follows(node, best)) {
     const problem = isOutside(id, best)
-      ? warningOf(
+      ? errorOf(
           'notMember',
           `${id} is not a member`,
           status.clusterId === best.clusterId ? addRemedy(node, best) : byHand(DROP),
         )
-      : warningOf('notFollowing', `${id} does not follow the leader`, byHand(CONNECTION_ADVICE));
+      : errorOf('notFollowing', `${id} does not follow the leader`, byHand(CONNECTION_ADVICE));
     return [problem, ...problems];
   }
-  if (isLoading(status)) return [...problems, loadingProblem(id)];
   const lag = Math.max(lagOf(node, best) ?? 0, commitIndex - appliedIndex);
   return lag > MAX_LAG ? [...problems, lagProblem(id)] : problems;
-}
-
-function snapshotProblem(id: string, { role, snapshot }: NodeStatus): Problem | undefined {
-  const failure = snapshot.failure && withAdvice(snapshot.failure);
-  const waiting = `${role === 'leader' ? 'a follower' : 'it'} waits for a snapshot: ${failure ?? ''}`;
-  const more = { note: snapshot.blocksReplica === true ? waiting : failure };
-  const text = `${id} has a failed snapshot`;
-  if (snapshot.activity === 'unreadable')
-    return errorOf('snapshotUnreadable', `${id} cannot read its snapshot`, byHand(`read ${DAMAGED}`), {
-      ...more,
-      impairs: id,
-    });
-  if (snapshot.blocksReplica === true)
-    return errorOf(
-      'snapshotBlocks',
-      `${text}, so a replica cannot catch up`,
-      READ_WHY,
-      role === 'leader' ? more : { ...more, impairs: id },
-    );
-  return failure === undefined ? undefined : warningOf('snapshotFailed', text, READ_WHY, more);
 }
 
 function obstacleProblem({ id, obstacle }: SurveyedNode, best: NodeStatus, canRenew: boolean): Problem | undefined {
@@ -119,19 +82,7 @@ function obstacleProblem({ id, obstacle }: SurveyedNode, best: NodeStatus, canRe
 export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem[] {
   const { id, status, error } = node;
   if (status === undefined) return [requestProblem(id, error) ?? absenceProblem(node, best, hasLeader)];
-  const { disk, settings } = status;
-  // Released builds send their problems only as settings.
-  const notes =
-    status.problems?.map(({ text }) => text) ??
-    settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
-  const problems = notes.map((note) => noteProblem(id, withAdvice(note)));
-  // The pending writes of a stopped group never complete.
-  if (disk === undefined || disk.state === 'ok' || (disk.state === 'slow' && status.failure !== undefined))
-    return problems;
-  const slow = diskHangs(status)
-    ? diskHangsProblem(id)
-    : warningOf('diskSlow', `the disk of ${id} is slow`, byHand('check what else uses its volume'));
-  return [{ ...(disk.state === 'full' ? diskFullProblem(id) : slow), note: `the disk is ${disk.state}` }, ...problems];
+  return [...diskProblems(id, status), ...failedChecksOf(status).map((check) => checkProblem(id, check))];
 }
 
 /** Undefined if the node is down, or has no cluster. */
@@ -140,8 +91,8 @@ function requestProblem(id: string, error: RaftError | undefined): Problem | und
   const note = error?.code === 'UNAUTHENTICATED' ? `${detail}: pass a token (--token-file)` : detail;
   if (lacksGroup(error))
     return errorOf('noReplica', `${id} runs no replica`, byHand('start it with this group among its groups'), { note });
-  if (failsHandshake(error))
-    return errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(detail ?? '', undefined, id), {
+  if (error !== undefined && failsHandshake(error))
+    return errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(error, undefined, id), {
       detail,
       note,
     });
@@ -165,18 +116,21 @@ function addRemedy({ id, endpoint = 'ADDRESS' }: SurveyedNode, best: NodeStatus)
   return byCommand(`raftctl add ${id === endpoint ? 'ID' : id} ${endpoint}${groupFlag(best)}`, `${DROP}, or run`);
 }
 
-function waitingNodeProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
-  const message = node.error?.message ?? '';
-  const id = /([\w-]+) has no cluster yet/.exec(message)?.[1] ?? node.id;
-  if (best === undefined) return waitingProblem(id, byCommand('raftctl init', 'only for a new cluster, run'), message);
-  if (!isOutside(id, best)) return waitingProblem(id, renewalRemedy(id, hasLeader, groupFlag(best)), message);
-  const { advice, command } = addRemedy({ ...node, id }, best);
-  return waitingProblem(id, { advice: `it is not a member: ${advice}`, command }, message);
+function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Remedy {
+  if (best === undefined)
+    return byCommand('raftctl init', `if it has lost its data, read ${DAMAGED}. Only for a new cluster, run`);
+  if (!isOutside(node.id, best)) return renewalRemedy(node.id, hasLeader, groupFlag(best));
+  const { advice, command } = addRemedy(node, best);
+  return { advice: `it is not a member: ${advice}`, command };
 }
 
 function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
   const { id, endpoint, error } = node;
-  if (isWaiting(error?.message)) return { ...waitingNodeProblem(node, best, hasLeader), note: 'it runs without data' };
+  if (isWaitingError(error)) {
+    const subject = waitingNodeId(error) ?? id;
+    const remedy = waitingRemedy({ ...node, id: subject }, best, hasLeader);
+    return { ...waitingErrorProblem(subject, remedy, error), subject, note: 'it runs without data' };
+  }
   const detail = error && withAdvice(error);
   if (best !== undefined && isOutside(id, best)) {
     // An endpoint may be a tunnel to a member.

@@ -2,6 +2,7 @@
 import type { MemberRole } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/client/internal';
 import type { Problem } from './problem.js';
+import type { BackupSummary } from './backup.js';
 
 interface QuorumMember {
   /** With shards, the id of the host. */
@@ -38,6 +39,7 @@ export interface Findings {
   readonly problems: readonly Problem[];
   readonly quorums: readonly Quorum[];
   readonly backlogs: readonly Backlog[];
+  readonly backup?: BackupSummary | undefined;
 }
 
 /** The voters beyond a majority; negative without one. A joint configuration needs one in each half. */
@@ -108,7 +110,7 @@ export interface StopObstacle {
  * seems down may only be cut off from the caller. But a node must not stop while it depends on its old connections.
  */
 export function stopObstacle({ quorums, problems }: Findings, node: string): StopObstacle | undefined {
-  const files = problems.find((problem) => problem.kind === 'files' && problem.node === node);
+  const files = problems.find((problem) => problem.kind === 'files' && problem.subject === node);
   if (files !== undefined) return { reason: `it would not start again (${files.text})`, isPermanent: false };
   const works = worksDespite(problems);
   const obstacles = quorums.flatMap(({ group, members, isConfirmed }): StopObstacle[] => {

@@ -1,5 +1,5 @@
 import { systemClock, waitFor } from '@lolraft/raft-core/client/internal';
-import { errorOf, lagProblem, type Problem, warningOf } from './problem.js';
+import { errorOf, lagProblem, type Problem } from './problem.js';
 import type { Progress } from './progress.js';
 import { type Backlog, type Findings, worksDespite } from './quorum.js';
 import { byHand } from './remedy.js';
@@ -23,7 +23,7 @@ export function stallProblems(progress: Progress, { backlogs = [] }: Partial<Fin
     const idle = progress.record(task, { snapshot: isLoading ? -received : undefined });
     // Stays true between the attempts to load a snapshot.
     const needsSnapshot = progress.hasMeasured(task, 'snapshot');
-    if (idle <= (needsSnapshot ? MAX_LOAD_STALL : MAX_STALL) || problems.get(node)?.severity === 'error') continue;
+    if (idle <= (needsSnapshot ? MAX_LOAD_STALL : MAX_STALL) || problems.get(node)?.kind === 'applyStalled') continue;
     const detail = `its replica of ${group} stays at index ${applied}`;
     problems.set(node, { ...stallProblem(node, needsSnapshot), detail });
   }
@@ -33,9 +33,14 @@ export function stallProblems(progress: Progress, { backlogs = [] }: Partial<Fin
 function stallProblem(node: string, isLoading: boolean): Problem {
   const advice = 'read its log. Check whether its app or its disk hangs, and whether it reaches the other nodes';
   if (!isLoading)
-    return errorOf('applyStalled', `${node} does not apply new entries`, byHand(advice), { impairs: node });
+    return errorOf('applyStalled', `${node} does not apply new entries`, byHand(advice), {
+      subject: node,
+      impairs: node,
+    });
   const text = `${node} does not finish loading a snapshot`;
-  return warningOf('loadStalled', text, byHand(`wait if the snapshot is very large. Otherwise ${advice}`));
+  return errorOf('loadStalled', text, byHand(`wait if the snapshot is very large. Otherwise ${advice}`), {
+    subject: node,
+  });
 }
 
 /**

@@ -1,5 +1,7 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
 import { RaftError } from '@lolraft/raft-core/client/internal';
+import type { Offset } from '@lolraft/raft-core/internal';
+import { measureClock } from './clocks.js';
 
 /** A client that can request the status of a specific node. */
 export interface StatusClient {
@@ -8,7 +10,8 @@ export interface StatusClient {
 
 /** A node's status, or the error of the request. */
 export type NodeResponse =
-  | { readonly endpoint: string; readonly status: NodeStatus }
+  /** `clock` is the node's offset from the caller's clock. */
+  | { readonly endpoint: string; readonly status: NodeStatus; readonly clock?: Offset }
   /** `id` is undefined if no member has that address. */
   | { readonly endpoint: string; readonly id: NodeId | undefined; readonly error: RaftError };
 
@@ -42,7 +45,10 @@ export async function survey(client: StatusClient, endpoints: readonly string[])
 
 async function requestStatus(client: StatusClient, endpoint: string, id?: NodeId): Promise<NodeResponse> {
   try {
-    return { endpoint, status: await client.status(endpoint, { timeout: STATUS_TIMEOUT_MS }) };
+    const offsetOf = measureClock();
+    const status = await client.status(endpoint, { timeout: STATUS_TIMEOUT_MS });
+    const clock = offsetOf(status.date);
+    return { endpoint, status, ...(clock && { clock }) };
   } catch (error) {
     if (error instanceof RaftError) return { endpoint, id, error };
     throw error;

@@ -1,4 +1,4 @@
-import type { GroupOptions, MountedService, RaftGroup } from '@lolraft/raft-core';
+import type { GroupOptions, MountedService, ProblemCheck, RaftGroup } from '@lolraft/raft-core';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { encodeShardQuery } from '../group/orders.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
@@ -17,7 +17,7 @@ export interface ShardComposition {
   readonly metrics: () => readonly ShardMonitor['metrics'][];
   readonly placement: () => ShardMonitor['placement'];
   readonly statusSource: (showsKeys: boolean) => ReturnType<ShardRuntime['statusSource']>;
-  readonly notes: readonly { readonly name: string; readonly problem: () => string | undefined }[];
+  readonly notes: readonly ProblemCheck[];
 }
 
 /**
@@ -34,8 +34,8 @@ export function shardComposition(runtime: ShardRuntime, keys: 'text' | 'bytes'):
     placement: () => runtime.monitor().placement,
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? keys : 'hidden' }),
     notes: [
-      { name: 'shards', problem: () => runtime.problem },
-      { name: 'conversion', problem: () => runtime.conversionProblem },
+      { name: 'shards', kind: 'down', severity: 'error', problem: () => runtime.problem },
+      { name: 'conversion', kind: 'conversion', problem: () => runtime.conversionProblem },
     ],
   };
 }

@@ -1,7 +1,7 @@
 import { sizeText } from '@lolraft/raft-core/internal';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import {
-  isWaiting,
+  isWaitingError,
   type ClusterReport,
   type MemberRow,
   type MoveRow,
@@ -93,10 +93,14 @@ function viewForPage(map: ShardMap, reports: Reports): ServiceView {
   return new ServiceView(map, Object.fromEntries(entries));
 }
 
-function hostRow(view: ServiceView, { groups }: ServiceHealth, { id, quota, isDiskFull }: HostHealth): MemberRow {
+function hostRow(
+  view: ServiceView,
+  { groups }: ServiceHealth,
+  { id, error, quota, isDiskFull }: HostHealth,
+): MemberRow {
   const { address = '', zone, isLeaving } = view.map.hosts[id] ?? {};
   const report = view.host(id);
-  if (report === undefined) return { id, address, zone, state: isWaiting(view.hostProblem(id)) ? 'waiting' : 'down' };
+  if (report === undefined) return { id, address, zone, state: isWaitingError(error) ? 'waiting' : 'down' };
   const lags = report.replicas.flatMap(({ group, appliedIndex, failure }) => {
     const leader = view.leader(group);
     return leader === undefined || failure !== undefined ? [] : leader.appliedIndex - appliedIndex;

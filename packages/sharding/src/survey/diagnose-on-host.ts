@@ -44,13 +44,19 @@ export function diagnoseWithoutMap(ofMembers: readonly Problem[], obstacle: stri
 export function memberProblem(id: string, self: string, error: Error): Problem {
   const restart = 'restart it with shards (in kvs: --shards), while all other hosts are up';
   if (error instanceof MethodNotFoundError)
-    return warningOf('conversion', `${id} still runs without shards`, byHand(restart));
+    return warningOf('conversion', `${id} still runs without shards`, byHand(restart), { subject: id });
   if (id === self) return ownAddressProblem(id, error.message);
-  return errorOf('down', `${id} is down`, byHand('start it, or check the network'), { detail: error.message });
+  return errorOf('down', `${id} is down`, byHand('start it, or check the network'), {
+    subject: id,
+    detail: error.message,
+  });
 }
 
 /** For the host that serves the page: it runs, whatever a call to its address says. */
 export function ownAddressProblem(id: string, failure: string): Problem {
   const advice = byHand('check its address, its certificate and its CA');
-  return errorOf('ownAddress', `${id} runs, but cannot reach its own address`, advice, { detail: failure });
+  return errorOf('ownAddress', `${id} runs, but cannot reach its own address`, advice, {
+    subject: id,
+    detail: failure,
+  });
 }

@@ -4,15 +4,14 @@ import {
   byCommand,
   byHand,
   diskFullProblem,
-  divergenceProblem,
   errorOf,
-  isWaiting,
+  isWaitingError,
   majorityRemedy,
-  noteProblem,
+  checkProblem,
   type Problem,
   type Remedy,
   renewalRemedy,
-  waitingProblem,
+  waitingErrorProblem,
   warningOf,
   withAdvice,
   withoutNote,
@@ -36,7 +35,7 @@ export function diagnoseShards(health: ServiceHealth): Problem[] {
     ...majorityProblems(health),
     ...haltedProblems(health),
     ...directoryProblems(health),
-    ...health.hosts.flatMap((host) => hostProblems(health, host)),
+    ...health.hosts.flatMap((host) => hostProblems(health, host).map((each) => ({ ...each, subject: host.id }))),
     ...replicationProblems(health),
     ...missingProblems(health),
     ...shortageProblems(health),
@@ -63,21 +62,17 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 }
 
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
-  const { id, problem, isExcluded, isDiskFull, quota, divergence, failedChecks = [] } = host;
-  if (isWaiting(problem)) return [waitingProblem(id, renewalRemedy(id, !isDirectoryDown(health)), problem)];
+  const { id, problem, error, isExcluded, isDiskFull, quota, failedChecks = [] } = host;
+  if (isWaitingError(error)) return [waitingErrorProblem(id, renewalRemedy(id, !isDirectoryDown(health)), error)];
   if (problem !== undefined) {
     const detail = withAdvice(problem);
     const [advice, note] = isExcluded ? [asStated(detail), detail] : [downAdvice(health, id)];
     return [errorOf('down', `${id} is down`, advice, { detail, note })];
   }
   const problems = isDiskFull ? [diskFullProblem(id)] : [];
-  if (divergence !== undefined) {
-    const replicas = `${id}, in ${namesText(divergence.groups)}`;
-    problems.push({ ...divergenceProblem(replicas, divergence.message), impairs: id });
-  }
   // The conversion and a reported quota have rules of their own.
   const checks = failedChecks.filter(({ name }) => name !== 'conversion' && (name !== 'quota' || quota === undefined));
-  problems.push(...checks.map(({ text }) => withoutNote(noteProblem(id, withAdvice(text)))));
+  problems.push(...checks.map((check) => withoutNote(checkProblem(id, check))));
   if (quota === undefined) return problems;
   const { used, limit, isFull = used >= limit * QUOTA.error } = quota;
   if (isFull || used >= limit * QUOTA.warning)
@@ -137,17 +132,17 @@ function needsNewHost({ map, hosts }: ServiceHealth, id: string): boolean {
 /** For replicas that do not work, though their hosts are up. */
 function missingProblems(health: ServiceHealth): Problem[] {
   const down = downHosts(health);
-  const missing = new Map<string, string[]>();
+  const missing = new Map<string, { subject: string; ids: string[] }>();
   for (const { id, missing: replicas } of usedGroups(health))
     for (const { host, problem } of replicas) {
       if (down.includes(host)) continue;
       const line = `on ${host}: ${problem}`;
-      missing.set(line, [...(missing.get(line) ?? []), id]);
+      missing.set(line, { subject: host, ids: [...(missing.get(line)?.ids ?? []), id] });
     }
   const advice = withPlan(health, 'if that lasts, read the log of that host, and check its network and certificate');
-  return [...missing].map(([line, ids]) => {
+  return [...missing].map(([line, { subject, ids }]) => {
     const note = `no working replica of ${namesText(ids)} ${withAdvice(line)}`;
-    return warningOf('replicaMissing', note, advice);
+    return errorOf('replicaMissing', note, advice, { subject });
   });
 }
 
@@ -185,7 +180,7 @@ function shortageProblems(health: ServiceHealth): Problem[] {
       ? byCommand(`raftctl shards policy replicas=${usable}`, `only ${usable} hosts can have one. Add a host, or run`)
       : byCommand('raftctl shards apply', '', ' adds the others');
   const text = `fewer than ${map.replicas} replicas of ${namesText(short.map(({ id }) => id))}`;
-  return [warningOf('tooFewReplicas', text, advice)];
+  return [errorOf('tooFewReplicas', text, advice)];
 }
 
 /** For groups whose majority is down, or has lost its data. */

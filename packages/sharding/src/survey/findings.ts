@@ -4,14 +4,14 @@ import {
   byCommand,
   byHand,
   connectionProblems,
-  diskHangsProblem,
   type Findings,
   lagProblem,
-  loadingProblem,
   MAX_LAG,
   type Problem,
   type Quorum,
   warningOf,
+  backupSummary,
+  clockProblems,
 } from '@lolraft/raft-client/internal';
 import type { MembershipStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
@@ -22,6 +22,7 @@ import { diagnoseShards, isDirectoryDown, namesText, usedGroups } from './diagno
 import type { GroupHealth, ServiceHealth } from './health.js';
 import { ServiceView } from './service-view.js';
 import { MAX_MOVE_STALL, type Stalled } from './stalled-transfers.js';
+import { reportedProblems } from './replica-problems.js';
 
 /** @param stalled From the earlier surveys of a host. */
 export function findingsOf(
@@ -37,19 +38,19 @@ export function findingsOf(
   );
   const inContact = new ServiceView(map, reports, { needsContact: true });
   const quorums = [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group));
-  return {
-    problems: [
-      ...diagnoseShards(health),
-      ...stalled.loads,
-      ...health.hosts.flatMap(({ id }) => voterProblems(view, id)),
-      ...connectionProblems(quorums),
-      ...drainProblems(view, health),
-      ...stallProblems(stalled.moves),
-      ...(unconverted === undefined ? [] : [unconverted]),
-    ],
-    quorums,
-    backlogs: backlogsOf(view, health),
-  };
+  const problems = [
+    ...diagnoseShards(health),
+    // Builds before 0.3 send these as warnings.
+    ...stalled.loads.map((problem): Problem => ({ ...problem, severity: 'error' })),
+    ...health.hosts.flatMap(({ id }) => replicaProblems(view, id)),
+    ...connectionProblems(quorums),
+    ...drainProblems(view, health),
+    ...stallProblems(stalled.moves),
+    ...(unconverted === undefined ? [] : [unconverted]),
+  ];
+  const hosts = health.hosts.flatMap(({ id }) => view.host(id) ?? []);
+  problems.push(...clockProblems(new Map(hosts.map(({ id, clock }) => [id, clock])), problems));
+  return { problems, quorums, backlogs: backlogsOf(view, health), backup: backupSummary(hosts, problems) };
 }
 
 function quorumOf(view: ServiceView, { id: group, state }: GroupHealth): Quorum {
@@ -70,16 +71,17 @@ function quorumOf(view: ServiceView, { id: group, state }: GroupHealth): Quorum 
   };
 }
 
-/** A replica that moves to the host is behind too, but it does not vote yet. */
-function voterProblems(view: ServiceView, host: string): Problem[] {
-  const replicas = view.host(host)?.replicas.filter(({ failure }) => failure === undefined) ?? [];
-  if (replicas.some(({ diskHangs }) => diskHangs === true)) return [diskHangsProblem(host)];
-  const voters = replicas.filter(({ group }) => view.voters(group).includes(host));
-  if (voters.some(({ isLoading }) => isLoading === true)) return [loadingProblem(host)];
+function replicaProblems(view: ServiceView, host: string): Problem[] {
+  const reported = reportedProblems(view, host).map((problem) => ({ ...problem, subject: host }));
+  if (reported.some(({ impairs }) => impairs === host)) return reported;
+  // A replica that moves to the host is behind too, but it does not vote yet.
+  const voters = (view.host(host)?.replicas ?? []).filter(
+    ({ group, failure }) => failure === undefined && view.voters(group).includes(host),
+  );
   const lags = voters.some(
     ({ group, appliedIndex }) => (view.leader(group)?.appliedIndex ?? 0) - appliedIndex > MAX_LAG,
   );
-  return lags ? [lagProblem(host)] : [];
+  return lags ? [...reported, lagProblem(host)] : reported;
 }
 
 /**
@@ -124,7 +126,9 @@ function drainProblems(view: ServiceView, health: ServiceHealth): Problem[] {
     if (staying.length === 0) return [];
     const text = `${id} is drained, but no other host can take ${namesText(staying)}`;
     return [
-      warningOf('drainBlocked', text, byCommand(`raftctl shards undrain ${id}`, 'add a host, or keep this one:')),
+      warningOf('drainBlocked', text, byCommand(`raftctl shards undrain ${id}`, 'add a host, or keep this one:'), {
+        subject: id,
+      }),
     ];
   });
 }

@@ -1,18 +1,20 @@
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, type Failure, groundsOf } from '@lolraft/raft-core/internal';
 import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import type { HostQuota, Reports } from './reports.js';
+import type { HostQuota, HostReport, Reports } from './reports.js';
 import { ServiceView } from './service-view.js';
 
 export interface HostHealth {
   readonly id: string;
   /** A readable reason why the host is down. Undefined if it is up. */
   readonly problem?: string | undefined;
+  /** The error of the request for its report. */
+  readonly error?: Failure;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
   /** From the host option `problems`. */
-  readonly failedChecks?: readonly { readonly name: string; readonly text: string }[] | undefined;
+  readonly failedChecks?: HostReport['failedChecks'];
   /** How many working voters it has, and how many of them lead. */
   readonly replicas: number;
   readonly leaders: number;
@@ -74,6 +76,7 @@ export function healthOf({ map, reports }: ServiceView): ServiceHealth {
   const hosts = Object.keys(map.hosts).map((id) => ({
     id,
     problem: view.hostProblem(id),
+    ...requestError(view.reports[id]),
     isDiskFull: view.host(id)?.isDiskFull ?? false,
     quota: view.host(id)?.quota,
     failedChecks: view.host(id)?.failedChecks,
@@ -95,6 +98,12 @@ function divergenceOf(view: ServiceView, host: string): HostHealth['divergence']
   const replicas = view.host(host)?.replicas.filter(({ divergence }) => divergence !== undefined) ?? [];
   const message = replicas[0]?.divergence;
   return message === undefined ? undefined : { groups: replicas.map(({ group }) => group), message };
+}
+
+function requestError(report: Reports[string] | undefined): Pick<HostHealth, 'error'> {
+  return report !== undefined && 'failure' in report
+    ? { error: { message: report.failure, ...groundsOf(report) } }
+    : {};
 }
 
 function isExcluded(report: Reports[string] | undefined): boolean {

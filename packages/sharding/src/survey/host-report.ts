@@ -1,7 +1,9 @@
 import { type Clock, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { ShardApp } from '../group/shard-app.js';
-import { type HostQuota, type HostReport, type ReplicaReport, replicaReport } from './reports.js';
+import { type HostQuota, type HostReport, type ReplicaReport, replicaReport, type ReplicaProblem } from './reports.js';
 import type { ShardSizes } from './shard-sizes.js';
+import { collectProblems } from './replica-problems.js';
 
 /** Replicas that are reported in one turn of the event loop. */
 const SLICE = 256;
@@ -22,8 +24,12 @@ export interface ReportSources {
 export async function hostReport(sources: ReportSources): Promise<HostReport> {
   const { host, clock, appOf, sizes, quota, problem, mapId, isExcluded } = sources;
   const replicas: ReplicaReport[] = [];
+  const replicaProblems: ReplicaProblem[] = [];
   for (const group of [...host.groups.values()]) {
-    const report = replicaReport(group.status());
+    const status = group.status();
+    const report = replicaReport(status);
+    // The host renews such a replica by itself.
+    if (!isRefusedBlank(group)) collectProblems(replicaProblems, host.id, status);
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
     const lastIndex = group.isBlank ? 0 : report.lastIndex;
@@ -31,6 +37,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
+  const { problems: failedChecks = [], backup, date } = host.condition();
   return {
     id,
     store,
@@ -40,7 +47,10 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     isExcluded,
     isDiskFull,
     quota,
-    failedChecks: host.failedChecks(),
+    failedChecks,
     replicas,
+    replicaProblems,
+    backup,
+    date,
   };
 }

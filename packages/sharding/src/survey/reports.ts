@@ -1,5 +1,6 @@
-import { diskHangs, isLoading, unreachedPeers } from '@lolraft/raft-client/internal';
+import { diskHangs, isLoading, unreachedPeers, type Problem } from '@lolraft/raft-client/internal';
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
+import type { Grounds, Offset } from '@lolraft/raft-core/internal';
 import type { MoveStatus } from '../group/orders.js';
 
 /** The memory that the shards of a host may take together, in bytes. */
@@ -31,6 +32,17 @@ export interface HostReport {
   /** From the host option `problems`. Absent if the host has an older build. */
   readonly failedChecks?: NodeStatus['problems'];
   readonly replicas: readonly ReplicaReport[];
+  /** This field and the following ones are absent on a host with a build before 0.3. */
+  readonly replicaProblems?: readonly ReplicaProblem[] | undefined;
+  readonly backup?: NodeStatus['backup'];
+  readonly date?: NodeStatus['date'];
+  /** The offset of that date. The host that makes the survey adds it. */
+  readonly clock?: Offset | undefined;
+}
+
+export interface ReplicaProblem extends Problem {
+  /** The groups whose replica has this kind of problem. Undefined for a problem of the disk. */
+  readonly groups: string[] | undefined;
 }
 
 export interface ReplicaReport {
@@ -74,7 +86,7 @@ export interface GroupState {
 }
 
 /** The reports by host id. A host that does not respond has a readable reason instead. */
-export type Reports = Readonly<Record<string, HostReport | { readonly failure: string }>>;
+export type Reports = Readonly<Record<string, HostReport | ({ readonly failure: string } & Grounds)>>;
 
 /** The part of a report that every build can give. */
 export function replicaReport(status: NodeStatus): ReplicaReport {

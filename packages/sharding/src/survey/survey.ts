@@ -1,5 +1,6 @@
 import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
-import { isRemoteFailure } from '@lolraft/raft-client/internal';
+import { isRemoteFailure, measureClock } from '@lolraft/raft-client/internal';
+import { groundsOf } from '@lolraft/raft-core/internal';
 import type { GroupClients } from '../client/group-clients.js';
 import { fetchReport } from '../directory/map-service.js';
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
@@ -22,13 +23,15 @@ export async function surveyHost(
   groups: Pick<GroupClients, 'call'>,
 ): Promise<Reports[string]> {
   try {
-    const report = await reportOf(id, map, groups);
+    const offsetOf = measureClock();
+    const sent = await reportOf(id, map, groups);
+    const report = { ...sent, clock: offsetOf(sent.date) };
     if (report.id !== id) return { failure: `${report.id} responds at its address` };
     const hasOtherMap = map.id !== undefined && (report.mapId ?? map.id) !== map.id;
     return hasOtherMap ? { ...report, problem: report.problem ?? 'it follows another map of shards' } : report;
   } catch (error) {
     if (!isRemoteFailure(error)) throw error;
-    return { failure: error.message };
+    return { failure: error.message, ...groundsOf(error) };
   }
 }
 

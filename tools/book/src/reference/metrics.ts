@@ -5,6 +5,8 @@ import { code, escapeText, paragraph, table } from './markdown.js';
 import type { Sources } from './sources.js';
 
 const SECTIONS = {
+  lol_problems: 'Health',
+  lol_nodes_: 'Health',
   lol_app_: 'Declared apps',
   lol_raft_: 'Raft',
   lol_credential_: 'Certificates and tokens',

@@ -13,6 +13,7 @@ const [tlsCa, tlsCert, tlsKey, accessFile] = ['TLS_CA', 'TLS_CERT', 'TLS_KEY', '
 const options = {
   ...({ id, members, folder, http, bootstrap: 'manual', tlsCa, tlsCert, tlsKey, accessFile } as const),
   ...(restore === undefined ? {} : { restore }),
+  statusPage: setting('STATUS_PAGE') === 'true',
   backup: to === undefined ? undefined : { to },
   ...(setting('AUTO_RENEW') === 'false' ? { autoRenew: false } : {}),
   ...(tokenFile === undefined ? {} : { credential: readFileSync(tokenFile, 'utf8').trim() }),

@@ -6,6 +6,7 @@ import {
   type StatusClient,
   survey,
   type Survey,
+  type ProblemKind,
 } from '@lolraft/raft-client/internal';
 
 /** The fields that a sharded service adds to the status of one group. */
@@ -25,6 +26,16 @@ export interface ServiceStatus<S extends ShardsStatus = ShardsStatus> extends Fi
   readonly shards: S | undefined;
   readonly isHealthy: boolean;
 }
+
+/** A replica that only moves between hosts has these too. */
+const PART_OF_MOVES = new Set<ProblemKind>([
+  'notMember',
+  'notFollowing',
+  'notConnected',
+  'promoting',
+  'loading',
+  'lag',
+]);
 
 function lacksGroup(response: NodeResponse): boolean {
   return 'error' in response && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(response.error.code);
@@ -46,17 +57,18 @@ export async function serviceStatus<S extends ShardsStatus>(
   // The endpoints may be hosts without a replica of this group.
   const { answers, best } = first.best === undefined ? await survey(client, shards.addresses) : first;
   const nodes = { answers: answers.filter((response) => !lacksGroup(response)), best };
-  const { problems = [], quorums = [], backlogs = [] } = shards.findings ?? {};
+  const { problems = [], quorums = [], backlogs = [], backup } = shards.findings ?? {};
   // The problems of the hosts explain those of one group, and have the advice that fits shards.
   const isExplained = shards.addresses.length === 0 || shards.problems.length > 0;
-  // Its warnings may be about a replica that is only moving.
-  const ofGroup = isExplained ? [] : diagnose(nodes.answers).problems.filter(({ severity }) => severity === 'error');
+  const ofGroup = isExplained
+    ? []
+    : diagnose(nodes.answers).problems.filter(({ kind, severity }) => severity === 'error' && !PART_OF_MOVES.has(kind));
   const isHealthy = shards.problems.length === 0 && ofGroup.length === 0;
-  return { nodes, shards, problems: [...problems, ...ofGroup], quorums, backlogs, isHealthy };
+  return { nodes, shards, problems: [...problems, ...ofGroup], quorums, backlogs, backup, isHealthy };
 }
 
 /** @internal */
 export function groupStatus(nodes: Survey): ServiceStatus<never> {
-  const { problems, quorums, backlogs } = diagnose(nodes.answers);
-  return { nodes, shards: undefined, problems, quorums, backlogs, isHealthy: !problems.some(failsStatus) };
+  const { problems, quorums, backlogs, backup } = diagnose(nodes.answers);
+  return { nodes, shards: undefined, problems, quorums, backlogs, backup, isHealthy: !problems.some(failsStatus) };
 }

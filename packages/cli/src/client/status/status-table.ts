@@ -2,7 +2,7 @@ import {
   diagnose,
   failsStatus,
   isRefusal,
-  isWaiting,
+  isWaitingError,
   type NodeResponse,
   type Problem,
   type Survey,
@@ -63,7 +63,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
     ];
-    const absence = isWaiting(response.error.message) ? 'waiting' : 'unreachable';
+    const absence = isWaitingError(response.error) ? 'waiting' : 'unreachable';
     return [...known, isRefusal(response.error) ? 'refused' : absence, '', '', '', '', '', ''];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
@@ -86,7 +86,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
 
 /** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
 export function responseToJson(response: NodeResponse): object {
-  if ('status' in response) return response;
+  if ('status' in response) return { endpoint: response.endpoint, status: response.status };
   const { endpoint, id, error } = response;
   return { endpoint, id, error: { code: error.code, message: withAdvice(error) } };
 }

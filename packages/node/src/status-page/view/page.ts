@@ -1,5 +1,12 @@
 import { createHash } from 'node:crypto';
-import { type ClusterReport, mayFailText, type Problem, type Severity } from '@lolraft/raft-client/internal';
+import {
+  type ClusterReport,
+  mayFailText,
+  type Problem,
+  type Severity,
+  backupText,
+  mergeProblems,
+} from '@lolraft/raft-client/internal';
 import { type Chart, POINT_MS, POINTS } from '../activity.js';
 import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
@@ -46,7 +53,8 @@ export function pageHeaders(): Record<string, string> {
 export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
   const { summary, members, shards = [], moves = [], notes = [], app } = report;
   const { calls = [], tasks = [] } = app ?? {};
-  const problems = WORST_FIRST.flatMap((level) => report.problems.filter(({ severity }) => severity === level));
+  const merged = mergeProblems(report.problems);
+  const problems = WORST_FIRST.flatMap((level) => merged.filter(({ severity }) => severity === level));
   const headline = headlineOf(problems);
   const pages = Math.max(...[members, shards, moves, calls, tasks].map(pageCount));
   const page = Math.min(wanted, pages);
@@ -58,7 +66,10 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
           ['App', app.name],
           ['Version in force', app.version],
         ];
-  const facts = [...ofApp, ...summary].map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+  const ofBackup = report.backup === undefined ? [] : [['Backup', backupText(report.backup)]];
+  const facts = [...ofApp, ...summary, ...ofBackup].map(
+    ([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`,
+  );
   const overview = [facts.length > 0 && html`<dl>${facts}</dl>`, notes.slice(0, MAX_PROBLEMS).map(noteOf)];
   return html`<!doctype html>
 <html lang="en">
@@ -111,7 +122,7 @@ function headlineOf(problems: readonly Problem[]): string {
 
 function problemList(problems: readonly Problem[]): Content {
   const items = problems.slice(0, MAX_PROBLEMS).map(
-    ({ severity, text, detail, advice }) => html`<li>
+    ({ kind, severity, text, detail, advice }) => html`<li data-kind="${kind}">
       <span class="badge ${severity}">${severity}</span>
       <div>
         <b>${text}</b>

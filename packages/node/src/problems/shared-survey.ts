@@ -20,6 +20,7 @@ export class SharedSurvey implements Disposable {
   readonly #clock: Clock;
   readonly #end = new AbortController();
   #latest: ClusterReport | undefined;
+  #startedAt = 0;
   #endedAt = -Infinity;
   /** Set while a survey runs. Resolves when the survey ends or is overdue. */
   #waiting: Promise<void> | undefined;
@@ -29,18 +30,33 @@ export class SharedSurvey implements Disposable {
     this.#clock = clock;
   }
 
+  /** The result of the last survey, however old. */
+  get latest(): ClusterReport | undefined {
+    return this.#latest;
+  }
+
+  /** Milliseconds for which a survey has been under way, or 0. */
+  get runningFor(): number {
+    return this.#waiting === undefined ? 0 : this.#clock.now() - this.#startedAt;
+  }
+
+  /** Begins a survey, unless one runs, or has ended within `maxAge` milliseconds. */
+  startIfOlder(maxAge: number): void {
+    if (this.#waiting !== undefined || this.#age < maxAge) return;
+    const ended = new AbortController();
+    this.#startedAt = this.#clock.now();
+    this.#waiting = waitFor(this.#clock, WAIT, ended.signal);
+    void this.#survey().then((report) => {
+      this.#latest = report;
+      this.#endedAt = this.#clock.now();
+      this.#waiting = undefined;
+      ended.abort();
+    });
+  }
+
   /** Resolves within a second, even if nodes hang. */
   async read(): Promise<SurveyResult> {
-    if (this.#waiting === undefined && this.#age >= INTERVAL) {
-      const ended = new AbortController();
-      this.#waiting = waitFor(this.#clock, WAIT, ended.signal);
-      void this.#survey().then((report) => {
-        this.#latest = report;
-        this.#endedAt = this.#clock.now();
-        this.#waiting = undefined;
-        ended.abort();
-      });
-    }
+    this.startIfOlder(INTERVAL);
     await this.#waiting;
     return { report: this.#age < MAX_AGE ? this.#latest : undefined, isCurrent: this.#waiting === undefined };
   }

@@ -1,0 +1,26 @@
+import { durationText, type HostCondition } from '@lolraft/raft-core/internal';
+import type { Problem } from './problem.js';
+
+export interface BackupSummary {
+  /** `pending`: before the first backup, and during an election. `unknown`: no node says, as with older builds. */
+  readonly state: 'ok' | 'failing' | 'pending' | 'none' | 'unknown';
+  /** See `BackupStatus.age`. */
+  readonly age?: number | undefined;
+}
+
+type Host = { readonly [K in 'date' | 'backup']?: HostCondition[K] | undefined };
+
+/** @param hosts Those that have responded. */
+export function backupSummary(hosts: readonly Host[], problems: readonly Problem[]): BackupSummary {
+  const ages = hosts.flatMap(({ backup }) => backup?.age ?? []);
+  const age = ages.length === 0 ? undefined : Math.round(Math.min(...ages));
+  if (problems.some(({ kind }) => kind === 'archive')) return { state: 'failing', age };
+  if (age !== undefined) return { state: 'ok', age };
+  if (hosts.length === 0 || hosts.some(({ date }) => date === undefined)) return { state: 'unknown' };
+  return { state: hosts.some(({ backup }) => backup !== undefined) ? 'pending' : 'none' };
+}
+
+export function backupText({ state, age }: BackupSummary = { state: 'unknown' }): string {
+  if (age === undefined) return state;
+  return `${state === 'ok' ? '' : `${state}, `}${durationText(1_000 * Math.max(1, Math.round(age / 1_000)))} old`;
+}
