@@ -122,9 +122,24 @@ export default {
       files: ['{packages,apps}/*/src/**/*.ts'],
       rules: {
         'lol/no-byte-slice': 'error',
+        'lol/no-message-match': 'error',
         'no-restricted-imports': ['error', { paths: systemRenames }],
         'no-restricted-properties': ['error', { property: 'consensusState', message: 'Use a getter of RaftGroup.' }],
       },
+    },
+    {
+      // They read the texts of released builds, RocksDB, grpc-js, S3 and V8, or test a message.
+      files: [
+        'packages/raft-core/src/model/released-texts.ts',
+        'packages/storage-rocksdb/src/{native/database,open-store,rocks-storage}.ts',
+        'packages/transport-grpc/src/grpc-client-transport.ts',
+        'packages/snapshot-s3/src/failures.ts',
+        'packages/app-sqlite/src/sql/errors.ts',
+        'packages/lolraft/src/legacy/class-app/hosted.ts',
+        'packages/sharding/src/group/apply-errors.ts',
+        'packages/raft-testkit/src/conformance/**/*.ts',
+      ],
+      rules: { 'lol/no-message-match': 'off' },
     },
     {
       // storage-wal does not run on Windows.

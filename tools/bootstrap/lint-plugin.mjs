@@ -275,6 +275,25 @@ const noRestrictedSyntax = {
     ),
 };
 
+const isMessage = (at) =>
+  `:matches([${at}.name="message"], [${at}.property.name="message"], [${at}.expression.property.name="message"], ` +
+  `[${at}.callee.name="errorMessage"])`;
+
+/** Forbids searching a message for fixed words. */
+const noMessageMatch = {
+  meta: { type: 'problem', schema: [], messages: { match: "Decide by an error's code or reason, not by its text." } },
+  create(context) {
+    const report = (node) => context.report({ node, messageId: 'match' });
+    const search =
+      '[callee.property.name=/^(includes|startsWith|endsWith|match|search)$/][arguments.0.type=/Literal$/]';
+    return {
+      [`CallExpression${search}${isMessage('callee.object')}`]: report,
+      [`CallExpression[callee.property.name=/^(test|exec)$/]${isMessage('arguments.0')}`]: report,
+      [`BinaryExpression[operator=/^[!=]==$/][right.value=/ /]${isMessage('left')}`]: report,
+    };
+  },
+};
+
 const MAX_LINE_LENGTH = 120;
 
 /** The formatter wraps code, but not comments. */
@@ -301,6 +320,7 @@ export default {
     layering,
     'no-cycle': noCycle,
     'no-byte-slice': noByteSlice,
+    'no-message-match': noMessageMatch,
     'no-restricted-syntax': noRestrictedSyntax,
     'comment-length': commentLength,
   },

@@ -76,6 +76,7 @@ export { hasReason, readFailure } from './model/failure.js';
 export { type AnyReason, because, type Failure, type Grounds, groundsOf, type Reason } from './model/reason.js';
 export { isReleasedDial, readReleasedCheck, type ReleasedCheck } from './model/released-texts.js';
 export type { RefusalDetails } from './ports/transport.js';
+export { RESTORE_LABEL } from './node/bootstrap/restore.js';
 export { COMMIT } from './model/commit.js';
 export { FULL_VERSION } from './model/versions.js';
 export { isRevocation } from './node/host/revocations.js';

@@ -59,6 +59,13 @@ describe('lint rules', () => {
       ['sharding/src', 'export const f = ({ consensusState }: { consensusState: 1 }) => consensusState;', properties],
       ['sharding/test', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', ok],
     ],
+    'the text of messages': [
+      ['cli/src', `export const f = (error: Error) => error.message.includes('lost');`, 'lol/no-message-match'],
+      ['cli/src', 'export const f = ({ message }: Error) => /lost/.test(message);', 'lol/no-message-match'],
+      ['cli/src', `export const f = (error?: Error) => error?.message === 'not lost';`, 'lol/no-message-match'],
+      ['cli/src', 'export const f = (error: Error, address: string) => error.message.includes(address);', ok],
+      ['cli/test', `export const f = (error: Error) => error.message.includes('lost');`, ok],
+    ],
     renames: [
       ['cli/src', `export { renameSync } from 'node:fs';`, 'no-restricted-imports'],
       ['cli/src', `export { rename } from 'node:fs/promises';`, 'no-restricted-imports'],

@@ -12,7 +12,7 @@ import {
   StorageFullError,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, RESTORE_LABEL } from '@lolraft/raft-core/internal';
 
 /**
  * The gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so no term of
@@ -40,7 +40,9 @@ export async function openBackup(
   const file =
     header === SQLITE_HEADER ? await step(`${source} cannot be imported`, () => importFile?.(source)) : source;
   if (file === undefined)
-    throw new InvalidArgumentError(`restore: ${source} is a SQLite database, so the app needs state: sqlite(schema)`);
+    throw new InvalidArgumentError(
+      `${RESTORE_LABEL}${source} is a SQLite database, so the app needs state: sqlite(schema)`,
+    );
   await verifyBackup(file, checkState);
   return () =>
     changeSnapshot(createReadStream(file), {
@@ -79,6 +81,6 @@ export async function step<T>(failure: string, run: () => MaybePromise<T>): Prom
     // A full disk says nothing about the backup.
     if (cause instanceof StorageFullError) throw cause;
     const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
-    throw new RaftError(code, `restore: ${failure}: ${errorMessage(cause)}`, { cause });
+    throw new RaftError(code, `${RESTORE_LABEL}${failure}: ${errorMessage(cause)}`, { cause });
   }
 }

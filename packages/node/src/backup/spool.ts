@@ -1,5 +1,5 @@
 import { type RestoreSource, StorageFullError } from '@lolraft/raft-core';
-import type { BackupSpool } from '@lolraft/raft-core/internal';
+import { type BackupSpool, RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
 import type { RestoreFiles } from './restore-files.js';
 
@@ -12,7 +12,8 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
     async store(bytes, warn) {
       let file = files.folder;
       // The client knows the file by another name.
-      const renamed = (text: string): string => text.replace(/^restore: /, '').replaceAll(file, 'the file');
+      const renamed = (text: string): string =>
+        text.slice(text.startsWith(RESTORE_LABEL) ? RESTORE_LABEL.length : 0).replaceAll(file, 'the file');
       try {
         file = await files.store(bytes);
         return await openSent(file, (text) => warn(renamed(text)));

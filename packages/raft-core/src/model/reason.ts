@@ -64,7 +64,7 @@ export function because<F extends Failure>(reason: AnyReason, failure: F, facts:
   return Object.assign(failure, { reason, facts });
 }
 
-/** For an error that quotes `source`. A subclass may have its own field `reason`, which has no facts, and stays there. */
+/** For an error that quotes `source`. A subclass's own field `reason` has no facts, and is not copied. */
 export function groundsOf(source: Grounds | undefined): Grounds | undefined {
   const { reason, facts } = source ?? {};
   return typeof reason === 'string' && facts !== undefined ? { reason, facts } : undefined;

@@ -109,7 +109,7 @@ export interface TransportHandlers {
   isMember?(node: NodeId, certificateDate: number): boolean | undefined;
   /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
   onPeerUp(peer: PeerIdentity): void;
-  /** The peer's connection has closed, with a human-readable reason. `kind` is `PLANNED_CLOSE` for a stop or move. */
+  /** The peer's connection has closed, with a human-readable reason. `kind` is as in `RefusalDetails`. */
   onPeerDown(peer: PeerIdentity, reason: string, kind?: string): void;
   /**
    * Optional to call: a node did not respond at its `setPeers` address, but did at this one, which it advertises.

@@ -9,6 +9,7 @@ import {
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
 import { asGenerator, openShardState } from '../group/shard-snapshot.js';
@@ -59,7 +60,7 @@ async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>)
   if (group !== DIRECTORY && isForced !== true && new KeySet(held).covers(ALL_KEYS)) return app;
   await close();
   throw new InvalidArgumentError(
-    `restore: this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +
+    `${RESTORE_LABEL}this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +
       'Restore a backup of all shards: "raftctl snapshot save" without --group saves one',
   );
 }
@@ -93,7 +94,9 @@ async function join(
     } catch (cause) {
       const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
       const what = `this app cannot read the keys from ${JSON.stringify(range.from)} on`;
-      throw new RaftError(code, `restore: ${what}. Use the code that wrote the backup: ${String(cause)}`, { cause });
+      throw new RaftError(code, `${RESTORE_LABEL}${what}. Use the code that wrote the backup: ${String(cause)}`, {
+        cause,
+      });
     }
   }
   return { position: { index: index + RESTORE_GAP, term, time }, snapshot: merged.snapshot() };

@@ -79,3 +79,11 @@ describe('amendMap', function () {
     expect(await hosts.get('z')).to.equal('second');
   });
 });
+
+describe('a change of the map from a newer build', () => {
+  it('is refused with a reason, so that its sender can use an older change', () => {
+    expect(() => checkChange({ type: 'newer' }, 5))
+      .to.throw()
+      .with.property('reason', 'UNKNOWN_CHANGE');
+  });
+});

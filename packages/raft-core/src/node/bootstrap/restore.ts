@@ -122,3 +122,6 @@ export async function importSnapshot(
     await close();
   }
 }
+
+/** Begins a message about the option `restore`. A client that sends the backup gets the message without it. */
+export const RESTORE_LABEL = 'restore: ';
