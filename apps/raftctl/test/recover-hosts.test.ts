@@ -1,3 +1,5 @@
+import type { RaftClient } from '@lolraft/raft-client';
+import { planGroupRecoveries } from '@lolraft/raft-client/internal';
 import { BUILD_VERSIONS } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -27,6 +29,41 @@ describe('raftctl recover --host without shards', function () {
     await cluster.until(() => group('n2').configuration.voters.length === 2, 'both survivors vote');
     expect(group('n2').configuration.removed).to.have.members(['n3', 'n4']);
     expect((await recover('n3,n4')).err).to.include('The last recovery has ended');
+  });
+
+  it('with --keep-members, takes empty members back by itself, and refuses an old directory', async () => {
+    await using cluster = await TestCluster.start('keep', 3, undefined, { build: BUILD_VERSIONS });
+    const group = (id: string) => cluster.node(id).group('main');
+    const { clusterId } = cluster.node('n1');
+    await Promise.all([cluster.wipe('n2'), cluster.stop('n3')]);
+
+    await using client = cluster.client();
+    const ofOlderBuild: RaftClient['call'] = async (...args) =>
+      Buffer.from(
+        Buffer.from(await client.call(...args))
+          .toString()
+          .replace('canKeepMembers', 'unknown'),
+      );
+    const [refusal, offline] = await Promise.all([
+      planGroupRecoveries({ call: ofOlderBuild }, ['mem:n1'], ['n2', 'n3'], undefined, true).catch(String),
+      cluster.ctl(['recover', 'old', '--into', 'new', '--keep-members']),
+    ]);
+    expect(refusal).to.include('n1 has an older build');
+    expect(offline.err).to.include('give either');
+
+    const { out, err } = await cluster.ctl(['recover', '--host', 'n2,n3', '--keep-members', '--yes-i-know']);
+    expect(out, err).to.include('returns by itself').and.not.include('raftctl add');
+    await cluster.startNode('n2', { cluster: clusterId });
+    await cluster.until(() => group('n1').configuration.voters.length === 2, 'n2 votes');
+    await cluster.startNode('n3');
+    await cluster.until(() => group('n3').failure?.code === 'REMOVED', 'the old directory has stopped');
+    await cluster.wipe('n3');
+    await cluster.startNode('n3', { cluster: clusterId });
+    await cluster.until(
+      () => group('n3').configuration.voters.length === 3 && group('n1').configuration.voters.length === 3,
+      'n3 votes',
+    );
+    expect(group('n1').configuration.removals?.map(({ time }) => time)).to.deep.equal([0, 0]);
   });
 
   it('does not overlook a member that was added while the survivor was down', async () => {

@@ -13,6 +13,7 @@ const TIMEOUT = 60_000;
 interface RecoverFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[number], unknown>> {
   readonly host?: readonly string[];
   readonly allowEmpty?: true;
+  readonly keepMembers?: true;
   readonly yesIKnow?: true;
 }
 
@@ -25,16 +26,20 @@ const warning = (hosts: readonly string[]): string[] => [
   '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
 ];
 
+const KEPT_CERTIFICATES =
+  '!! Their certificates stay valid: whoever has such a key can join, and read and write all data.';
+
 /** Prompts for confirmation, then recovers the groups of a running cluster that have lost their majority. */
 export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<number> {
   const { options, terminal, client, endpoints, namedGroup, namedTimeout = TIMEOUT } = call;
   const hosts = (options.host ?? []).flatMap(commaList);
   if (OFFLINE_FLAGS.some((flag) => options[flag] !== undefined))
     throw new InvalidArgumentError('give either a data directory and --into, or --host for each lost host');
-  const plan = (): Promise<GroupRecovery[]> => planGroupRecoveries(client, endpoints, hosts, namedGroup);
+  const keepsMembers = options.keepMembers === true;
+  const plan = (): Promise<GroupRecovery[]> => planGroupRecoveries(client, endpoints, hosts, namedGroup, keepsMembers);
   const groups = (await recoversGroups(client, endpoints)) ? await plan() : undefined;
   const preview = groups === undefined || options.yesIKnow === true ? [] : [lossTable(groups.map(resultOf))];
-  if (!(await confirmDataLoss(call, [...warning(hosts), ...preview]))) {
+  if (!(await confirmDataLoss(call, [...warning(hosts), ...(keepsMembers ? [KEPT_CERTIFICATES] : []), ...preview]))) {
     terminal.note('raftctl: nothing was changed');
     return EXIT.failed;
   }
@@ -44,11 +49,14 @@ export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<numb
   if (options.yesIKnow !== true && JSON.stringify((await plan()).map(resultOf)) !== JSON.stringify(recovered))
     throw new UnavailableError('the cluster has changed meanwhile: run the command again', 'not_applied');
   for (const group of groups) await recoverGroup(client, group, namedTimeout);
-  const next = groups.flatMap(addCommands);
+  const next = keepsMembers ? [] : groups.flatMap(addCommands);
   call.show(
     () => [
       lossTable(recovered),
-      'Take a new backup. Start each lost member with an empty directory, with TLS also with a new certificate. Then:',
+      keepsMembers
+        ? 'Take a new backup. Start each lost member with an empty directory: it returns by itself.'
+        : 'Take a new backup. Start each lost member with an empty directory, with TLS also with a new ' +
+          'certificate. Then:',
       ...next.map((command) => `  ${command}`),
     ],
     () => ({ recovered, next }),

@@ -10,6 +10,8 @@ export interface InspectedHost {
   readonly cluster?: string;
   /** Its clock, in milliseconds since 1970. Older builds do not report it. */
   readonly date?: number;
+  /** Whether its recovery can keep the lost members. An older build would ignore that request. */
+  readonly canKeepMembers?: boolean;
   /** The hosts that are connected to it. */
   readonly peers: readonly string[];
   readonly replicas: readonly InspectedReplica[];

@@ -29,6 +29,8 @@ export interface GroupRecovery {
   /** The other members that stay. */
   readonly others: readonly Survivor[];
   readonly removed: readonly (Member & { readonly isVoter: boolean })[];
+  /** Whether those return at once, as learners without a store. */
+  readonly keepsMembers: boolean;
 }
 
 /** Whether the first endpoint that responds has `groupRecoveryService`. */
@@ -56,6 +58,7 @@ export async function planGroupRecoveries(
   endpoints: readonly string[],
   lost: readonly string[],
   group: string | undefined,
+  keepsMembers = false,
 ): Promise<GroupRecovery[]> {
   const ids = lost.map(nodeId);
   const search: HostSearch<InspectedHost> = {
@@ -88,7 +91,7 @@ export async function planGroupRecoveries(
   if (unknown.length > 0) refuseRecovery(`the cluster has no member ${unknown.join(', ')}`);
   checkDeclared(hosts, members, lost);
   const due = groups.filter(({ hasMajority }) => !hasMajority);
-  if (due.length > 0) return due.map(({ newest, all }) => planGroup(newest, all, lost));
+  if (due.length > 0) return due.map(({ newest, all }) => planGroup(newest, all, lost, keepsMembers));
   const gone = ids.filter((id) => !members.includes(id));
   const hasEnded = gone.length > 0 && groups.some(({ newest }) => eraOf(newest.lastTerm) > 0);
   return refuseRecovery(
@@ -114,7 +117,14 @@ function checkOneCluster(all: readonly Survivor[]): void {
         );
 }
 
-function planGroup(newest: Survivor, all: readonly Survivor[], lost: readonly string[]): GroupRecovery {
+function planGroup(
+  newest: Survivor,
+  all: readonly Survivor[],
+  lost: readonly string[],
+  keepsMembers: boolean,
+): GroupRecovery {
+  if (keepsMembers && newest.host.canKeepMembers !== true)
+    refuseRecovery(`${newest.host.id} has an older build, which cannot keep the lost members: upgrade it first`);
   const { configuration, group } = newest;
   const members = membersOf(configuration).filter(({ id }) => id !== newest.id);
   const survivorOf = ({ id, store }: Member): Survivor =>
@@ -124,6 +134,7 @@ function planGroup(newest: Survivor, all: readonly Survivor[], lost: readonly st
     );
   return {
     newest,
+    keepsMembers,
     others: members.filter(({ id }) => !lost.includes(id)).map(survivorOf),
     removed: members
       .filter(({ id }) => lost.includes(id))
@@ -132,11 +143,12 @@ function planGroup(newest: Survivor, all: readonly Survivor[], lost: readonly st
 }
 
 /** Unsafe: see `RaftHost.recoverGroup`. @throws {UnavailableError} if a log has changed since the plan. */
-export async function recoverGroup(client: Client, { newest, others }: GroupRecovery, timeout: number): Promise<void> {
+export async function recoverGroup(client: Client, recovery: GroupRecovery, timeout: number): Promise<void> {
+  const { newest, others, keepsMembers } = recovery;
   const term = Math.max(newest.term, ...others.map((each) => each.term));
   const seen = ({ group, lastIndex, lastTerm }: Survivor): FenceRequest => ({ group, lastIndex, lastTerm, term });
   const survivors = await Promise.all(
     others.map((each) => callRecovery(client, each.host.address, 'Fence', seen(each), timeout)),
   );
-  await callRecovery(client, newest.host.address, 'Force', { ...seen(newest), survivors }, timeout);
+  await callRecovery(client, newest.host.address, 'Force', { ...seen(newest), survivors, keepsMembers }, timeout);
 }

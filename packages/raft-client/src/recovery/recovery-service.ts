@@ -11,6 +11,7 @@ export interface FenceRequest extends Inspected {
 
 interface ForceRequest extends FenceRequest {
   readonly survivors: readonly FencedSurvivor[];
+  readonly keepsMembers: boolean;
 }
 
 interface Methods {
@@ -24,7 +25,7 @@ export function groupRecoveryService(host: RaftHost): MountedService {
   return {
     name: SERVICE,
     methods: {
-      Inspect: adminMethod(() => inspectHost(host)),
+      Inspect: adminMethod((): InspectedHost => ({ ...inspectHost(host), canKeepMembers: true })),
       Fence: adminMethod((request: FenceRequest) => host.fenceGroup(request.group, request)),
       Force: adminMethod((request: ForceRequest) =>
         host.recoverGroup(request.group, { ...request, removed: [], commands: [], clusterVersion: ERAS_SINCE }),

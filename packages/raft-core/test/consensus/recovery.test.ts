@@ -34,8 +34,14 @@ function fence(net: Net, id: string, term?: number): FencedSurvivor {
   };
 }
 
-function force(net: Net, id: string, survivors: FencedSurvivor[] = [], inspected = seen(net, id)): void {
-  const recovery = { ...inspected, survivors, removed: [], commands: [], clusterVersion: 7 };
+function force(
+  net: Net,
+  id: string,
+  survivors: FencedSurvivor[] = [],
+  inspected = seen(net, id),
+  keepsMembers = false,
+): void {
+  const recovery = { ...inspected, survivors, keepsMembers, removed: [], commands: [], clusterVersion: 7 };
   net.step(id, { type: 'beginEra', now: net.now, ...planRecovery(net.node(id).state, `mem:${id}`, recovery) });
   net.sync(id);
 }
@@ -60,9 +66,9 @@ function split(): Net {
   return net;
 }
 
-function recovered(): Net {
+function recovered(keepsMembers = false): Net {
   const net = split();
-  force(net, 'a', [fence(net, 'b')]);
+  force(net, 'a', [fence(net, 'b')], undefined, keepsMembers);
   net.advance(3_000);
   return net;
 }
@@ -136,6 +142,39 @@ describe('rule 26: a forced recovery', () => {
     expectUnharmed(net, ['c']);
   });
 
+  for (const survivor of 'ab')
+    it(`stops the old directories of kept members that reach ${survivor}, and never binds them`, () => {
+      const net = recovered(true);
+      for (const id of 'cde') net.uncut(survivor, id);
+      net.advance(10_000);
+      write(net, 'a', 'Z');
+      for (const id of 'ab') expect(net.node(id).committedLog.replace(/[c-]/g, '')).to.equal('XZ');
+      for (const id of 'cde') expect(stopsOf(net, id), id).to.deep.equal(['REMOVED']);
+      const { learners } = net.node('a').state.configuration;
+      expect(learners.map(({ id, store }) => store ?? id)).to.have.members(['c', 'd', 'e']);
+    });
+
+  it('keeps the roles and earlier revocations of kept members, and no member that was leaving', () => {
+    const net = split();
+    const { state } = net.node('a');
+    const { voters } = state.configuration;
+    const configuration = {
+      ...state.configuration,
+      voters: voters.slice(0, 3),
+      outgoing: voters.slice(0, 4),
+      learners: voters.slice(4),
+      removals: [{ id: nodeId('c'), time: 5, returned: true as const }],
+    };
+    const identity = { ...state.identity, date: () => 9 };
+    const joint = { log: state.log, term: state.term, configuration, identity } as unknown as typeof state;
+    const recovery = { ...seen(net, 'a'), keepsMembers: true, removed: [], commands: [], clusterVersion: 7 };
+    net.step('a', { type: 'beginEra', now: net.now, ...planRecovery(joint, 'mem:a', recovery) });
+    const { learners, removals = [], removed } = state.configuration;
+    expect(learners.map(({ id, promoting }) => `${id} ${promoting === true}`)).to.eql(['b true', 'c true', 'e false']);
+    expect(removals.map(({ id, time }) => `${id} ${time}`)).to.have.members(['b 0', 'c 5', 'd 9', 'e 0']);
+    expect(removed).to.deep.equal(['d']);
+  });
+
   it('keeps a fenced survivor and the old majority apart', () => {
     const net = split();
     const survivor = fence(net, 'b');
@@ -158,11 +197,13 @@ describe('rule 26: a forced recovery', () => {
   it('keeps its invariants under random partitions, restarts and writes on both sides', function () {
     const last = Number(process.env['RECOVERY_SEEDS'] ?? 10);
     this.timeout(last * 2_000);
-    for (let seed = 1; seed <= last; seed++) expect(() => simulate(seed), `seed ${seed}`).not.to.throw();
+    for (let seed = 1; seed <= last; seed++)
+      for (const keepsMembers of [false, true])
+        expect(() => simulate(seed, keepsMembers), `seed ${seed}, keepsMembers ${keepsMembers}`).not.to.throw();
   });
 });
 
-function simulate(seed: number): void {
+function simulate(seed: number, keepsMembers: boolean): void {
   const net = new Net(FIVE, { seed });
   const random = new Random(seed);
   const pick = <T>(list: readonly T[]) => list[Math.floor(random.between(0, list.length))] as T;
@@ -187,7 +228,7 @@ function simulate(seed: number): void {
   const [a, b] = [seen(net, 'a'), seen(net, 'b')];
   const [newest, other] = (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) >= 0 ? 'ab' : 'ba';
   let history = net.node(newest as string).log;
-  force(net, newest as string, [fence(net, other as string)]);
+  force(net, newest as string, [fence(net, other as string)], undefined, keepsMembers);
   disturb(() => {
     for (const id of 'cde') expect(eraOf(net.node(id).state.term), 'the era of a lost member').to.equal(0);
     for (const id of 'ab') {

@@ -13,6 +13,7 @@ interface RecoverFlags {
   readonly into?: string;
   readonly host?: readonly string[];
   readonly allowEmpty?: true;
+  readonly keepMembers?: true;
   readonly members?: string;
   readonly snapshots?: string;
   readonly newSnapshots?: string;
@@ -54,6 +55,8 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
       'a data directory is recovered with all its groups. --group, --host and --allow-empty are for a cluster ' +
         'that runs: give them without a directory',
     );
+  if (options.keepMembers === true)
+    throw new InvalidArgumentError('--keep-members is for a cluster that runs: give either a directory, or --host');
   if (into === undefined) throw new InvalidArgumentError('name the new data directory with --into');
   const members = options.members === undefined ? undefined : parseMembers(options.members);
   if (!(await confirmDataLoss(call, warning(directory)))) {

@@ -7,6 +7,9 @@ Name each lost host with --host, also one that runs again with an empty disk. Al
 --group limits it to one group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
 Until it completes, a survivor may ignore all other members. It must reach each survivor at its own address, as admin.
 
+Without shards, it removes the lost members and revokes their certificates. With --keep-members, only their data
+directories are refused, and each returns once it runs with an empty one. With shards, it never revokes.
+
 It changes nothing if a member is silent but not named, if a named one is connected or responds with its data, if each
 group has a majority, or if --group leaves out a shard that has a survivor but no majority. A replica with only a
 restored backup, and no entry from a leader, is no survivor: restore again.
@@ -35,6 +38,7 @@ export function recoverCommand(calls: Calls): Command {
       ...(ids ?? []),
       id,
     ])
+    .option('--keep-members', 'with --host: revoke no certificate, so that the lost hosts can return with empty disks')
     .option('--allow-empty', 'with shards: serve keys again of which no replica has survived, without their data')
     .option('--into <dir>', 'new data directory to create')
     .option(

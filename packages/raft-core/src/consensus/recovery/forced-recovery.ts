@@ -4,7 +4,8 @@ import { EntryKind } from '../../model/entry.js';
 import { eraOf, RECOVERY_TERMS } from '../../model/era.js';
 import { InvalidArgumentError, UnavailableError } from '../../model/errors.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
-import { dateRemovals } from '../../model/removals.js';
+import { dateRemovals, recordReturns } from '../../model/removals.js';
+import { isNumbered } from '../../model/replica-ids.js';
 import { catchUpTerm } from '../election/election.js';
 import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import { isVoter } from '../quorum.js';
@@ -34,6 +35,8 @@ export interface ForcedRecovery extends Inspected {
   readonly removed: readonly NodeId[];
   /** The other members that stay. Default: none. */
   readonly survivors?: readonly FencedSurvivor[];
+  /** Whether the lost members stay, without their stores. Their certificates then stay valid. Default: false. */
+  readonly keepsMembers?: boolean;
   /** The minimum cluster version after the recovery. */
   readonly clusterVersion: number;
   /** Commands to append right after the new configuration. They are not validated. */
@@ -86,14 +89,28 @@ export function planRecovery(s: Readonly<ConsensusState>, address: string, recov
     removed: [...removed].slice(-MAX_REMOVED),
     clusterVersion: Math.max(former.clusterVersion, recovery.clusterVersion),
   };
-  const dated = dateRemovals(next, identity.date, (id) => findMember(former, id)?.store);
-  const configuration = validateConfiguration(dated);
+  const kept = recovery.keepsMembers === true ? keptMembers(s, removed) : [];
+  // The time 0 revokes no certificate, and an earlier removal keeps its time.
+  const dateOf = (id: NodeId): number => (kept.some((member) => member.id === id) ? 0 : (identity.date?.(id) ?? 0));
+  const dated = dateRemovals(next, dateOf, (id) => findMember(former, id)?.store);
+  const configuration = validateConfiguration(recordReturns({ ...dated, learners: [...learners, ...kept] }));
   const commands = recovery.commands.map((payload) => ({ kind: EntryKind.Command, session: 0, sequence: 0, payload }));
   return {
     // By this gap, the first leader knows that the app's `commandAfterRestore` is due.
     term: term + RESTORE_TERM_GAP,
     entries: EntryBatch.pack(log.lastIndex + 1, term, log.lastTime, [configurationEntry(configuration), ...commands]),
   };
+}
+
+/**
+ * A kept member is removed and added in one entry. So its old store, which may have entries that the recovery drops,
+ * has no seat and is never bound again. A member that was leaving is not kept.
+ */
+function keptMembers({ configuration }: Readonly<ConsensusState>, lost: ReadonlySet<NodeId>): Member[] {
+  const voters = configuration.voters.map((voter): Member => ({ ...voter, promoting: true }));
+  return [...voters, ...configuration.learners]
+    .filter(({ id }) => lost.has(id) && !isNumbered(id))
+    .map(({ store: _lost, ...member }) => member);
 }
 
 function learnerOf({ log, configuration, identity }: Readonly<ConsensusState>, survivor: FencedSurvivor): Member {
