@@ -1,11 +1,12 @@
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
 import { isClient, type Settings } from './options.js';
+import { addServerDefaults } from './server-defaults.js';
 import { SlicedSha256 } from './sliced-sha256.js';
 
 /** The caller's client, or a new one with its configuration. */
-export function clientOf(client: S3Client | S3ClientConfig, { timeoutMs }: Settings): S3Client {
+export function clientOf(client: S3Client | S3ClientConfig, { bucket, timeoutMs }: Settings): S3Client {
   if (isClient(client)) return client;
-  return new S3Client({
+  const own = new S3Client({
     // Servers other than AWS do not support the checksums that the SDK adds by default.
     requestChecksumCalculation: 'WHEN_REQUIRED',
     responseChecksumValidation: 'WHEN_REQUIRED',
@@ -15,4 +16,6 @@ export function clientOf(client: S3Client | S3ClientConfig, { timeoutMs }: Setti
     requestHandler: { connectionTimeout: Math.min(5_000, timeoutMs) },
     ...client,
   });
+  addServerDefaults(own, client, bucket);
+  return own;
 }

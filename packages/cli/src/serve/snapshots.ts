@@ -26,6 +26,6 @@ export function s3Client({ s3Endpoint, s3Region, s3PathStyle }: Settings): Param
   return {
     ...(s3Endpoint === undefined ? undefined : { endpoint: s3Endpoint }),
     ...(s3Region === undefined ? undefined : { region: s3Region }),
-    forcePathStyle: s3PathStyle,
+    ...(s3PathStyle && { forcePathStyle: true }),
   };
 }

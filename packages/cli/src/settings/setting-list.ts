@@ -160,7 +160,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 's3PathStyle',
     flag: '--s3-path-style <true|false>',
-    description: 'put the bucket into the path of the URL, not into its host name (default: false)',
+    description: 'always put the bucket into the path of the URL, not into its host name (default: false)',
   },
   {
     key: 'leases',
