@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
@@ -85,6 +85,12 @@ for (const app of APPS)
       } finally {
         rmSync(folder, { recursive: true, force: true });
       }
+    });
+
+    it('may write to the archive folder of the runbook, and starts without it', () => {
+      const runbook = readFileSync(path.join(root, 'docs/runbooks/backup-and-restore.md'), 'utf8');
+      const [, folder = ''] = /backup: \{ to: '(.+)' \}/.exec(runbook) ?? [];
+      expect(values('ReadWritePaths')).to.deep.equal([`-${path.dirname(folder)}`]);
     });
 
     it('passes valid settings, allows time to stop, and does not restart after a permanent error', () => {
