@@ -28,8 +28,11 @@ describe('the version', () => {
   it('is that of the build and of the images', () => {
     expect(read('packages/raft-core/src/model/versions.ts')).to.include(`BUILD = '${version}'`);
     expect(read('deploy/helm/lol/Chart.yaml')).to.include(`\nversion: ${version}\n`);
-    for (const app of ['kvs', 'lock'])
+    expect(read('docs/reference/server.md')).to.include(`-t kvs:${version} .`);
+    for (const app of ['kvs', 'lock']) {
+      expect(read(`apps/${app}/deploy/Dockerfile`)).to.include(`-t ${app}:${version} .`);
       expect(read(`apps/${app}/deploy/kubernetes/kustomization.yaml`)).to.include(`newTag: ${version}\n`);
+    }
   });
 
   it('has the commit of the checkout or of LOL_COMMIT, and never that of an enclosing repository', () => {
