@@ -23,7 +23,9 @@ describe('the host option problems', () => {
     expect(await client.status(host.address)).not.to.have.property('problems');
     isFailing = true;
     const { problems, settings } = await client.status(host.address);
-    expect(problems).to.deep.equal(names.map((name) => ({ name, text: `bad ${name}` })));
+    expect(problems).to.deep.equal(
+      names.map((name) => ({ name, text: `bad ${name}`, kind: 'check', severity: 'warning' })),
+    );
     expect(settings).to.deep.include.members([
       { name: 'files', value: 'bad files' },
       { name: 'notes', value: 'bad quota; bad tasks' },

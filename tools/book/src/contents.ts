@@ -93,6 +93,7 @@ export const REFERENCE: Parts = {
     'examples/README.md': 'Examples',
   },
   Operations: {
+    'docs/reference/health.md': 'Health',
     'docs/reference/server.md': 'Servers',
     'docs/reference/security.md': 'Security',
     'docs/reference/input.md': 'Durations, dates and locations',

@@ -291,7 +291,7 @@ describe('a status survey', () => {
     const found = await survey(client(Object.fromEntries(nodes)), ['ws://n1:1']);
     expect(statusTable(found)).not.to.include('expires');
     expect(statusWarnings(groupStatus(found)).filter((line) => line.includes('expires'))).to.deep.equal([
-      `n1, n2, n3: ${problems[0]?.text}`,
+      `warning: n1, n2, n3: ${problems[0]?.text}`,
     ]);
   });
 

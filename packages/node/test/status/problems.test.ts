@@ -108,6 +108,13 @@ describe('the problems of a group', () => {
     expect([count(3, 4), count(1, 2), count(2, 2), count(2, 3, [{ id: 'n3' }])]).to.deep.equal([0, 0, 0, 0]);
   });
 
+  it('include too few members after a recovery, and not in a cluster that is small on purpose', () => {
+    const membership = { members: [{ id: 'n1', role: 'voter' }], catchingUp: [] };
+    const kindsAt = (term: number) =>
+      reportWith({ n1: { term, membership }, n2: { term }, n3: { term } }).problems.map(({ kind }) => kind);
+    expect([kindsAt(5), kindsAt(2 ** 45)]).to.deep.equal([[], ['fewVoters']]);
+  });
+
   it('name all replicas that differ at once', () => {
     const changes = IDS.map((id) => [id, { divergence: { message: `node ${id}, group main: why` } }] as const);
     const { problems } = reportWith(Object.fromEntries(changes));

@@ -42,8 +42,12 @@ for (const metric of ALL_METRICS) {
 
 // The gauges of other packages, from the page that their sources generate.
 const PAGE = readFileSync(new URL('../../../../../docs/reference/generated/metrics.md', import.meta.url), 'utf8');
-for (const [, name = '', labels = ''] of PAGE.matchAll(/^\| `(lol_(?!raft_)\w+)` \| \w+ \|([^|]*)/gm))
-  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: [...SCRAPE_LABELS, ...(labels.match(/\w+/g) ?? [])] });
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:kvs|shards|archive|nodes)_\w+/gm))
+  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:app|credential)_\w+/gm))
+  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: [...SCRAPE_LABELS, 'kind', 'name'] });
+for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_problems/gm))
+  SERIES.set(name, { metric: { name, type: 'gauge' }, labels: [...SCRAPE_LABELS, 'kind', 'severity', 'subject'] });
 
 export interface Examined {
   /** The names of the metrics that the expression uses. */

@@ -1,0 +1,57 @@
+import { byHand, type ClusterReport, errorOf, type Problem } from '@lolraft/raft-client/internal';
+import { failedChecks } from '@lolraft/raft-core/internal';
+import { VirtualClock } from '@lolraft/raft-testkit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { textLog } from '../../src/log/text-log.js';
+import { ProblemList } from '../../src/problems/problem-list.js';
+import { ProblemLog } from '../../src/problems/problem-log.js';
+
+const down = (detail: string): Problem => errorOf('down', 'n2 is down', byHand('start it'), { subject: 'n2', detail });
+const reportOf = (...problems: Problem[]): ClusterReport => ({ problems, summary: [], members: [] });
+const kindsOf = (list: ProblemList) => list.latest().problems.map(({ kind }) => kind);
+
+describe('the list of problems of a node', () => {
+  it('has its own checks while it waits, even if one of them throws', () => {
+    const checks = [
+      { name: 'broken', problem: () => expect.fail('a bug') },
+      { name: 'files', kind: 'files', problem: () => 'bad' },
+    ];
+    using list = new ProblemList('n1', () => failedChecks(checks));
+    expect(kindsOf(list)).to.deep.equal(['waiting', 'check', 'files']);
+  });
+
+  it('does not stay empty while a survey hangs', async () => {
+    const clock = new VirtualClock();
+    let surveys = 0;
+    using list = new ProblemList('n1', () => [], clock);
+    list.attach(() => (++surveys === 1 ? Promise.resolve(reportOf()) : new Promise(() => undefined)));
+    for (let second = 0; second < 30; second++) {
+      if (second === 10) expect(kindsOf(list)).to.deep.equal([]);
+      list.poll();
+      await clock.advance(1_000);
+    }
+    expect([surveys, kindsOf(list)]).to.deep.equal([2, ['notSurveyed']]);
+  });
+
+  it('has no notes, which may quote the app', async () => {
+    using list = new ProblemList('n1', () => [], new VirtualClock());
+    list.attach(() => Promise.resolve(reportOf({ ...down('refused'), note: 'a secret' })));
+    expect(JSON.stringify(await list.current()))
+      .to.include('refused')
+      .and.not.include('secret');
+  });
+});
+
+describe('the log of problems', () => {
+  it('has a lasting problem once, then its end, and no short one', () => {
+    const lines: string[] = [];
+    const log = new ProblemLog(textLog((line) => lines.push(line)));
+    for (const [step, isDown] of [...'11011110'].entries())
+      log.update(isDown === '1' ? [down(`try ${step}`)] : [], step * 5_000);
+    expect(lines).to.deep.equal([
+      'problem (kind: down, severity: error, subject: n2): n2 is down (try 5): start it',
+      'problem ended (kind: down, severity: error, subject: n2)',
+    ]);
+  });
+});
