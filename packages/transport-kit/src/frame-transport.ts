@@ -324,7 +324,7 @@ export class FrameTransport implements Transport {
       onDialledByOtherCluster: (peer, address) => notify(() => handlers.onDialledByOtherCluster?.(peer, address)),
       onOriginalRunning: (peer) => notify(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => notify(() => handlers.onDropped(peer, messages)),
-      onRefused: (reason, remote) => notify(() => refusals.add(reason, remote)),
+      onRefused: (...refusal) => notify(() => refusals.add(...refusal)),
       // An error from these becomes the client's response: see `ServedClient`.
       onCall: callHandler(responderOf(handlers)),
       onStream: (request, context) => handlers.onStream(request, context),

@@ -142,6 +142,21 @@ describe('with other wording of the messages', () => {
         expect(remedyOf(await waitingError('n1')).command).to.equal('raftctl cert create-node n1');
       });
 
+      it('tells a node that its certificate is revoked', async () => {
+        await listen('n1', {}, { revocation: () => 'gone' });
+        const error = await failure(clientOf('n1', tlsOf('n2')).write(new Uint8Array()));
+        expect(['n1', 'n2'].filter((id) => lol.isRevocation(error, nodeId(id)))).to.deep.equal(['n2']);
+        expect(remedyOf(await waitingError('n1')).command).to.equal('raftctl cert create-node n2');
+      });
+
+      it('does not warn of a peer that has no cluster yet', async () => {
+        await waitingError(undefined);
+        const { raft } = await run('n1');
+        const refusal = await new Promise((resolve) => raft.events.on('connectionRefused', resolve));
+        expect(refusal).to.include({ kind: 'NO_CLUSTER', dialled: 'n2' });
+        expect(cluster.output).not.to.match(/connection +refused/i);
+      });
+
       it('classifies the failed connections of a client', async () => {
         await listen('n2', {});
         const reasonOf = async (id: string, tls: ClientTlsOptions) =>

@@ -26,8 +26,8 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   const access = new HttpAccess(security.access, settings.tlsNodeName, host.clusterId, requiresCertificate);
   const revocation = revocationCheck(nodeNameOf(security.tls, host.clusterId), host);
   const checkRevocation = (certificate: HttpCaller['certificate']): void => {
-    const reason = revocation(certificate);
-    if (reason !== undefined) throw new UnauthenticatedError(reason);
+    const revoked = revocation(certificate);
+    if (revoked !== undefined) throw new UnauthenticatedError(revoked.message);
   };
   const authorize: HttpAccess['authorize'] = (role, caller) => {
     checkRevocation(caller.certificate);

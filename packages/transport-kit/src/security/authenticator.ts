@@ -1,4 +1,5 @@
 import { UnauthenticatedError, type AccessRole, type NodeId } from '@lolraft/raft-core';
+import { because } from '@lolraft/raft-core/internal';
 import type { ChannelSecurity } from '../connection/channel.js';
 import type { AccessPolicy } from './access-policy.js';
 import { isOutOfDate, namesOf } from './certificate-names.js';
@@ -60,7 +61,8 @@ export class Authenticator {
   #byCertificate(security: ChannelSecurity | undefined, now: number): Caller | undefined {
     const certificate = security?.certificate;
     if (security?.authorized !== true || certificate === undefined) return undefined;
-    if (isOutOfDate(certificate, now)) throw new UnauthenticatedError('the certificate has expired');
+    if (isOutOfDate(certificate, now))
+      throw because('CERTIFICATE_EXPIRED', new UnauthenticatedError('the certificate has expired'));
     const until = Date.parse(certificate.valid_to);
     const names = namesOf(certificate);
     for (const name of names) {

@@ -16,6 +16,7 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import { groundsOf } from '@lolraft/raft-core/internal';
 import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
@@ -148,8 +149,11 @@ export class ConnectionGuard {
   ): void {
     const revoked = this.#gate.revocation?.(this.#security?.certificate);
     // The client of a forwarded call has done nothing wrong, and should try another node.
-    if (revoked !== undefined)
-      throw forwarded ? new UnavailableError(revoked, 'not_applied') : new UnauthenticatedError(revoked);
+    if (revoked !== undefined) {
+      const { message } = revoked;
+      const error = forwarded ? new UnavailableError(message, 'not_applied') : new UnauthenticatedError(message);
+      throw Object.assign(error, groundsOf(revoked));
+    }
     const caller = this.#identify(credential);
     const problem = this.#admit();
     if (problem !== undefined) throw new OverloadedError(problem);

@@ -1,10 +1,11 @@
 import type { PeerCertificate } from 'node:tls';
 import type { NodeId, TransportHandlers } from '@lolraft/raft-core';
+import { because, type Failure } from '@lolraft/raft-core/internal';
 import { namesOf } from './certificate-names.js';
 import type { NodeName } from './node-name.js';
 
 /** @internal Returns the reason if a caller's certificate is that of a node which has been removed since. */
-export type RevocationCheck = (certificate: PeerCertificate | undefined) => string | undefined;
+export type RevocationCheck = (certificate: PeerCertificate | undefined) => Failure | undefined;
 
 /** @internal The check for all ports of a node. It runs at each call, so it reads a certificate only once. */
 export function revocationCheck(nodes: NodeName, host: Pick<TransportHandlers, 'revocation'>): RevocationCheck {
@@ -17,8 +18,8 @@ export function revocationCheck(nodes: NodeName, host: Pick<TransportHandlers, '
       parsed.set(certificate, (found = { ids, date: Date.parse(certificate.valid_from) }));
     }
     for (const id of found.ids) {
-      const reason = host.revocation?.(id, found.date, 'client');
-      if (reason !== undefined) return reason;
+      const message = host.revocation?.(id, found.date, 'client');
+      if (message !== undefined) return because('CERTIFICATE_REVOKED', { message }, { node: id });
     }
     return undefined;
   };
