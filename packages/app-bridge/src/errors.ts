@@ -13,7 +13,7 @@ export type LossReason = 'ended' | 'silent' | 'protocol' | 'closed';
  * The app process and its state are lost. A new process must install a snapshot and replay the log before it serves.
  */
 export class AppLostError extends RaftError {
-  override readonly reason: LossReason;
+  readonly reason: LossReason;
 
   constructor(reason: LossReason, message: string, outcome: Outcome = 'not_applied') {
     super('UNAVAILABLE', message, { outcome, retryable: true });

@@ -536,8 +536,13 @@ export class FrameTransport implements Transport {
   }
 
   /** @internal */
-  certificateFailures(): ReadonlyMap<NodeId, Failure> {
-    return this.#peers?.certificateFailures() ?? new Map<NodeId, Failure>();
+  certificateFailures(): ReadonlyMap<NodeId, string> {
+    return new Map([...this.certificateRefusals()].map(([id, { message }]) => [id, message]));
+  }
+
+  /** @internal */
+  certificateRefusals(): ReadonlyMap<NodeId, Failure> {
+    return this.#peers?.certificateRefusals() ?? new Map<NodeId, Failure>();
   }
 
   close(): Promise<void> {

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { clusterId, nodeId, type RaftError, storeId, type TransportHandlers } from '@lolraft/raft-core';
-import { NO_CLUSTER } from '@lolraft/raft-core/internal';
+import { NO_CLUSTER, type Failure } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { changedProgram, freePort, LocalCluster, until } from '@lolraft/tool-process-kit';
 import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
@@ -16,10 +16,10 @@ const RAFTCTL = new URL('../../../../apps/raftctl/dist/src/main.js', import.meta
 const authority = new Authority('known');
 const ca = authority.cert;
 const tlsOf = (id: string, days = 1): TlsOptions => ({ ...authority.issue(id, days), ca });
-const failure = (call: Promise<unknown>): Promise<RaftError> =>
+const failure = (call: Promise<unknown>): Promise<RaftError & Failure> =>
   call.then(
     () => expect.fail('it succeeded'),
-    (error: unknown) => error as RaftError,
+    (error: unknown) => error as RaftError & Failure,
   );
 
 describe('with other wording of the messages', () => {
@@ -69,7 +69,7 @@ describe('with other wording of the messages', () => {
       }
 
       /** Starts n2 without data. Returns its error once that names `peer` as refusing it. */
-      async function waitingError(peer: string | undefined, more?: Partial<NodeOptions>): Promise<RaftError> {
+      async function waitingError(peer: string | undefined, more?: Partial<NodeOptions>): Promise<RaftError & Failure> {
         const end = new AbortController();
         const ended = failure(
           run('n2', { bootstrap: 'manual', folder: cluster.path('empty'), signal: end.signal, ...more }),
@@ -86,7 +86,7 @@ describe('with other wording of the messages', () => {
         }, 'n2 waits');
         return request();
       }
-      const remedyOf = (error: RaftError) => lol.waitingErrorProblem('n2', lol.byHand('initialize'), error);
+      const remedyOf = (error: RaftError & Failure) => lol.waitingErrorProblem('n2', lol.byHand('initialize'), error);
 
       /** Starts only the transport of a node. n1 dials n2. */
       async function listen(id: string, { of = 'a'.repeat(32), days = 1 }, handlers?: Partial<TransportHandlers>) {
@@ -174,8 +174,8 @@ describe('with other wording of the messages', () => {
               listen(id, { days: fault === 'expired' && id === owner ? -1 : 1 }, { revocation });
             await open('n2');
             const dialler = await open('n1');
-            await until(() => dialler.certificateFailures().size > 0, 'the dial fails');
-            const { command } = lol.refusalRemedy(dialler.certificateFailures().get(nodeId('n2'))!, 'n1', 'n2');
+            await until(() => dialler.certificateRefusals().size > 0, 'the dial fails');
+            const { command } = lol.refusalRemedy(dialler.certificateRefusals().get(nodeId('n2'))!, 'n1', 'n2');
             expect(command).to.equal(`raftctl cert create-node ${owner}`);
           });
 

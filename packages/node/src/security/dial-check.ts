@@ -6,7 +6,7 @@ import type { Check } from '../health/check.js';
 /** Fails while the latest dial of a member has failed on a certificate. A leader also dials nodes that it removed. */
 export function dialCheck(host: RaftHost, transport: Transport): Check {
   const failed = (): Map<string, Failure> => {
-    const failures = [...(transport.certificateFailures?.() ?? [])];
+    const failures = [...(transport.certificateRefusals?.() ?? [])];
     if (failures.length === 0) return new Map();
     const members = host.status().flatMap(({ membership }) => membership.members.map(({ id }) => hostOfReplica(id)));
     return new Map(failures.filter(([peer]) => members.includes(peer)));

@@ -1,7 +1,7 @@
 import { errorMessage } from '../internal/error-message.js';
 import { warnOnce } from '../internal/warn-once.js';
 import { copyBytes } from './copy-bytes.js';
-import { because, groundsOf, type ReasonFacts, withReason } from './reason.js';
+import { because, groundsOf, withReason } from './reason.js';
 import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
 
 /**
@@ -126,10 +126,7 @@ export class RaftError extends Error {
   declare readonly code: ErrorCode;
   declare readonly outcome: Outcome;
   declare readonly retryable: boolean;
-  /** Narrows `code`, such as `NOT_INITIALIZED`. Most errors have none. An error inherits that of its `cause`. */
-  declare readonly reason?: string;
-  /** @internal */
-  declare readonly facts?: ReasonFacts;
+  // The type omits the field `reason`: subclasses of users have their own, of any type. Read it with `hasReason`.
 
   constructor(code: ErrorCode, message: string, options?: RaftErrorOptions) {
     warnOfUnknownOptions('RaftError', options, RAFT_ERROR_OPTIONS);

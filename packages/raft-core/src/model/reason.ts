@@ -65,7 +65,7 @@ export function because<F extends Failure>(reason: AnyReason, failure: F, facts:
 }
 
 /** For an error that quotes `source`. A subclass's own field `reason` has no facts, and is not copied. */
-export function groundsOf(source: Grounds | undefined): Grounds | undefined {
+export function groundsOf(source: Grounds | Failure | undefined): Grounds | undefined {
   const { reason, facts } = source ?? {};
   return typeof reason === 'string' && facts !== undefined ? { reason, facts } : undefined;
 }

@@ -223,7 +223,9 @@ export interface Transport {
   traffic?(): ReadonlyMap<NodeId, PeerTraffic>;
 
   /** @internal The peers whose latest dial has failed on a certificate, and why. They may still be connected. */
-  certificateFailures?(): ReadonlyMap<NodeId, Failure>;
+  certificateFailures?(): ReadonlyMap<NodeId, string>;
+  /** @internal The same, with each reason as a field. */
+  certificateRefusals?(): ReadonlyMap<NodeId, Failure>;
 
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
   close(): Promise<void>;

@@ -100,7 +100,7 @@ describe('the reason of an error', () => {
     class Declined extends AppError {}
     Object.defineProperty(Declined.prototype, 'reason', { get: () => 'PRIVATE' });
     const cause = new Declined('DECLINED', '', { cause: because('NOT_LOST', new RaftError('INTERNAL', '')) });
-    expect(cause.reason).to.equal('PRIVATE');
+    expect(Reflect.get(cause, 'reason')).to.equal('PRIVATE');
     expect(new UnavailableError('', 'unknown', cause)).not.to.have.property('reason');
   });
 });

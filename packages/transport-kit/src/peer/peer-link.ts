@@ -112,7 +112,7 @@ export class PeerLink implements PeerSessionEvents {
   #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
   /** @internal Why the latest dial has failed, if on a certificate. An older connection may still work. */
-  certificateFailure: Failure | undefined;
+  certificateRefusal: Failure | undefined;
   #traffic = 0;
   #idleSince = 0;
   #closed = false;
@@ -145,7 +145,7 @@ export class PeerLink implements PeerSessionEvents {
     const hasMoved = addresses.configured !== undefined;
     const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.advertised;
     addresses.configure(address);
-    this.certificateFailure = undefined;
+    this.certificateRefusal = undefined;
     // The peer was found at this address before the configuration named it.
     if (hasMoved && address !== undefined && address === reached) return;
     // The advertised address may be stale. But a new member is dialled by its leader before it has a configuration.
@@ -212,8 +212,13 @@ export class PeerLink implements PeerSessionEvents {
     const isSecured = this.#primary?.connection.channel.security !== undefined;
     // A server that requires a certificate of everybody ends the connection without giving a reason.
     const failsTls = hasReason(failure, ...TLS_FAILURES) || (isSecured && hasReason(failure, 'CONNECTION_RESET'));
-    if (refused === undefined ? failsTls : refused === 'unauthenticated') this.certificateFailure = failure;
-    else if (this.#primary === undefined) this.certificateFailure = undefined;
+    if (refused === undefined ? failsTls : refused === 'unauthenticated') this.certificateRefusal = failure;
+    else if (this.#primary === undefined) this.certificateRefusal = undefined;
+  }
+
+  /** @internal The message of `certificateRefusal`. */
+  get certificateFailure(): string | undefined {
+    return this.certificateRefusal?.message;
   }
 
   #onDialFailed(reason: string, address: string, kind?: string): void {
@@ -237,7 +242,7 @@ export class PeerLink implements PeerSessionEvents {
 
   /** Whether there is no connection, a certificate has failed, or the address of the connected process is unknown. */
   get #needsDial(): boolean {
-    if (this.#primary === undefined || this.certificateFailure !== undefined) return true;
+    if (this.#primary === undefined || this.certificateRefusal !== undefined) return true;
     return this.#mayHaveMoved && !isSameProcess(this.#primary.peer, this.#responder);
   }
 
@@ -261,8 +266,8 @@ export class PeerLink implements PeerSessionEvents {
     if (reply.identity.cluster !== this.#context.local.cluster)
       this.#context.onOtherCluster?.(this.id, address, reply.identity.cluster);
     const untrusted = this.#context.certificateProblem(reply.identity, connection);
-    this.certificateFailure = untrusted === undefined ? undefined : asFailure(untrusted);
-    const problem = checkHelloReply(reply, this.id, this.#context.local) ?? this.certificateFailure;
+    this.certificateRefusal = untrusted === undefined ? undefined : asFailure(untrusted);
+    const problem = checkHelloReply(reply, this.id, this.#context.local) ?? this.certificateRefusal;
     if (problem !== undefined) {
       this.#refuse(address, connection, problem);
       return;
@@ -489,7 +494,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#standby = undefined;
     }
     // A dial of the peer cancels our retry, but does not check the host names in its certificate.
-    if (this.certificateFailure !== undefined && this.#dial === undefined) this.#connectLater();
+    if (this.certificateRefusal !== undefined && this.#dial === undefined) this.#connectLater();
     this.#closeIfIdle(now);
     this.#advanceChecks();
   }

@@ -45,9 +45,9 @@ export class Peers implements Flushable {
   }
 
   /** @internal */
-  certificateFailures(): ReadonlyMap<NodeId, Failure> {
+  certificateRefusals(): ReadonlyMap<NodeId, Failure> {
     return new Map(
-      [...this.#links].flatMap(([id, { certificateFailure: why }]) => (why === undefined ? [] : [[id, why]])),
+      [...this.#links].flatMap(([id, { certificateRefusal: why }]) => (why === undefined ? [] : [[id, why]])),
     );
   }
 

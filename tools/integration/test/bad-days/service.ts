@@ -24,6 +24,14 @@ function program(name: string): Promise<string> {
 export const keyOf = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join('/');
 export const distinct = (keys: Iterable<string>): string[] => [...new Set(keys)].sort();
 
+function problemsIn(text: string, pattern: RegExp): string[] {
+  const found = [...text.matchAll(pattern)].map(({ groups = {} }) => groups);
+  return distinct(found.map(({ severity, kind, subject }) => keyOf(severity, kind, subject)));
+}
+
+const SERIES = /^lol_problems\{kind="(?<kind>\w+)",severity="(?<severity>\w+)",subject="(?<subject>\w*)"\} [1-9]/gm;
+export const metricProblems = (scrape: string): string[] => problemsIn(scrape, SERIES);
+
 export class Service {
   readonly cluster = new ProcessCluster({ scheme: 'wss' });
   readonly kind: KindName;
@@ -137,16 +145,10 @@ export class Service {
 
   /** What a node shows without a token. The page merges the problems of several nodes, so it has no subjects. */
   async views(id: string) {
-    const read = async (route: string, pattern: RegExp) => {
-      const found = [...(await this.get(id, route)).body.matchAll(pattern)].map(({ groups = {} }) => groups);
-      return distinct(found.map(({ severity, kind, subject }) => keyOf(severity, kind, subject)));
-    };
+    const read = async (route: string, pattern: RegExp) => problemsIn((await this.get(id, route)).body, pattern);
     return {
       log: this.logged(id),
-      metric: await read(
-        'metrics',
-        /^lol_problems\{kind="(?<kind>\w+)",severity="(?<severity>\w+)",subject="(?<subject>\w*)"\} [1-9]/gm,
-      ),
+      metric: await read('metrics', SERIES),
       readyz: await read(
         'readyz?verbose',
         /^\[!\](?<severity>error|warning|unknown)\/(?<kind>\w+)\/?(?<subject>\w*)/gm,

@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { until } from '@lolraft/tool-process-kit';
-import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import type { KindName } from '../runbooks/kinds.js';
 import { expectAlerts, hasPromtool, type Recording, type Scrapes } from './promtool.js';
-import { distinct, keyOf, Service } from './service.js';
+import { distinct, keyOf, Service, metricProblems } from './service.js';
 import { BAD_DAYS, type BadDay } from './table.js';
 
 interface Status {
@@ -18,6 +17,7 @@ const EACH_SECOND = {
   setTimer: (_: number, poll: () => void) => setTimeout(poll, 1_000),
 };
 const isWarning = (key: string): boolean => key.startsWith('warning/');
+const worstOf = (keys: readonly string[]) => (keys.length === 0 ? 'none' : keys.every(isWarning) ? 'warning' : 'error');
 
 /** Waits until `raftctl status` and all views of n1 have the same problems, and returns those. */
 function agreedProblems(service: Service, day: BadDay): Promise<string[]> {
@@ -35,31 +35,55 @@ function agreedProblems(service: Service, day: BadDay): Promise<string[]> {
     const known = problems.filter(({ subject }) => subject === 'n1' || !log.includes('error/waiting/n1'));
     const status = distinct(known.map(({ severity, kind, subject }) => keyOf(severity, kind, subject)));
     seen = { log, status, backup };
-    const hasNoMore =
-      day.problems.length === 0 ? log.length === 0 : day.problems.every(isWarning) === log.every(isWarning);
-    return hasNoMore && isDeepStrictEqual(status, log) && backup?.state === (day.backup ?? backup?.state) && log;
+    return (
+      worstOf(log) === worstOf(day.problems) &&
+      isDeepStrictEqual(status, log) &&
+      backup?.state === (day.backup ?? backup?.state) &&
+      log
+    );
   };
   return until(agree, () => `the views of ${service.kind} agree: ${JSON.stringify(seen)}`, undefined, EACH_SECOND);
 }
 
-async function expectExitCodes(service: Service, problems: readonly string[]): Promise<void> {
+/** A busy machine adds passing problems, such as a slow disk. So each result is awaited. */
+async function expectStatusOutput(service: Service, problems: readonly string[]): Promise<void> {
   const isHealthy = problems.every(isWarning);
-  const { code, out, err } = await service.raftctl('status');
-  expect(code, out + err).to.equal(isHealthy ? 0 : 1);
-  const [backup, summary] = out.trim().split('\n').slice(-2);
-  expect(backup).to.match(/^backup: \S/);
-  expect(summary).to.match(problems.length === 0 ? /^healthy:/ : isHealthy ? /^healthy, .*warning/i : /^not +healthy/i);
+  const summary = problems.length === 0 ? 'healthy:' : isHealthy ? 'healthy, .*warning' : 'not +healthy';
+  const prints = (code: number, ...flags: string[]) => {
+    let ran = { code: undefined as unknown, out: '' };
+    const matches = async () => {
+      ran = await service.raftctl('status', ...flags);
+      return ran.code === code && new RegExp(`\\nbackup: .+\\n${summary}.*\\n$`, 'i').test(ran.out);
+    };
+    return until(
+      matches,
+      () => `status ends with ${summary} and ${code}: ${JSON.stringify(ran)}`,
+      undefined,
+      EACH_SECOND,
+    );
+  };
+  await prints(isHealthy ? 0 : 1);
   if (!isHealthy) return;
-  expect((await service.raftctl('status', '--strict')).code).to.equal(problems.length === 0 ? 0 : 1);
+  await prints(problems.length === 0 ? 0 : 1, '--strict');
   for (const id of service.running) await until(async () => (await service.get(id, 'readyz')).ok, `${id} is ready`);
 }
 
-/** Each node's latest survey may be some seconds old. A request for its page makes a new one. */
-async function scrape(service: Service): Promise<Scrapes> {
+/** Records each node's metrics, once they have no passing problem. A request for the page makes a new survey. */
+async function scrape(service: Service, problems: readonly string[]): Promise<Scrapes> {
   const scrapes: Record<string, string> = {};
   for (const id of service.running) {
-    await service.get(id, 'status');
-    scrapes[id] = (await service.get(id, 'metrics')).body;
+    const isSettled = async () => {
+      await service.get(id, 'status');
+      scrapes[id] = (await service.get(id, 'metrics')).body;
+      const shown = metricProblems(scrapes[id]);
+      return worstOf(shown) === worstOf(problems);
+    };
+    await until(
+      isSettled,
+      () => `${id} has ${problems.join()}: ${metricProblems(scrapes[id]!).join()}`,
+      undefined,
+      EACH_SECOND,
+    );
   }
   return scrapes;
 }
@@ -80,8 +104,9 @@ export function describeBadDays(...kinds: KindName[]): void {
 
     async function run(service: Service, day: BadDay): Promise<void> {
       await day.begin(service);
-      await expectExitCodes(service, await agreedProblems(service, day));
-      const after = await scrape(service);
+      const problems = await agreedProblems(service, day);
+      await expectStatusOutput(service, problems);
+      const after = await scrape(service, day.problems);
       const before = healthy.get(service) ?? after;
       healthy.set(service, before);
       recordings.push({ name: `${service.kind}: ${day.name}`, before, after, alerts: day.alerts });
