@@ -1,5 +1,5 @@
 import { AppError, ProtocolError, type RaftError } from '@lolraft/raft-core';
-import { because } from '@lolraft/raft-core/internal';
+import { readFailure, because } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { decodeError, encodeError, fromWireError, toWireError } from '../../src/index.js';
 
@@ -14,7 +14,7 @@ describe('the reason of an error on the wire', () => {
 
   it('has a long refusal cut', () => {
     const error = because('NOT_INITIALIZED', new ProtocolError(''), { refusal: { message: 'x'.repeat(5_000) } });
-    expect(sent(error).facts?.refusal?.message).to.have.length(1_024);
+    expect(readFailure(sent(error)).facts?.refusal?.message).to.have.length(1_024);
   });
 
   it("is absent if it is an app's own field, or malformed", () => {
