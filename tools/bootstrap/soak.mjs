@@ -243,8 +243,8 @@ function steps(scale) {
       name: 'helm',
       what:
         'the Helm chart under a real control plane, with its pods as processes (needs Linux, helm, kubectl, etcd, ' +
-        'kube-apiserver, kube-controller-manager and kube-scheduler)',
-      command: npm('tools/integration/test/helm/chart.release.ts', '--timeout', '3600000'),
+        'kube-apiserver, kube-controller-manager, kube-scheduler, and radosgw or LOL_S3_ENDPOINT)',
+      command: npm('tools/integration/test/helm', '--timeout', '3600000'),
       env: { LOL_HELM: '1' },
       resultLines: /not on the PATH|\d+ writes|passed,|FAILED/,
     },

@@ -95,6 +95,7 @@ export const REFERENCE: Parts = {
   Operations: {
     'docs/reference/health.md': 'Health',
     'docs/reference/server.md': 'Servers',
+    'docs/reference/chart.md': 'The Helm chart',
     'docs/reference/security.md': 'Security',
     'docs/reference/input.md': 'Durations, dates and locations',
     'docs/reference/files.md': 'Files and variables',

@@ -14,14 +14,14 @@ DATA_DIR: /data
 LISTEN: "{{ .Values.listenHost }}:7001"
 HTTP_LISTEN: "{{ .Values.listenHost }}:9464"
 HTTP_TLS: server
-TLS_CA: /etc/lol/ca.pem
-TLS_CERT: /run/lol/node.pem
-TLS_KEY: /run/lol/node.key
+TLS_CA: {{ include "lol.caFile" . }}
+TLS_CERT: {{ include "lol.certFile" . }}
+TLS_KEY: {{ include "lol.keyFile" . }}
 TLS_NODE_NAME: DNS:{node}.{{ include "lol.domain" . }}
 ACCESS_FILE: /etc/lol/access
 DRAIN_DELAY: "3000"
 SHUTDOWN_TIMEOUT: "30000"
-{{- if (.Values.backup).to }}
+{{- if and (.Values.backup).to (not .Values.drill) }}
 {{- $backup := include "lol.backup" . | fromJson }}
 BACKUP_TO: {{ quote $backup.to }}
 BACKUP_EVERY: "{{ int64 $backup.every }}ms"
@@ -47,11 +47,21 @@ HTTP_MEMBERS: {{ include "lol.podList" (list . 9 "%s=https://%[1]s.%s:9464") }}
   {{- if (.Values.backup).to }}
   "backup": {{ include "lol.backup" . }},
   {{- end }}
+  {{- if .Values.drill }}
+  "drill": true,
+  {{- end }}
+  {{- $own := "^(id|members|bootstrap|folder|backup|drill|listen|http|tls(Ca|Cert|Key|NodeName)|accessFile)$" }}
+  {{- range $name, $value := .Values.options }}
+  {{- if regexMatch $own $name }}
+    {{- fail (printf "the chart sets the option %s itself" $name) }}
+  {{- end }}
+  {{ toJson $name }}: {{ toJson $value }},
+  {{- end }}
   "listen": "{{ .Values.listenHost }}:7001",
   "http": "{{ .Values.listenHost }}:9464",
-  "tlsCa": "/etc/lol/ca.pem",
-  "tlsCert": "/run/lol/node.pem",
-  "tlsKey": "/run/lol/node.key",
+  "tlsCa": "{{ include "lol.caFile" . }}",
+  "tlsCert": "{{ include "lol.certFile" . }}",
+  "tlsKey": "{{ include "lol.keyFile" . }}",
   "tlsNodeName": "DNS:{node}.{{ include "lol.domain" . }}",
   "accessFile": "/etc/lol/access"
 }

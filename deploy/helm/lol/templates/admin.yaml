@@ -4,16 +4,17 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ .Release.Name }}-admin
+  labels: {{ include "lol.commonLabels" . }}
 spec:
   selector:
     matchLabels: {{ $labels }}
   template:
     metadata:
-      labels: {{ $labels }}
+      {{- include "lol.podMetadata" (list . "admin" dict) | nindent 6 }}
     spec:
-      automountServiceAccountToken: false
-      # As process 1, sleep ignores SIGTERM.
-      terminationGracePeriodSeconds: 1
+      {{- /* As process 1, sleep ignores SIGTERM. */}}
+      {{- $fields := dict "terminationGracePeriodSeconds" 1 }}
+      {{- include "lol.pod" (list . $fields) | nindent 6 }}
       {{- include "lol.adminPod" . | nindent 6 }}
             {{- if ne .Values.kind "app" }}
             {{- range list "ENDPOINTS" "TLS_CA" "TOKEN_FILE" }}

@@ -1,6 +1,7 @@
 {{- define "lol.hook" -}}
 metadata:
   name: {{ (first .).Release.Name }}-shrink
+  labels: {{ include "lol.commonLabels" (first .) }}
   annotations:
     helm.sh/hook: pre-upgrade,pre-rollback
     helm.sh/hook-weight: {{ last . | quote }}
@@ -18,12 +19,14 @@ spec:
   activeDeadlineSeconds: {{ add .Values.resizeSeconds 120 }}
   template:
     metadata:
-      labels: {{ include "lol.labels" (list . "shrink") }}
+      {{- include "lol.podMetadata" (list . "shrink" dict) | nindent 6 }}
     spec:
-      restartPolicy: Never
-      {{- $pod := dict "Release" .Release "Chart" .Chart "Values" (deepCopy .Values) }}
-      {{- $_ := set $pod.Values.podSpec "serviceAccountName" $name }}
-      {{- include "lol.adminPod" $pod | nindent 6 }}
+      {{- $fields := dict "restartPolicy" "Never" "serviceAccountName" $name "automountServiceAccountToken" true }}
+      {{- include "lol.pod" (list . $fields) | nindent 6 }}
+      {{- /* The source of an extra volume may be created after the hook. */}}
+      {{- $values := omit .Values "extraVolumes" "extraVolumeMounts" }}
+      {{- include "lol.adminPod" (dict "Release" .Release "Chart" .Chart "Values" $values) | nindent 6 }}
+            - { name: TLS_SECRET, value: {{ .Values.tls.secret | default "" | quote }} }
             - { name: SERVICE_ACCOUNT, value: /var/run/secrets/kubernetes.io/serviceaccount }
             - { name: NODE_EXTRA_CA_CERTS, value: $(SERVICE_ACCOUNT)/ca.crt }
             - name: PREVIOUS

@@ -16,7 +16,7 @@ const credentials = {
   secretAccessKey: process.env['LOL_S3_SECRET'] ?? 'testsecret',
 };
 
-const clientConfig = (endpoint: string) => ({
+export const clientConfig = (endpoint: string) => ({
   endpoint,
   region: 'us-east-1',
   forcePathStyle: true,

@@ -1,66 +1,22 @@
 // The chart under a real helm and control plane, with its pods as processes. `npm run soak -- --only helm` runs it.
-import { createHash, randomBytes } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { RaftError } from '@lolraft/raft-core';
-import { makeDataFolder, privateLoopback, quickProgram, until } from '@lolraft/tool-process-kit';
+import { randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
-import type { PersistentVolumeClaimList, Pod } from 'kubernetes-types/core/v1.js';
-import { after, afterEach, before, describe, it } from 'mocha';
-import { KINDS, type KindName, SHARDS, type Store } from '../runbooks/kinds.js';
-import { ControlPlane, send } from './control-plane.js';
-import { resolvePods } from './pod-dns.js';
-import { dataOf, type PodDeps, type PodProcess } from './pod-process.js';
-import { isReady, PodRunner } from './pod-runner.js';
-
-const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
-const CHART = `${ROOT}deploy/helm/lol`;
-const APP = ['node', await quickProgram(new URL('app-main.js', import.meta.url))];
-const IMAGES: readonly (readonly [KindName, values: object, command: readonly string[]])[] = [
-  ['kvs', {}, ['kvs', 'serve']],
-  ['kvs with shards', { shards: SHARDS }, ['kvs', 'serve']],
-  ['lock', { kind: 'lock' }, ['lock', 'serve']],
-  ['app', { kind: 'app', image: 'tally:1', ports: { web: 8080 } }, APP],
-  ['app with shards', { kind: 'app', image: 'tally:1', shards: true }, [...APP, '--shards']],
-];
-/** The letter is the zone. Most are in one zone, so that anti-affinity alone does not spread pods over zones. */
-const MACHINES = ['a1', 'a2', 'a3', 'a4', 'a5', 'b1', 'b2', 'c1'];
-const TOKEN = `lol_client_${randomBytes(32).toString('base64url')}`;
-const ACCESS = `token client admin never sha256:${createHash('sha256').update(TOKEN).digest('hex')}`;
-
-const failureOf = (promise: Promise<unknown>): Promise<string> => promise.then(() => 'no failure', String);
-
-async function addMachinesAndDisks(plane: ControlPlane): Promise<void> {
-  for (const name of MACHINES) {
-    const labels = { 'kubernetes.io/hostname': name, 'topology.kubernetes.io/zone': name[0] };
-    const capacity = { cpu: '64', memory: '256Gi', pods: '100' };
-    await plane.api('POST', 'nodes', { metadata: { name, labels }, status: { capacity } });
-  }
-  for (let i = 0; i < 12 * IMAGES.length; i++) {
-    const hostPath = { path: `${plane.folder}/disk-${i}` };
-    const spec = { capacity: { storage: '10Gi' }, accessModes: ['ReadWriteOnce'], hostPath };
-    await plane.api('POST', 'persistentvolumes', { metadata: { name: `disk-${i}` }, spec });
-  }
-}
+import type { StatefulSet } from 'kubernetes-types/apps/v1.js';
+import type { NetworkPolicy } from 'kubernetes-types/networking/v1.js';
+import { before, describe, it } from 'mocha';
+import { KINDS } from '../runbooks/kinds.js';
+import { type ControlPlane, send } from './control-plane.js';
+import { CHART, failureOf, IMAGES, type ImageName, ROOT, TOKEN, useControlPlane, useRelease } from './fixture.js';
+import { isReady } from './pod-runner.js';
 
 describe('the Helm chart', function () {
   this.timeout(600_000);
+  const planeOf = useControlPlane();
   let plane: ControlPlane;
-  let stopPlane: (() => Promise<void>) | undefined;
-
-  before(async function () {
-    if (process.env['LOL_HELM'] === undefined) this.skip();
-    plane = new ControlPlane(makeDataFolder(undefined, 'helm').path);
-    stopPlane = () => plane.stop();
-    await plane.start();
-    await addMachinesAndDisks(plane);
-    mkdirSync(`${plane.folder}/bin`);
-    for (const name of ['kvs', 'lock', 'raftctl'])
-      symlinkSync(`${ROOT}apps/${name}/bin/${name}.cjs`, `${plane.folder}/bin/${name}`);
-  });
-  after(() => stopPlane?.());
+  before(() => void (plane = planeOf()));
 
   it('passes lint, and refuses wrong values', async () => {
     await plane.run('helm', 'lint', '--strict', CHART);
@@ -68,7 +24,14 @@ describe('the Helm chart', function () {
       ['replica=5', 'schema'],
       ['replicas=0', 'schema'],
       ['ports.raft=1', 'schema'],
-      ['backup.to=/backups', 'schema'],
+      ['replicas=2', 'schema'],
+      ['backup.to=backups', 'schema'],
+      ['backup.to=/backups', 'extraVolumeMounts'],
+      ['options.statusPage=true', 'for an app'],
+      ['kind=app,image=a:1,options.bootstrap=auto', 'sets the option bootstrap'],
+      ['tls.secret=own,tls.names[0]=db.example', 'into your own'],
+      ['tls.names[0]=db-1.db-peers.default.svc', 'must not name a pod'],
+      ['networkPolicy.ports.web[0].podSelector.matchLabels.a=b', 'no port web'],
       ['backup.keep=0', 'schema'],
       ['replicas=11', 'at most 9'],
       ['kind=app', 'needs an image'],
@@ -98,6 +61,59 @@ describe('the Helm chart', function () {
     expect(await render('backup=null')).not.to.match(/BACKUP|envFrom/);
   });
 
+  it('adds labels, mounts, options and the lists of podSpec to its own, and opens single ports', async () => {
+    const caller = { podSelector: { matchLabels: { app: 'ingress' } } };
+    const rule = { topologyKey: 'rack', labelSelector: {} };
+    const values = {
+      ...IMAGES.app.values,
+      drill: true,
+      options: { statusPage: true },
+      backup: { to: '/mnt/backups/db' },
+      commonLabels: { team: 'shop' },
+      podLabels: { tier: 'data', 'app.kubernetes.io/component': 'other' },
+      podAnnotations: { 'prometheus.io/scrape': 'false' },
+      serviceAnnotations: { owner: 'shop' },
+      extraVolumes: [{ name: 'backups', persistentVolumeClaim: { claimName: 'backups' } }],
+      extraVolumeMounts: [{ name: 'backups', mountPath: '/mnt/backups' }],
+      networkPolicy: { ports: { web: [caller], http: [] } },
+      podSpec: {
+        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [rule] } },
+        topologySpreadConstraints: ['rack', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
+          topologyKey,
+          maxSkew: 1,
+          whenUnsatisfiable: 'DoNotSchedule',
+        })),
+        volumes: [{ name: 'cache', emptyDir: {} }],
+        containers: [{ name: 'sidecar', image: 'sidecar:1' }],
+        automountServiceAccountToken: true,
+        terminationGracePeriodSeconds: 5,
+      },
+    };
+    const file = `${plane.folder}/merged.yaml`;
+    writeFileSync(file, JSON.stringify(values));
+    const rendered = await plane.run('helm', 'template', 'db', CHART, '-f', file);
+    for (const key of Object.keys(values.podSpec))
+      expect(rendered.match(new RegExp(`^ {6}${key}:`, 'gm')), `${key}, once in each pod`).to.have.length(3);
+    writeFileSync(file, rendered);
+    const applied = await plane.run('kubectl', 'create', '--dry-run=server', '--validate=strict', '-f', file, '-ojson');
+    const items = applied.split(/^(?=\{)/m).map((text) => JSON.parse(text) as StatefulSet | NetworkPolicy);
+    for (const { kind, metadata } of items) expect(metadata?.labels, kind).to.include(values.commonLabels);
+    expect(applied).to.include('"owner": "shop"');
+
+    const { metadata, spec } = (items.find(({ kind }) => kind === 'StatefulSet') as StatefulSet).spec?.template ?? {};
+    expect(metadata?.labels).to.include({ team: 'shop', tier: 'data', 'app.kubernetes.io/component': 'node' });
+    expect(metadata?.annotations).to.include(values.podAnnotations);
+    expect(spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution).to.have.length(2);
+    expect(spec?.topologySpreadConstraints).to.have.length(2);
+    expect(spec?.volumes?.map(({ name }) => name)).to.include.members(['keys', 'cache', 'backups']);
+    expect(spec?.containers.map(({ name }) => name)).to.deep.equal(['node', 'sidecar']);
+    expect(spec?.containers[0]?.volumeMounts).to.deep.include.members(values.extraVolumeMounts);
+    const options = spec?.containers[0]?.env?.find(({ name }) => name === 'LOL_OPTIONS')?.value ?? '';
+    expect(JSON.parse(options.replace('$(MEMBERS)', ''))).to.include({ drill: true, statusPage: true });
+    const policy = items.find(({ kind }) => kind === 'NetworkPolicy') as NetworkPolicy;
+    expect(policy.spec?.ingress?.slice(1)).to.eql([{ from: [caller], ports: [{ port: 8080, protocol: 'TCP' }] }]);
+  });
+
   it('is valid with the values of the starter', async () => {
     const rendered = await plane.run('helm', 'template', 'seats', CHART, '--values', `${ROOT}starter/values.yaml`);
     expect(rendered).to.include('containerPort: 3000').and.include('LOGIN_SECRET');
@@ -121,60 +137,14 @@ describe('the Helm chart', function () {
       await plane.run('kubectl', ...apply, '-k', `${ROOT}apps/${app}/deploy/kubernetes`);
   });
 
-  for (const [kind, values, command] of IMAGES)
+  for (const kind of Object.keys(IMAGES) as ImageName[])
     describe(`for ${kind},`, function () {
       // Each test continues with the cluster of the one before.
       this.bail(true);
-      const namespace = kind.replaceAll(' ', '-');
-      const domain = `db-peers.${namespace}.svc`;
       const { hasShards, open } = KINDS[kind];
-      const written: number[] = [];
-      let deps: PodDeps;
-      let runner: PodRunner;
-      let restoreDns: () => void;
-      let store: Store | undefined;
-      let load: Promise<unknown> | undefined;
-      let isWriting = true;
+      const release = useRelease(planeOf, kind);
+      const { namespace, domain, helm, kubectl, upgrade, podsOf, node, pids, admin, volumes, live, healthy } = release;
       let ca = '';
-
-      const helm = (...args: string[]) => plane.run('helm', ...args, '-n', namespace);
-      const kubectl = (...args: string[]) => plane.run('kubectl', ...args, '-n', namespace);
-      const upgrade = (set: string) => helm('upgrade', 'db', CHART, '--reuse-values', '--set', set);
-      const podsOf = (component: string): Pod[] =>
-        runner.pods.filter(({ metadata }) => metadata?.labels?.['app.kubernetes.io/component'] === component);
-      const processOf = (pod: Pod | undefined) => runner.processes.get(pod?.metadata?.uid ?? '');
-      const node = (i: number) => processOf(podsOf('node')[i]) as PodProcess;
-      const pids = () => [0, 1, 2].map((i) => node(i).server?.pid);
-      const admin = async (line: string): Promise<string> =>
-        (await until(() => processOf(podsOf('admin').find(isReady)), 'the admin pod runs')).exec(line.split(' '));
-      const volumes = async (): Promise<number> => {
-        const route = `namespaces/${namespace}/persistentvolumeclaims`;
-        const { items } = await plane.api<PersistentVolumeClaimList>('GET', route);
-        return items.filter(({ metadata }) => metadata?.deletionTimestamp === undefined).length;
-      };
-
-      async function live(count: number): Promise<void> {
-        for (let i = 0; i < count; i++) {
-          const pod = await until(() => processOf(podsOf('node')[i]), `pod ${i} is scheduled`);
-          await until(() => pod.passes(pod.container.livenessProbe), `pod ${i} is live`);
-        }
-      }
-
-      async function healthy(count: number): Promise<void> {
-        await until(() => podsOf('node').length === count && podsOf('node').every(isReady), `${count} pods are ready`);
-        let status = '';
-        const passes = async (): Promise<boolean> => {
-          status = await admin('raftctl status').catch(
-            (error: unknown) => `failed: ${String(error)}${(error as { stdout: string }).stdout}`,
-          );
-          return !status.startsWith('failed');
-        };
-        await until(passes, () => `the status is healthy; ${status}`);
-        expect(new Set(status.match(/\bdb-\d\b/g)).size, status).to.equal(count);
-        const machines = podsOf('node').map(({ spec }) => spec?.nodeName ?? '');
-        expect(new Set(machines).size).to.equal(count);
-        expect(new Set(machines.map((name) => name[0])).size).to.equal(3);
-      }
 
       async function grow(): Promise<void> {
         await upgrade('replicas=5');
@@ -186,62 +156,26 @@ describe('the Helm chart', function () {
         await admin(hasShards ? 'raftctl shards apply --yes' : 'raftctl transfer db-4');
       }
 
-      async function write(to: Store): Promise<void> {
-        for (let n = 1; isWriting; n++) {
-          await sleep(300);
-          await to.write(n).catch((error: unknown) => {
-            // The lock client leaves it to the caller to repeat a change of quotas whose response is lost.
-            if (kind === 'lock' && error instanceof RaftError && error.outcome === 'unknown') return to.write(n);
-            throw error;
-          });
-          written.push(n);
-        }
-      }
-
-      before(async () => {
-        const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
-        await plane.api('POST', 'namespaces', { metadata: { name: namespace, labels } });
-        const network = privateLoopback().replace(/\.\d+$/, '');
-        deps = { plane, namespace, network, domain, bin: `${plane.folder}/bin`, command };
-        runner = new PodRunner(deps);
-        restoreDns = resolvePods(network, domain);
-      });
-      afterEach(function () {
-        if (this.currentTest?.state === 'failed')
-          for (const { name, server } of runner.processes.values()) console.log(name, server?.logTail(8).join('\n'));
-        expect(runner.errors.map(String)).to.deep.equal([]);
-      });
-      after(async () => {
-        isWriting = false;
-        await store?.close();
-        await runner.close();
-        restoreDns();
-      });
-
       it('waits for init, which only the admin pod may send', async () => {
-        const file = `${plane.folder}/values.json`;
-        writeFileSync(file, JSON.stringify({ ...values, access: [ACCESS], stopWaitSeconds: 20 }));
-        await helm('install', 'db', CHART, '-f', file);
+        await release.install();
         await live(3);
         expect(await failureOf(node(0).exec(['raftctl', 'init']))).to.include('may only read');
         expect(await node(0).passes(node(0).container.readinessProbe)).to.equal(false);
         await admin('raftctl init');
         await healthy(3);
-        const keys = await dataOf(deps, 'secrets', 'db-nodes');
+        const keys = await release.data('secrets', 'db-nodes');
         expect(readdirSync(`${node(1).root}/run/lol`)).to.have.members(['node.key', 'node.pem', 'node.token']);
         expect(readFileSync(`${node(1).root}/run/lol/node.key`, 'utf8')).to.equal(keys['db-1.key']);
-        expect(JSON.stringify(runner.pods)).not.to.include('db-authority');
+        expect(JSON.stringify(release.runner().pods)).not.to.include('db-authority');
       });
 
       it('serves only clients with a token', async () => {
-        ca = (await dataOf(deps, 'configmaps', 'db'))['ca.pem'] ?? '';
+        ca = (await release.data('configmaps', 'db'))['ca.pem'] ?? '';
         const endpoints = [`wss://db-0.${domain}:7001`];
         const connection = () => ({ transport: new WsClientTransport({ tls: { ca } }), endpoints });
         const anonymous = open(connection());
         expect(await failureOf(anonymous.write(0).finally(() => anonymous.close()))).to.include('no token');
-        store = open({ ...connection(), credential: TOKEN, timeout: 60_000 });
-        load = write(store).catch((error: unknown) => runner.errors.push(error));
-        await until(() => written.length > 0, 'a write has succeeded');
+        await release.startWrites();
       });
 
       it('goes to 5 pods, to 3 and to 5, and restarts no other pod', async () => {
@@ -250,10 +184,10 @@ describe('the Helm chart', function () {
         await upgrade('replicas=3');
         await healthy(3);
         expect(await volumes()).to.equal(3);
-        expect((await dataOf(deps, 'configmaps', 'db'))['access']).not.to.include('pod-3');
+        expect((await release.data('configmaps', 'db'))['access']).not.to.include('pod-3');
         await grow();
         expect(pids()).to.deep.equal(first);
-        expect((await dataOf(deps, 'configmaps', 'db'))['ca.pem']).to.equal(ca);
+        expect((await release.data('configmaps', 'db'))['ca.pem']).to.equal(ca);
       });
 
       if (kind === 'lock')
@@ -298,11 +232,11 @@ describe('the Helm chart', function () {
       });
 
       it('replaces one pod at a time, each after can-stop', async () => {
-        runner.hookResults.length = 0;
+        release.runner().hookResults.length = 0;
         await upgrade('image=next:2');
         await kubectl('rollout', 'status', 'statefulset/db', '--timeout=5m');
         await healthy(3);
-        expect(runner.hookResults).to.deep.equal(['passed', 'passed', 'passed']);
+        expect(release.runner().hookResults).to.deep.equal(['passed', 'passed', 'passed']);
       });
 
       it('allows one eviction at a time, and has every write', async () => {
@@ -311,18 +245,26 @@ describe('the Helm chart', function () {
           return (await plane.request('POST', `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, eviction))
             .status;
         };
-        isWriting = false;
-        await load;
-        for (const n of written) expect(await store?.has(n), `write ${n}`).to.equal(true);
-        console.log(`      ${kind}: ${written.length} writes, none lost`);
+        await release.checkWrites();
+        const evicted = node(1);
         expect([await evict('db-1'), await evict('db-2')]).to.deep.equal([201, 429]);
+        await until(() => node(1) !== evicted, 'the pod is gone');
+        await healthy(3);
+      });
+
+      it('recovers from the loss of two volumes, with the same certificates', async () => {
+        await release.loseMajority();
+        await admin('raftctl recover --host db-1 --host db-2 --keep-members --yes-i-know');
+        if (hasShards) await admin('/etc/lol/resize 3');
+        await healthy(3);
+        await release.checkWrites();
       });
 
       it('uninstalls while no pod can stop safely, and keeps the volumes and the authority', async () => {
         await helm('uninstall', 'db');
-        await until(() => runner.pods.length === 0, 'all pods are gone');
+        await until(() => release.runner().pods.length === 0, 'all pods are gone');
         expect(await volumes()).to.equal(3);
-        expect((await dataOf(deps, 'secrets', 'db-authority'))['tls.crt']).to.equal(ca);
+        expect((await release.data('secrets', 'db-authority'))['tls.crt']).to.equal(ca);
       });
     });
 });

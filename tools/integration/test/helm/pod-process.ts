@@ -1,7 +1,17 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  realpathSync,
+  rmSync,
+  lstatSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
-import { promisify } from 'node:util';
+import { isDeepStrictEqual, promisify } from 'node:util';
 import { ServerProcess } from '@lolraft/tool-process-kit';
 import type { Container, EnvVar, PersistentVolumeClaim, Pod, Probe, Volume } from 'kubernetes-types/core/v1.js';
 import { type ControlPlane, send } from './control-plane.js';
@@ -28,6 +38,20 @@ export async function dataOf(
   return kind === 'secrets' ? Object.fromEntries(Object.entries(data).map(([key, text]) => [key, atob(text)])) : data;
 }
 
+/** As a kubelet: each file is a link into `..data`, which is a link that one rename replaces. */
+function writeVolume(target: string, files: Record<string, string>, mode: number | undefined): void {
+  mkdirSync(target, { recursive: true });
+  const previous = existsSync(`${target}/..data`) ? realpathSync(`${target}/..data`) : undefined;
+  const folder = mkdtempSync(`${target}/..version-`);
+  for (const [file, content] of Object.entries(files)) writeFileSync(`${folder}/${file}`, content, { mode });
+  symlinkSync(path.basename(folder), `${target}/..data_tmp`);
+  renameSync(`${target}/..data_tmp`, `${target}/..data`);
+  for (const file of Object.keys(files))
+    if (lstatSync(`${target}/${file}`, { throwIfNoEntry: false }) === undefined)
+      symlinkSync(`..data/${file}`, `${target}/${file}`);
+  if (previous !== undefined) rmSync(previous, { recursive: true });
+}
+
 /** The container of a pod as a process. Its mounts are below a folder, and 0.0.0.0 becomes a loopback address. */
 export class PodProcess {
   readonly name: string;
@@ -39,6 +63,7 @@ export class PodProcess {
   readonly #deps: PodDeps;
   readonly #address: string;
   readonly #env: Record<string, string>;
+  readonly #mounted = new Map<string, Record<string, string>>();
 
   constructor(pod: Pod, deps: PodDeps) {
     this.#pod = pod;
@@ -51,6 +76,8 @@ export class PodProcess {
       PATH: [deps.bin, path.dirname(process.execPath), process.env['PATH']].join(path.delimiter),
       TMPDIR: `${this.root}/tmp`,
       NODE_OPTIONS: `--import=${new URL('pod-dns.js', import.meta.url).href}`,
+      HOME: this.root,
+      AWS_EC2_METADATA_DISABLED: 'true',
       POD_NETWORK: deps.network,
       POD_DOMAIN: deps.domain,
       KUBERNETES_SERVICE_HOST: '127.0.0.1',
@@ -59,6 +86,8 @@ export class PodProcess {
   }
 
   async start(): Promise<void> {
+    for (const { secretRef } of this.container.envFrom ?? [])
+      Object.assign(this.#env, await dataOf(this.#deps, 'secrets', secretRef?.name));
     for (const variable of this.container.env ?? []) this.#env[variable.name] = await this.#valueOf(variable);
     await this.mount(true);
     const command = this.container.command?.map((word) => this.#expand(this.#localize(word))) ?? this.#deps.command;
@@ -101,12 +130,10 @@ export class PodProcess {
         mkdirSync(`${disk}/lost+found`, { recursive: true });
         symlinkSync(disk, target);
       } else if (subPathExpr === undefined) {
-        mkdirSync(target, { recursive: true });
-        for (const [file, content] of Object.entries(await this.#filesOf(volume))) {
-          if (existsSync(`${target}/${file}`) && readFileSync(`${target}/${file}`, 'utf8') === content) continue;
-          writeFileSync(`${target}/.new`, content, { mode: (volume.configMap ?? volume.secret)?.defaultMode });
-          renameSync(`${target}/.new`, `${target}/${file}`);
-        }
+        const files = await this.#filesOf(volume);
+        if (isDeepStrictEqual(files, this.#mounted.get(mountPath))) continue;
+        writeVolume(target, files, (volume.configMap ?? volume.secret)?.defaultMode);
+        this.#mounted.set(mountPath, files);
       } else if (isStart) writeFileSync(target, (await this.#filesOf(volume))[this.#expand(subPathExpr)] ?? '');
     }
   }
@@ -114,7 +141,10 @@ export class PodProcess {
   async #filesOf({ configMap, secret, projected }: Volume): Promise<Record<string, string>> {
     const deps = this.#deps;
     if (configMap !== undefined) return await dataOf(deps, 'configmaps', configMap.name);
-    if (secret !== undefined) return await dataOf(deps, 'secrets', secret.secretName);
+    if (secret !== undefined) {
+      const data = await dataOf(deps, 'secrets', secret.secretName);
+      return secret.items ? Object.fromEntries(secret.items.map((item) => [item.path, data[item.key] ?? ''])) : data;
+    }
     if (projected === undefined) return {};
     const route = `namespaces/${deps.namespace}/serviceaccounts/${this.#pod.spec?.serviceAccountName}/token`;
     const { status } = await deps.plane.api<{ status: { token: string } }>('POST', route, { spec: {} });
