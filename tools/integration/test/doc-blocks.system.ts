@@ -37,6 +37,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'python readme': ['packages/app-bridge/README.md', 1],
   // packages/raft-metrics/test/dashboard.test.ts compares it with what is there.
   yaml: ['docs/metrics.md', 1],
+  // helm/chart.release.ts compares their names with those of the chart.
+  'yaml chart': ['docs/reference/chart.md', 2],
   // first-cluster.system.ts runs its command.
   'ini systemd': ['docs/first-cluster.md', 1],
   // They need other machines, with systemd and a firewall: only their commands and options are checked here.

@@ -8,6 +8,7 @@ import type { StatefulSet } from 'kubernetes-types/apps/v1.js';
 import type { NetworkPolicy } from 'kubernetes-types/networking/v1.js';
 import { before, describe, it } from 'mocha';
 import { KINDS } from '../runbooks/kinds.js';
+import { blocksOf } from '../support/pages/pages.js';
 import { type ControlPlane, send } from './control-plane.js';
 import { CHART, failureOf, IMAGES, type ImageName, ROOT, TOKEN, useControlPlane, useRelease } from './fixture.js';
 import { isReady } from './pod-runner.js';
@@ -112,6 +113,19 @@ describe('the Helm chart', function () {
     expect(JSON.parse(options.replace('$(MEMBERS)', ''))).to.include({ drill: true, statusPage: true });
     const policy = items.find(({ kind }) => kind === 'NetworkPolicy') as NetworkPolicy;
     expect(policy.spec?.ingress?.slice(1)).to.eql([{ from: [caller], ports: [{ port: 8080, protocol: 'TCP' }] }]);
+  });
+
+  it('has the names of the certificate and the scrape job in the reference', async () => {
+    const [certificate, job] = blocksOf('docs/reference/chart.md').filter(({ language }) => language === 'yaml chart');
+    const rendered = await plane.run('helm', 'template', 'db', CHART, '-n', 'shop', '--set', 'podMonitor.enabled=true');
+    const names = new Set(rendered.match(/(?<=wss:\/\/|serverName: )[\w.-]+\.svc/g));
+    expect(names.size).to.equal(4);
+    for (const name of names) expect(certificate?.text).to.include(`- ${name}\n`);
+    const [, port, service, serverName] = /_(\w+)\._tcp\.([\w-]+).*server_name: (\S+)/s.exec(job?.text ?? '') ?? [];
+    expect([...names]).to.include(serverName);
+    expect(rendered.split('\n---\n').find((each) => each.includes(`\n  name: ${service}\n`)))
+      .to.include(`{ name: ${port}, port: 9464 }`)
+      .and.include('publishNotReadyAddresses: true');
   });
 
   it('is valid with the values of the starter', async () => {
