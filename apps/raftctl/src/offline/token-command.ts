@@ -9,7 +9,8 @@ import type { Call, Calls } from '../command.js';
 const HELP = `
 Prints the token, and then the line to add to the access file of each node. The token is stored nowhere, so keep it. With --append,
 the line is added to that file, and only the token is printed. A node reads its file again when it changes.
-To renew a token, repeat its command with --append. The old one works until it expires or its line is deleted. See docs/security.md.
+To renew a token, repeat its command with --append. The old one works until it expires or its line is deleted.
+See docs/security.md.
 `;
 
 const MAX_LIFETIME = 100_000 * 86_400_000;

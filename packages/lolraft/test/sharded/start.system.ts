@@ -227,6 +227,22 @@ describe('start of a sharded app', function () {
     expect(await n2.queries.balance('zoe')).to.equal(3);
   });
 
+  it('needs no token with TLS to refill a host that has lost its disk', async () => {
+    const authority = new Authority('test');
+    const plain = await freeMembers(['n1', 'n2', 'n3']);
+    const members = Object.fromEntries(Object.entries(plain).map(([id, at]) => [id, at.replace('ws:', 'wss:')]));
+    const access = { tokens: [], certificates: [], anonymous: undefined };
+    const secure = (id: string) => ({ members, access, tls: { ca: authority.cert, ...authority.issue(id) } });
+    const [n1, n2] = await Promise.all([run('n1', secure('n1')), run('n2', secure('n2')), run('n3', secure('n3'))]);
+    await n2.commands.deposit('zoe');
+    await until(async () => (await n1.admin.map()).policy, 'the map has its policy');
+    await nodes.stop('n2');
+    const empty = await run('n2', { ...secure('n2'), folder: nodes.path('empty') });
+    await empty.commands.deposit('zoe');
+    await ready(empty);
+    expect(await empty.queries.balance('zoe')).to.equal(2);
+  });
+
   it('revokes the certificate of a removed host, but not of one that has only left its groups', async () => {
     const authority = new Authority('test');
     const plain = { ...nodes.members, ...(await freeMembers(['n2'])) };

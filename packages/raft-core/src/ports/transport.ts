@@ -103,7 +103,7 @@ export interface TransportHandlers {
    */
   revocation?(node: NodeId, certificateDate: number, as: 'peer' | 'client'): string | undefined;
   /**
-   * Optional to call: whether a certificate of `node` with this `notBefore` is that of a current member, whose own calls
+   * Optional to call: whether a certificate of `node` with this `notBefore` is a current member's, whose own calls
    * need no token. Undefined if this node does not know the members now. Call it for each call, after `revocation`.
    */
   isMember?(node: NodeId, certificateDate: number): boolean | undefined;

@@ -92,7 +92,8 @@ const TRUSTED_FOR_TLS = '3016301406082b0601050507030106082b06010505070302';
 
 function asTrustAnchor({ raw }: X509Certificate): string {
   const text = Buffer.concat([raw, Buffer.from(TRUSTED_FOR_TLS, 'hex')]).toString('base64');
-  return `-----BEGIN TRUSTED CERTIFICATE-----\n${text.replaceAll(/.{1,64}/g, '$&\n')}-----END TRUSTED CERTIFICATE-----\n`;
+  const lines = text.replaceAll(/.{1,64}/g, '$&\n');
+  return `-----BEGIN TRUSTED CERTIFICATE-----\n${lines}-----END TRUSTED CERTIFICATE-----\n`;
 }
 
 /**
