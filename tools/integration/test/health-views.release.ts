@@ -1,3 +1,4 @@
 import { describeBadDays } from './bad-days/views-agree.js';
 
-describeBadDays('kvs with shards', 'lock', 'app', 'app in SQLite');
+describeBadDays('lock', 'app', 'app in SQLite');
+describeBadDays('kvs with shards', 'app with shards');

@@ -1,3 +1,3 @@
 import { describeBadDays } from './bad-days/views-agree.js';
 
-describeBadDays('kvs', 'app with shards');
+describeBadDays('kvs');

@@ -49,7 +49,8 @@ export const BAD_DAYS: readonly BadDay[] = [
     kinds: /^app|shards/,
     problems: ['error/credential/n3'],
     alerts: ['LolRaftUnhealthy'],
-    begin: (service) => service.restart('n3', { SHARD_TOKEN_FILE: service.cluster.file('old.token', 'x'.repeat(43)) }),
+    begin: (service) =>
+      service.restart('n3', { SHARD_TOKEN_FILE: service.cluster.file('old.token', `lol_ops_${'x'.repeat(43)}`) }),
     end: restart,
   },
   {
