@@ -1,11 +1,5 @@
 // The advice for a refused connection.
-import {
-  hostOfReplica,
-  type Failure,
-  hasReason,
-  readFailure,
-  readReleasedCheck,
-} from '@lolraft/raft-core/client/internal';
+import { hostOfReplica, type Failure, hasReason, readFailure } from '@lolraft/raft-core/client/internal';
 import { byCommand, byHand, type Remedy } from './remedy.js';
 
 /** Characters. A peer chooses part of a reason. */
@@ -48,9 +42,4 @@ export function formatDialNote(node: string, failures: ReadonlyMap<string, Failu
   const peers = [...failures.keys()].join(', ');
   const { advice } = refusalRemedy(failure, node, peer);
   return `new connections to ${peers} fail on a certificate (${failure.message.slice(0, MAX_REASON)}): ${advice}`;
-}
-
-/** The peers in such a note. Undefined for any other note. */
-export function parseDialNote(note: string): string[] | undefined {
-  return readReleasedCheck(note).peers;
 }
