@@ -260,6 +260,7 @@ describe('the Helm chart', function () {
             .status;
         };
         await release.checkWrites();
+        await kubectl('wait', 'pdb/db', '--for=jsonpath={.status.disruptionsAllowed}=1', '--timeout=2m');
         const evicted = node(1);
         expect([await evict('db-1'), await evict('db-2')]).to.deep.equal([201, 429]);
         await until(() => node(1) !== evicted, 'the pod is gone');
