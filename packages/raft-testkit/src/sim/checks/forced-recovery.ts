@@ -84,6 +84,7 @@ export class ForcedRecoveryCheck {
   /** Repeats the steps of an administrator until one log has the new configuration. */
   async #recover(survivors: readonly EraReplica[]): Promise<void> {
     const random = this.#random;
+    const keepsMembers = random.chance(0.5);
     let attempts = 0;
     await this.#retry('the recovery does not end', async () => {
       const seen = survivors.flatMap((replica) => (replica.group ? [{ ...replica.group.status(), replica }] : []));
@@ -99,7 +100,15 @@ export class ForcedRecoveryCheck {
         const fence: Step = async (host) => fenced.push(await host.fenceGroup('g1', { ...each, term }));
         if (!(await this.#step(each.replica, term, crashChance, fence))) return false;
       }
-      const recovery = { ...chosen, term, survivors: fenced, removed: [], commands: [], clusterVersion: ERAS_SINCE };
+      const recovery = {
+        ...chosen,
+        term,
+        survivors: fenced,
+        keepsMembers,
+        removed: [],
+        commands: [],
+        clusterVersion: ERAS_SINCE,
+      };
       return this.#step(chosen.replica, term, crashChance, (host) => host.recoverGroup('g1', recovery));
     });
   }
@@ -150,7 +159,9 @@ export class ForcedRecoveryCheck {
       if (leader === undefined) return false;
       this.#watch(this.#put(leader).then((written) => (index = Math.min(index, written.index))));
       const { configuration } = leader.consensusState;
-      if (isJoint(configuration) || configuration.learners.some(({ promoting }) => promoting)) return false;
+      // A member that the recovery has kept does not run until its return.
+      const running = configuration.learners.filter(({ id }) => this.#replicas.some(({ node }) => node.id === id));
+      if (isJoint(configuration) || running.some(({ promoting }) => promoting)) return false;
       return this.#replicas.every(({ group }) => (group?.consensusState.appliedIndex ?? 0) >= index);
     });
   }

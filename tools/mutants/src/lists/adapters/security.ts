@@ -61,8 +61,8 @@ export const SECURITY: readonly Mutant[] = [
     'a-certificate-never-expires-on-an-open-connection',
     BREAKS,
     'security/authenticator',
-    "if (isOutOfDate(certificate, now)) throw new UnauthenticatedError('the certificate has expired');",
-    '',
+    "throw because('CERTIFICATE_EXPIRED',",
+    "because('CERTIFICATE_EXPIRED',",
   ),
   kit(
     'a-token-never-expires',

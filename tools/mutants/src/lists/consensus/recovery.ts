@@ -41,6 +41,13 @@ export const RECOVERY: readonly Mutant[] = [
     'log.lastIndex + 1, s.term + 1,',
   ),
   core(
+    'a-kept-member-keeps-its-old-store',
+    'rule 26',
+    'recovery/forced-recovery',
+    '({ store: _lost, ...member }) => member',
+    '(member) => member',
+  ),
+  core(
     'a-survivor-stays-a-learner',
     'rule 26',
     'recovery/forced-recovery',
