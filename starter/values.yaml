@@ -6,4 +6,5 @@ ports: { web: 3000 }
 env:
   - { name: LOGIN_SECRET, valueFrom: { secretKeyRef: { name: seats-login, key: secret } } }
 networkPolicy:
-  from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } } }]
+  ports:
+    web: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } } }]

@@ -3,6 +3,8 @@
   {{- fail "the release needs a name of at most 40 letters, digits and dashes that begins with a letter" }}
 {{- else if and (eq .Values.kind "app") (not .Values.image) }}
   {{- fail "kind app needs an image" }}
+{{- else if eq (int .Values.replicas) 2 }}
+  {{- fail "2 replicas tolerate no failure: use 3, or 1 for a trial" }}
 {{- else if and .Values.shards (eq .Values.kind "lock") }}
   {{- fail "the lock service has no shards" }}
 {{- else if and .Values.shards (ne (kindIs "bool" .Values.shards) (eq .Values.kind "app")) }}

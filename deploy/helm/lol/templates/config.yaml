@@ -18,7 +18,7 @@
   {{- end }}
   {{- $former := get $stored.authority "tls.crt" | b64dec | trim }}
   {{- $isSwitch := hasKey $stored.nodes (print $name "-0.pem") }}
-  {{- if and $isSwitch (not (contains $former (.Values.tls.trust | default $caPem))) }}
+  {{- if and $isSwitch (not (contains (nospace $former) (.Values.tls.trust | default $caPem | nospace))) }}
     {{- fail "tls.secret is missing, or has another authority than the pods: first put both into tls.trust" }}
   {{- end }}
 {{- else }}
@@ -30,6 +30,9 @@
   {{- $ca = genCAWithKey (printf "%s authority" $name) 3650 (genPrivateKey "ecdsa") }}
 {{- end }}
 {{- $caPem = $ca.Cert }}
+{{- if and .Values.tls.trust (not (contains (nospace $caPem) (nospace .Values.tls.trust))) }}
+  {{- fail "tls.trust lacks the authority of the chart, which issues the pods' certificates: add it, or clear tls.trust" }}
+{{- end }}
 # No pod mounts this. `helm template` makes a new authority and new tokens each time: see the value tls.ca.
 apiVersion: v1
 kind: Secret
