@@ -3,6 +3,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
+import { until } from '@lolraft/tool-process-kit';
 import { defineApp, type NodeOptions, RaftClient, start, WsClientTransport } from '../src/index.js';
 import { failure, freeMembers, testNodes } from './support/cluster.js';
 
@@ -85,6 +86,12 @@ describe("a node's calls to itself", () => {
       expect((await failure(node.commands.add())).code).to.equal('UNAUTHENTICATED');
       expect(await problemOf(node)).to.include(problem);
     });
+
+  it('are no problem for a node without rights that makes none', async () => {
+    const node = await startWith({ access });
+    await until(() => node.health().ready, 'it is ready');
+    expect(await problemOf(node)).to.equal(undefined);
+  });
 
   it('need no token after it has joined, or has lost its disk', async () => {
     const plain = Object.entries(await freeMembers(['n1', 'n2']));

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupNotFoundError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -36,6 +37,14 @@ describe('the status page of a host', () => {
     const transport = { connect: (): Promise<never> => Promise.reject(new GroupNotFoundError('main')) };
     const { problems } = await groupStatusSource(host, { transport })(new AbortController().signal);
     expect(problems.map(({ text }) => text)).to.deep.equal(['n1 reaches no majority', 'n2 runs no replica']);
+  });
+
+  it('does not call a node down whose handshake is slow', async () => {
+    await using cluster = await new Cluster(2).start();
+    const { host } = await cluster.leader();
+    const connect = (address: string) => sleep(2_100).then(() => cluster.network.client().connect(address));
+    const { members } = await groupStatusSource(host, { transport: { connect } })(new AbortController().signal);
+    expect(members.map(({ state }) => state)).to.deep.equal(['up', 'up']);
   });
 
   it('is not healthy while an app hangs', async function () {

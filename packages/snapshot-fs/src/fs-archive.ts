@@ -169,6 +169,11 @@ async function createFolder(folder: string): Promise<void> {
   try {
     await mkdir(folder, { mode: 0o700 });
   } catch (error) {
+    if (errorCode(error) === 'ENOENT')
+      throw new SnapshotStoreError(`ENOENT: there is no folder ${path.dirname(folder)}: mount or create it`, {
+        retryable: false,
+        cause: error,
+      });
     if (errorCode(error) !== 'EEXIST') throw error;
   }
   await syncDirectory(path.dirname(folder));

@@ -178,7 +178,7 @@ describe('the client commands', function () {
     expect(row)
       .to.include(address)
       .and.match(/^n1 .* voter +[0-9a-f]{8} +leader /);
-    expect(rest.slice(1)).to.deep.equal(['healthy: no more nodes may fail']);
+    expect(rest.slice(1)).to.deep.equal(['backup: none', 'healthy: no more nodes may fail']);
     expect(rest[0]).to.match(/^membership of entry \d+: voters n1$/);
     const { code, out } = await kvs(['status', '--json', '--endpoints', `${address},ws://127.0.0.1:1`]);
     expect(code).to.equal(1);

@@ -31,7 +31,9 @@ export function describeFailure(
   app?: { readonly appCode: string; readonly data: unknown },
 ): string {
   const { code, outcome, retryable } = error;
-  const message = withAdvice(error) + (hasReason(error, 'UNKNOWN_CA') ? ". Pass the cluster's CA with --tls-ca" : '');
+  const message =
+    withAdvice(error) +
+    (hasReason(error, 'UNKNOWN_CA') ? ". Pass the cluster's CA with --tls-ca, and check that it has not expired" : '');
   if (json) return printableJson({ error: { code, message, outcome, retryable, ...app } });
   const text = printable(app === undefined ? message : `${app.appCode}: ${message}`);
   const data = app?.data === undefined ? '' : ` ${printableJson(app.data)}`;

@@ -29,8 +29,6 @@ export function networkOf(options: CheckedOptions): Network {
   const { transport: own } = options;
   const security = new NodeSecurity({ ...options, handlesSignals: options.endOnSignals });
   const { tls, access } = security;
-  // A user's transport may have certificates that are not among the options.
-  if (own === undefined || tls !== undefined) security.checkOwnCalls(options.credential);
   const id = idOf(options.id);
   const members = Object.entries(options.members).map(([name, address]) => ({ id: idOf(name), address }));
   const address = options.address ?? members.find((member) => member.id === id)?.address;
@@ -74,13 +72,18 @@ export function ownClientTransport(
 ): ClientTransport {
   const needsCertificate =
     security.tls !== undefined && security.access !== undefined && options.credential === undefined;
-  if (options.clientTransport !== undefined || !(transport instanceof WsTransport)) return clientTransport;
+  const local = options.clientTransport === undefined && transport instanceof WsTransport ? transport : undefined;
+  // A user's transport may have certificates that are not among the options.
+  const knowsRights = options.transport === undefined || security.tls !== undefined;
   return {
     checkAddress: (address) => clientTransport.checkAddress?.(address),
-    connect: (address, connectOptions) =>
-      address === transport.address
-        ? transport.connectLocally(connectOptions, needsCertificate)
-        : clientTransport.connect(address, connectOptions),
+    connect(address, connectOptions) {
+      // A node that only serves its clients needs no rights.
+      if (knowsRights) security.checkOwnCalls(options.credential);
+      return address === local?.address
+        ? local.connectLocally(connectOptions, needsCertificate)
+        : clientTransport.connect(address, connectOptions);
+    },
   };
 }
 

@@ -40,7 +40,8 @@ export class MemberCheck {
 
   async #check(): Promise<void> {
     const { archive, group, history, report, schedule, signal } = this.#deps;
-    const members = membersOf(group.configuration);
+    // A member without a store has not run yet.
+    const members = membersOf(group.configuration).filter(({ store }) => store !== undefined);
     // The others recognize only a directory that the configuration names.
     if (!members.some(({ store }) => store === this.#store)) return;
     const missing = (): string[] => members.flatMap(({ id, store = '' }) => (this.#present.has(store) ? [] : id));

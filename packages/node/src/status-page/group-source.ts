@@ -19,6 +19,8 @@ export interface StatusCaller {
 
 /** @limit Groups that the status page surveys without shards. Each group costs one request for each member. */
 const MAX_GROUPS = 64;
+/** Milliseconds that a survey allows beyond its request. A handshake with TLS takes four round trips. */
+const CONNECT_TIME = 4_000;
 const TOO_MANY = unknownOf(
   'notSurveyed',
   `only the first ${MAX_GROUPS} groups of this node are checked`,
@@ -39,7 +41,7 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
         const status = (address: string, { timeout }: { readonly timeout: number }): Promise<NodeStatus> =>
           address === host.address
             ? Promise.resolve({ ...own, ...host.condition() })
-            : peers.status(address, group.id, timeout);
+            : peers.status(address, group.id, timeout + CONNECT_TIME);
         return groupReport(own, await survey({ status }, [host.address]), groups.length > 1 ? group.id : undefined);
       }),
     );

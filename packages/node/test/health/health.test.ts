@@ -42,6 +42,17 @@ describe('health', () => {
     expect(notes()).to.deep.equal([true, undefined, undefined]);
   });
 
+  it('does not quote the error of a failed app, which may have its data', async () => {
+    await using cluster = await new Cluster(1).start();
+    const { host, app } = await cluster.leader();
+    using health = watched(cluster)[0]!;
+    app.apply = () => expect.fail('a secret');
+    await Promise.allSettled([host.group(DEFAULT_GROUP).write(new Uint8Array(1))]);
+    await until(() => failed(health.ready()).includes('group/main/running'), 'the group has stopped');
+    expect(host.status()[0]?.failure).to.include('a secret');
+    expect(JSON.stringify([health.live(), health.ready()])).not.to.include('secret');
+  });
+
   it('of a restarted follower is not ready until its first results are compared', async () => {
     await using cluster = await new Cluster(3).start();
     const leader = await cluster.leader();

@@ -1,4 +1,4 @@
-import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
+import { nodeId, type NodeStatus, ProtocolError, RaftError, UnavailableError } from '@lolraft/raft-core';
 import {
   type ClusterReport,
   mergeProblems,
@@ -33,7 +33,7 @@ function reportWith(changes: Readonly<Record<string, object>>, best = 'n1'): Clu
     }) as unknown as NodeStatus;
   const answers = IDS.map((id) => {
     const error = changes[id];
-    return error instanceof ProtocolError
+    return error instanceof RaftError
       ? { endpoint: id, id: nodeId(id), error }
       : { endpoint: id, status: statusOf(id) };
   });
@@ -113,6 +113,28 @@ describe('the problems of a group', () => {
     const kindsAt = (term: number) =>
       reportWith({ n1: { term, membership }, n2: { term }, n3: { term } }).problems.map(({ kind }) => kind);
     expect([kindsAt(5), kindsAt(2 ** 45)]).to.deep.equal([[], ['fewVoters']]);
+  });
+
+  const down = new UnavailableError('refused', 'not_applied');
+
+  it('advise no recovery of a cluster that has never had a leader', () => {
+    const commandAt = (term: number) =>
+      reportWith({ n1: { term, role: 'follower', leader: undefined }, n2: down, n3: down }).problems[0]?.command;
+    expect([commandAt(0), commandAt(1)]).to.deep.equal([undefined, 'raftctl recover --host n2 --host n3']);
+  });
+
+  it('advise only an empty directory for the members that a recovery has kept', () => {
+    const members = [
+      { id: 'n1', role: 'voter' },
+      ...['n2', 'n3'].map((id) => ({ id, role: 'learner', promoting: true })),
+    ];
+    const { problems } = reportWith({
+      n1: { term: 2 ** 45, membership: { members, catchingUp: [] } },
+      n2: down,
+      n3: down,
+    });
+    expect(problems.map(({ kind }) => kind)).to.have.members(['promoting', 'promoting', 'down', 'down']);
+    for (const { advice } of problems) expect(advice).to.include('with an empty directory');
   });
 
   it('name all replicas that differ at once', () => {

@@ -22,5 +22,6 @@ export function backupSummary(hosts: readonly Host[], problems: readonly Problem
 
 export function backupText({ state, age }: BackupSummary = { state: 'unknown' }): string {
   if (age === undefined) return state;
-  return `${state === 'ok' ? '' : `${state}, `}${durationText(1_000 * Math.max(1, Math.round(age / 1_000)))} old`;
+  const text = age < 10_000 ? `${Math.round(age / 1_000)} s` : durationText(age);
+  return `${state === 'ok' ? '' : `${state}, `}${text} old`;
 }

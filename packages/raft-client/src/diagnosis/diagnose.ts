@@ -14,7 +14,15 @@ import {
   stateOf,
   type SurveyedNode,
 } from './members.js';
-import { CONNECTION_ADVICE, groupFlag, hostProblems, oldCopyProblem, replicaProblems } from './node-problems.js';
+import {
+  CONNECTION_ADVICE,
+  groupFlag,
+  hostProblems,
+  oldCopyProblem,
+  replicaProblems,
+  hasLostStore,
+  START_EMPTY,
+} from './node-problems.js';
 import { errorOf, type Problem, problemLine, warningOf } from './problem.js';
 import { type Backlog, type Findings, spareVoters } from './quorum.js';
 import { byCommand, byHand, majorityRemedy } from './remedy.js';
@@ -32,6 +40,9 @@ interface Diagnosis extends Findings {
 }
 
 const NO_LEADER = errorOf('noLeader', 'no leader is known', byHand(`an election takes seconds; ${CONNECTION_ADVICE}`));
+const START_ALL = byHand(
+  `a new cluster waits for its members, so start all of them. If it is not new, read ${DAMAGED}`,
+);
 
 /**
  * Finds the problems of one group.
@@ -55,8 +66,12 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     ofNodes((node) => hostProblems(node, best, hasLeader)).map((problem) =>
       problem.kind === 'noReplica' ? inGroup(problem) : problem,
     );
-  if (best === undefined)
-    return { best, members, leader: undefined, problems: [NO_LEADER, ...ofHosts(false)], quorums: [], backlogs: [] };
+  if (best === undefined) {
+    const found = ofHosts(false);
+    // Nodes without a cluster hold no election.
+    const problems = found.some(({ kind }) => kind === 'waiting') ? found : [NO_LEADER, ...found];
+    return { best, members, leader: undefined, problems, quorums: [], backlogs: [] };
+  }
 
   // Any other advice would take one side for the right one.
   const split = splitProblem(statuses.filter(({ clusterId }) => clusterId === best.clusterId));
@@ -162,7 +177,10 @@ function availabilityProblems(
     ];
   }
   if (leader !== undefined) return [];
-  return [hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags)];
+  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags);
+  // Nothing can be recovered from nodes that have never had a leader.
+  const isNew = members.every(({ status }) => status === undefined || status.term === 0);
+  return [isNew ? { ...problem, ...START_ALL, detail: undefined } : problem];
 }
 
 function majorityProblem(self: string | undefined, members: readonly Member[], flags: string): Problem {
@@ -193,7 +211,9 @@ function learnerProblems(leader: NodeStatus): Problem[] {
   );
   const wait = byHand('keep it running: the leader promotes it when it has caught up');
   if (intended.length > 0)
-    return intended.map(({ id }) => errorOf('promoting', `${id} does not vote yet`, wait, { subject: id }));
+    return intended.map(({ id }) =>
+      errorOf('promoting', `${id} does not vote yet`, hasLostStore(id, leader) ? START_EMPTY : wait, { subject: id }),
+    );
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
   if (!lacksVote || joint) return [];

@@ -95,6 +95,8 @@ export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): numb
 export function mayFailText(found: Omit<Findings, 'backlogs'>): string {
   if (found.problems.some(({ kind }) => kind === 'noMajority'))
     return `writes fail${found.quorums.length > 1 ? ' in the groups' : ''} without a majority`;
+  if (found.quorums.length === 0 && found.problems.some(({ kind }) => kind === 'waiting'))
+    return 'writes fail without a cluster';
   const count = mayFail(found);
   return `${count === 0 ? 'no' : count} more ${count === 1 ? 'node' : 'nodes'} may fail`;
 }

@@ -5,6 +5,7 @@ import type { AnyReason, Failure, ReasonFacts } from './reason.js';
 /** The first match counts, so a message comes before those that it may quote. Named groups are facts. */
 const REASONS: readonly (readonly [AnyReason, RegExp])[] = [
   ['NOT_INITIALIZED', /(?<node>[\w-]+) has no cluster yet[,.] /],
+  ['NOT_INITIALIZED', /\[NOT_INITIALIZED\]/],
   ['NO_CLUSTER', /has no cluster yet/],
   ['OTHER_CLUSTER', /to cluster (?<cluster>[0-9a-f]{32})$/],
   ['NOT_LOST', /it is not lost/],

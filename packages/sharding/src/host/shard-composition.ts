@@ -34,7 +34,7 @@ export function shardComposition(runtime: ShardRuntime, keys: 'text' | 'bytes'):
     placement: () => runtime.monitor().placement,
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? keys : 'hidden' }),
     notes: [
-      { name: 'shards', kind: 'down', severity: 'error', problem: () => runtime.problem },
+      { name: 'shards', kind: 'notMember', severity: 'error', problem: () => runtime.problem },
       { name: 'conversion', kind: 'conversion', problem: () => runtime.conversionProblem },
     ],
   };

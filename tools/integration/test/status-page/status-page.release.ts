@@ -139,7 +139,7 @@ describe('the status page in a browser', function () {
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
     try {
       const page = await browser.open(`http://127.0.0.1:${(proxy.address() as AddressInfo).port}/ops/n1/status`);
-      await shows(page, /Health unknown/, /raftctl init/);
+      await shows(page, /waits for its cluster/, /raftctl init/);
       await nodes.run('raftctl', 'n1', 'init');
       await shows(page, /Healthy/, /2 of 2/);
       await page.close();

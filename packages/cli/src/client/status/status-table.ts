@@ -7,6 +7,7 @@ import {
   type Problem,
   type Survey,
   withAdvice,
+  waitingNodeId,
 } from '@lolraft/raft-client/internal';
 import type { MembershipStatus } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
@@ -58,7 +59,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
   if ('error' in response) {
     const member = membership?.members.find(({ id }) => id === response.id);
     const known = [
-      response.id ?? '?',
+      response.id ?? waitingNodeId(response.error) ?? '?',
       response.endpoint,
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
