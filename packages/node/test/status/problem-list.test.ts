@@ -47,8 +47,8 @@ describe('the log of problems', () => {
   it('has a lasting problem once, then its end, and no short one', () => {
     const lines: string[] = [];
     const log = new ProblemLog(textLog((line) => lines.push(line)));
-    for (const [step, isDown] of [...'11011110'].entries())
-      log.update(isDown === '1' ? [down(`try ${step}`)] : [], step * 5_000);
+    for (const [step, isDown] of [1, 1, 0, 1, 1, 1, 1, 0].entries())
+      log.update(isDown === 1 ? [down(`try ${step}`)] : [], step * 5_000);
     expect(lines).to.deep.equal([
       'problem (kind: down, severity: error, subject: n2): n2 is down (try 5): start it',
       'problem ended (kind: down, severity: error, subject: n2)',

@@ -1,8 +1,8 @@
-import { hostOfReplica, type Failure, groundsOf } from '@lolraft/raft-core/internal';
+import { hostOfReplica, type Failure, groundsOf, type FailedCheck } from '@lolraft/raft-core/internal';
 import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
-import type { HostQuota, HostReport, Reports } from './reports.js';
+import type { HostQuota, Reports } from './reports.js';
 import { ServiceView } from './service-view.js';
 
 export interface HostHealth {
@@ -14,7 +14,7 @@ export interface HostHealth {
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
   /** From the host option `problems`. */
-  readonly failedChecks?: HostReport['failedChecks'];
+  readonly failedChecks?: readonly FailedCheck[] | undefined;
   /** How many working voters it has, and how many of them lead. */
   readonly replicas: number;
   readonly leaders: number;

@@ -16,13 +16,14 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { groundsOf } from '@lolraft/raft-core/internal';
+import type { Failure } from '@lolraft/raft-core/internal';
 import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
 import { namesOf } from './certificate-names.js';
 import type { NodeName } from './node-name.js';
 import type { RevocationCheck } from './revocation.js';
+import { asFailure } from '../connection/handshake.js';
 
 export type ServiceHandlers = Pick<
   TransportHandlers,
@@ -32,7 +33,7 @@ export type ServiceHandlers = Pick<
 /** Holds the access policy for all of a node's connections, whatever their protocol. */
 export class Gate {
   /** @internal Applies with or without a policy, and whichever token the caller has. */
-  revocation: RevocationCheck | undefined;
+  revocation: ((certificate: Parameters<RevocationCheck>[0]) => string | Failure | undefined) | undefined;
   /** @internal Without it, no node counts as a member. */
   isMember: TransportHandlers['isMember'];
   #nodes: NodeName;
@@ -150,9 +151,9 @@ export class ConnectionGuard {
     const revoked = this.#gate.revocation?.(this.#security?.certificate);
     // The client of a forwarded call has done nothing wrong, and should try another node.
     if (revoked !== undefined) {
-      const { message } = revoked;
+      const { message, ...grounds } = asFailure(revoked);
       const error = forwarded ? new UnavailableError(message, 'not_applied') : new UnauthenticatedError(message);
-      throw Object.assign(error, groundsOf(revoked));
+      throw Object.assign(error, grounds);
     }
     const caller = this.#identify(credential);
     const problem = this.#admit();
