@@ -3,6 +3,8 @@
   {{- fail "the release needs a name of at most 40 letters, digits and dashes that begins with a letter" }}
 {{- else if and (eq .Values.kind "app") (not .Values.image) }}
   {{- fail "kind app needs an image" }}
+{{- else if and .Values.drill (regexMatch `"name":"(KVS|LOCK)_BACKUP_TO"` (toJson .Values.env)) }}
+  {{- fail "a drill must not write backups: move the archive from env to backup.to" }}
 {{- else if eq (int .Values.replicas) 2 }}
   {{- fail "2 replicas tolerate no failure: use 3, or 1 for a trial" }}
 {{- else if and .Values.shards (eq .Values.kind "lock") }}

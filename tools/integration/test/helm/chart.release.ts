@@ -27,6 +27,7 @@ describe('the Helm chart', function () {
       ['ports.raft=1', 'schema'],
       ['replicas=2', 'tolerate no failure'],
       ['tls.trust=-----BEGIN CERTIFICATE-----other', 'lacks the authority'],
+      ['drill=true,env[0].name=KVS_BACKUP_TO,env[0].value=s3://b/p', 'must not write backups'],
       ['backup.to=backups', 'schema'],
       ['backup.to=/backups', 'extraVolumeMounts'],
       ['options.statusPage=true', 'for an app'],
