@@ -40,7 +40,7 @@ groups:
           severity: warning
         annotations:
           summary: The cluster {{ $labels.job }} no longer tolerates the failure of a node
-          description: Start or replace the missing members. See docs/runbooks/replacing-a-dead-node.md.
+          description: Members are missing. `raftctl status` says how to bring them back.
   - name: lol-raft
     rules:
       - alert: LolRaftNoLeader

@@ -19,6 +19,7 @@ import {
 import { KvsClient } from '@lolraft/kvs-client';
 import { shardsStatus, withRelay } from '@lolraft/sharding';
 import { Command } from 'commander';
+import { problemToJson } from '@lolraft/raft-client/internal';
 import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
 
 /** Programs read one node from each line of JSON, so each line has the fields of the `cluster` too. */
@@ -87,7 +88,12 @@ export function statusCommand(): Command {
           ),
         );
         const { nodes, shards, problems, isHealthy, mayFail, backup, backupLine, summary } = found;
-        show(nodes, options.json === true, { healthy: isHealthy, mayFail, backup });
+        show(nodes, options.json === true, {
+          healthy: isHealthy,
+          mayFail,
+          backup,
+          problems: problems.map(problemToJson),
+        });
         if (options.json !== true)
           print([...(shards === undefined ? [] : ['', ...shards.lines]), backupLine, summary].join('\n'));
         // JSON lacks the lines of the shards, which have their problems.

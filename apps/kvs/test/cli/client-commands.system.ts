@@ -189,6 +189,7 @@ describe('the client commands', function () {
       .map((line) => JSON.parse(line) as { status?: object; error?: object });
     expect(responses[0]?.status).to.include({ id: 'n1', role: 'leader' });
     expect(responses[1]?.error).to.include({ code: 'UNAVAILABLE' });
+    expect(responses[0]).to.nested.include({ 'problems[0].kind': 'notMember', 'backup.state': 'none' });
   });
 
   it('say in one line what went wrong', async () => {

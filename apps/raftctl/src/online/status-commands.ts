@@ -11,7 +11,7 @@ import {
   table,
 } from '@lolraft/cli';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { failsStatus, type Problem, replicationOf, asStated, warningOf } from '@lolraft/raft-client/internal';
+import { type Problem, replicationOf, asStated, warningOf, problemToJson } from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -73,11 +73,6 @@ async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Statu
   const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
   if (best === undefined || own.length === answers.length || !(await hasShards(call.connection))) return found;
   return groupStatus({ answers: own, best });
-}
-
-function problemToJson(problem: Problem): object {
-  const { kind, severity, subject, text, detail, advice, command } = problem;
-  return { kind, severity, subject, failing: failsStatus(problem), text, detail, advice, command };
 }
 
 /** No node knows this certificate. */

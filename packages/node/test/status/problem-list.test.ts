@@ -12,13 +12,24 @@ const reportOf = (...problems: Problem[]): ClusterReport => ({ problems, summary
 const kindsOf = (list: ProblemList) => list.latest().problems.map(({ kind }) => kind);
 
 describe('the list of problems of a node', () => {
-  it('has its own checks while it waits, even if one of them throws', () => {
+  it('has its own checks while it waits, also those that throw or return no string', () => {
     const checks = [
-      { name: 'broken', problem: () => expect.fail('a bug') },
-      { name: 'files', kind: 'files', problem: () => 'bad' },
-    ];
+      { name: 'a', kind: 'throws', severity: 'error', problem: () => expect.fail('a secret') },
+      { name: 'b', kind: 'passes', problem: () => false as never },
+      { name: 'c', problem: () => Promise.resolve() as never },
+      { name: 'd', kind: 'files', problem: () => 'bad' },
+    ] as const;
     using list = new ProblemList('n1', () => failedChecks(checks));
-    expect(kindsOf(list)).to.deep.equal(['waiting', 'check', 'files']);
+    const { warn } = console;
+    const warnings: string[] = [];
+    console.warn = (line: string) => warnings.push(line);
+    try {
+      expect(kindsOf(list)).to.deep.equal(['waiting', 'throws', 'check', 'files']);
+      expect(JSON.stringify(list.latest().problems[1])).to.include('"error"').and.not.include('secret');
+    } finally {
+      console.warn = warn;
+    }
+    expect(warnings).to.deep.equal(['lol: the check a throws: a secret']);
   });
 
   it('does not stay empty while a survey hangs', async () => {

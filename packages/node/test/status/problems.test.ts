@@ -8,6 +8,7 @@ import {
 } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { because } from '@lolraft/raft-core/internal';
 import { groupReport } from '../../src/status-page/group-report.js';
 
 const IDS = ['n1', 'n2', 'n3'];
@@ -131,9 +132,9 @@ describe('the problems of a group', () => {
     const { problems } = reportWith({
       n1: { term: 2 ** 45, membership: { members, catchingUp: [] } },
       n2: down,
-      n3: down,
+      n3: because('NOT_INITIALIZED', new UnavailableError('', 'not_applied')),
     });
-    expect(problems.map(({ kind }) => kind)).to.have.members(['promoting', 'promoting', 'down', 'down']);
+    expect(problems.map(({ kind }) => kind)).to.have.members(['promoting', 'promoting', 'down', 'waiting']);
     for (const { advice } of problems) expect(advice).to.include('with an empty directory');
   });
 

@@ -14,15 +14,7 @@ import {
   stateOf,
   type SurveyedNode,
 } from './members.js';
-import {
-  CONNECTION_ADVICE,
-  groupFlag,
-  hostProblems,
-  oldCopyProblem,
-  replicaProblems,
-  hasLostStore,
-  START_EMPTY,
-} from './node-problems.js';
+import { CONNECTION_ADVICE, groupFlag, hostProblems, oldCopyProblem, replicaProblems } from './node-problems.js';
 import { errorOf, type Problem, problemLine, warningOf } from './problem.js';
 import { type Backlog, type Findings, spareVoters } from './quorum.js';
 import { byCommand, byHand, majorityRemedy } from './remedy.js';
@@ -30,6 +22,7 @@ import { bestOf, type NodeResponse, statusesOf } from './survey.js';
 import { backupSummary } from './backup.js';
 import { clockProblems } from './clocks.js';
 import { isWaitingError } from './waiting.js';
+import { keptMembers, recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 
 interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -85,7 +78,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const ofGroup = [
     ...(own === undefined ? clusterProblems(statuses) : []),
     ...(best === original ? [secondHistoryProblem(best)] : []),
-    ...availabilityProblems(own, members, leader, groupFlag(best)),
+    ...availabilityProblems(own, members, leader, best),
     ...ofNodes((node) =>
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
@@ -104,7 +97,9 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
     isConfirmed: best.membership.committed,
   };
   const backlogs = members.flatMap((member) => backlogOf(member, best));
-  const problems = [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined), ...connectionProblems([quorum])];
+  const problems = [...ofGroup.map(inGroup), ...ofHosts(leader !== undefined), ...connectionProblems([quorum])].map(
+    (problem) => withAdviceAfterRecovery(problem, best),
+  );
   const clocks = new Map(members.filter(({ status }) => status !== undefined).map(({ id, clock }) => [id, clock]));
   problems.push(...clockProblems(clocks, problems));
   return { best, members, leader, problems, quorums: [quorum], backlogs, backup: backupSummary(statuses, problems) };
@@ -164,8 +159,9 @@ function availabilityProblems(
   own: NodeStatus | undefined,
   members: readonly Member[],
   leader: string | undefined,
-  flags: string,
+  best: NodeStatus,
 ): Problem[] {
+  const flags = groupFlag(best);
   if (own !== undefined && !members.some(({ id }) => id === own.id)) {
     const advice =
       `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
@@ -177,7 +173,9 @@ function availabilityProblems(
     ];
   }
   if (leader !== undefined) return [];
-  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags);
+  // Another recovery must name the members that have not returned since the last one.
+  const stillLost = keptMembers(best).map((id) => ` --host ${id}`);
+  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, stillLost.join('') + flags);
   // Nothing can be recovered from nodes that have never had a leader.
   const isNew = members.every(({ status }) => status === undefined || status.term === 0);
   return [isNew ? { ...problem, ...START_ALL, detail: undefined } : problem];
@@ -211,9 +209,7 @@ function learnerProblems(leader: NodeStatus): Problem[] {
   );
   const wait = byHand('keep it running: the leader promotes it when it has caught up');
   if (intended.length > 0)
-    return intended.map(({ id }) =>
-      errorOf('promoting', `${id} does not vote yet`, hasLostStore(id, leader) ? START_EMPTY : wait, { subject: id }),
-    );
+    return intended.map(({ id }) => errorOf('promoting', `${id} does not vote yet`, wait, { subject: id }));
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
   if (!lacksVote || joint) return [];
@@ -225,13 +221,4 @@ function learnerProblems(leader: NodeStatus): Problem[] {
       { subject: id, detail: `voters: ${voters} of ${members.length} members` },
     ),
   );
-}
-
-/** A recovery removes the lost members, so the next loss may be that of the last copy. */
-function recoveryProblems(leader: NodeStatus): Problem[] {
-  const { length } = leader.membership.members;
-  if (!(eraOf(leader.term) > 0 && length < 3)) return [];
-  const text = `the cluster was recovered, and has only ${length === 1 ? '1 member' : '2 members'}`;
-  const remedy = byCommand(`raftctl add ID ADDRESS${groupFlag(leader)}`, 'start new nodes, and for each run');
-  return [warningOf('fewVoters', text, remedy)];
 }

@@ -1,5 +1,5 @@
 import type { NodeStatus, RaftError } from '@lolraft/raft-core';
-import { DEFAULT_GROUP, hostOfReplica, eraOf } from '@lolraft/raft-core/client/internal';
+import { DEFAULT_GROUP, hostOfReplica } from '@lolraft/raft-core/client/internal';
 import { DAMAGED, withAdvice } from './advice.js';
 import { refusalRemedy } from './certificates.js';
 import { failsHandshake, follows, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
@@ -13,12 +13,6 @@ export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
 const DROP = 'drop it from the endpoints';
-export const START_EMPTY = byHand('run it with an empty directory. Never start its directory from before the recovery');
-
-/** Whether a recovery may have kept this member. Its old directory could form a second cluster with other old ones. */
-export function hasLostStore(id: string, { term, membership }: NodeStatus): boolean {
-  return eraOf(term) > 0 && membership.members.some((member) => member.id === id && member.store === undefined);
-}
 
 export function groupFlag({ group }: NodeStatus): string {
   return group === DEFAULT_GROUP ? '' : ` --group ${group}`;
@@ -106,7 +100,7 @@ function requestProblem(id: string, error: RaftError | undefined): Problem | und
     const advice =
       error === undefined || error.code === 'OVERLOADED'
         ? 'if this lasts, read its log'
-        : 'open its own page, or give the nodes certificates, by which they may read each other (docs/security.md)';
+        : 'open its own page, or let the nodes read each other, by certificates or a credential (docs/security.md)';
     const kind = error === undefined ? 'notSurveyed' : 'statusRefused';
     return { kind, severity: 'unknown', text: `${id} has not given its status`, ...byHand(advice), detail, note };
   }
@@ -146,8 +140,6 @@ function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLea
       note: detail,
     });
   }
-  if (best !== undefined && hasLostStore(id, best))
-    return errorOf('down', `${id} is down`, START_EMPTY, { detail, note: detail });
   const start = 'start it. If it exits or runs already, read its log, and check the network';
   const remedy =
     best !== undefined && hasLeader

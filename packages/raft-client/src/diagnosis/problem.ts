@@ -58,6 +58,12 @@ export function problemLine({ note, text, detail, advice }: Problem): string {
   return note ?? `${text}${detail === undefined ? '' : ` (${detail})`}${advice === '' ? '' : `: ${advice}`}`;
 }
 
+/** For `status --json`. */
+export function problemToJson(problem: Problem): object {
+  const { kind, severity, subject, text, detail, advice, command } = problem;
+  return { kind, severity, subject, failing: failsStatus(problem), text, detail, advice, command };
+}
+
 /** For the views whose readers need no token. */
 export function withoutNote(problem: Problem): Problem {
   return { ...problem, note: undefined };

@@ -97,6 +97,8 @@ export function mayFailText(found: Omit<Findings, 'backlogs'>): string {
     return `writes fail${found.quorums.length > 1 ? ' in the groups' : ''} without a majority`;
   if (found.quorums.length === 0 && found.problems.some(({ kind }) => kind === 'waiting'))
     return 'writes fail without a cluster';
+  if (found.problems.some(({ kind }) => kind === 'noLeader') && found.quorums.length === 0)
+    return 'no node gives its status';
   const count = mayFail(found);
   return `${count === 0 ? 'no' : count} more ${count === 1 ? 'node' : 'nodes'} may fail`;
 }

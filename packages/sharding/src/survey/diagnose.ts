@@ -1,4 +1,4 @@
-import { sizeText } from '@lolraft/raft-core/internal';
+import { sizeText, hasReason } from '@lolraft/raft-core/internal';
 import {
   asStated,
   byCommand,
@@ -15,6 +15,7 @@ import {
   warningOf,
   withAdvice,
   withoutNote,
+  refusalRemedy,
 } from '@lolraft/raft-client/internal';
 import { UNKNOWN_GROUP } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
@@ -64,6 +65,10 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
   const { id, problem, error, isExcluded, isDiskFull, quota, failedChecks = [] } = host;
   if (isWaitingError(error)) return [waitingErrorProblem(id, renewalRemedy(id, !isDirectoryDown(health)), error)];
+  if (error !== undefined && hasReason(error, 'SERVER_CERTIFICATE_EXPIRED', 'HOST_NOT_IN_CERTIFICATE', 'UNKNOWN_CA'))
+    return [
+      errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(error, undefined, id), { detail: problem }),
+    ];
   if (problem !== undefined) {
     const detail = withAdvice(problem);
     const [advice, note] = isExcluded ? [asStated(detail), detail] : [downAdvice(health, id)];

@@ -7,6 +7,7 @@ import { healthOf } from '../../src/survey/health.js';
 import { collectProblems } from '../../src/survey/replica-problems.js';
 import type { HostReport, ReplicaProblem } from '../../src/survey/reports.js';
 import { mapOf, viewOf } from '../support/reports.js';
+import { ServiceView } from '../../src/survey/service-view.js';
 
 const IDS = ['h1', 'h2', 'h3'];
 const SECRET = 'a value of the app';
@@ -72,4 +73,17 @@ describe('a problem of a replica', () => {
     for (const fault of [{ failure: 'removed' }, { snapshot: { activity: 'fetching' } }])
       expect(withShards(fault, ['moving'])).to.deep.equal([]);
   });
+});
+
+describe('a host that gives no report', () => {
+  for (const [reason, kind, command] of [
+    ['CONNECTION_REFUSED', 'down', 'raftctl remove h3'],
+    ['NOT_INITIALIZED', 'waiting', 'raftctl renew h3'],
+    ['SERVER_CERTIFICATE_EXPIRED', 'handshake', 'raftctl cert create-node h3'],
+  ])
+    it(`has the problem ${kind} for the reason ${reason}`, () => {
+      const { map, reports } = viewOf(mapOf(3));
+      const view = new ServiceView(map, { ...reports, h3: { failure: 'any text', reason, facts: {} } });
+      expect(findingsOf(view, healthOf(view)).problems[0]).to.include({ kind, command, subject: 'h3' });
+    });
 });

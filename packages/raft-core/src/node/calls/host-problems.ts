@@ -1,5 +1,6 @@
 import { errorMessage } from '../../internal/error-message.js';
 import type { FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
+import { warnOnce } from '../../internal/warn-once.js';
 
 /** The wire format's limit on the value of a setting. */
 const MAX_TEXT = 1024;
@@ -18,23 +19,31 @@ export interface ProblemCheck {
 }
 
 /** A check that throws has failed, and hides no other one. */
+function textOf(check: ProblemCheck): string {
+  try {
+    // JavaScript may return false, or a promise.
+    const text: unknown = check.problem() ?? false;
+    if (text === false) return '';
+    return typeof text === 'string' ? text : `its check ${check.name} must return a string or undefined`;
+  } catch (error) {
+    // The error may quote data, and a problem is shown without a token.
+    warnOnce(`the check ${check.name} throws`, errorMessage(error));
+    return `its check ${check.name} throws: read the warning of its process`;
+  }
+}
+
 export function failedChecks(checks: readonly ProblemCheck[]): FailedCheck[] {
   return checks.flatMap((check): FailedCheck | [] => {
-    const { name } = check;
-    try {
-      const text = check.problem() ?? '';
-      if (text === '') return [];
-      const { kind, severity, peers } = check;
-      return {
-        name,
-        text,
-        kind: typeof kind === 'string' ? kind : 'check',
-        severity: severity === 'error' ? 'error' : 'warning',
-        ...(Array.isArray(peers) && { peers: peers.map(String) }),
-      };
-    } catch (error) {
-      return { name, text: `its check ${name} cannot run: ${errorMessage(error)}`, kind: 'check', severity: 'warning' };
-    }
+    const text = textOf(check);
+    if (text === '') return [];
+    const { name, kind, severity, peers } = check;
+    return {
+      name,
+      text,
+      kind: typeof kind === 'string' ? kind : 'check',
+      severity: severity === 'error' ? 'error' : 'warning',
+      ...(Array.isArray(peers) && { peers: peers.map(String) }),
+    };
   });
 }
 
