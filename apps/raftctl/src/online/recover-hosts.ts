@@ -53,6 +53,7 @@ export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<numb
   call.show(
     () => [
       lossTable(recovered),
+      'Move the directories of the lost members away before their machines start: together they would take writes.',
       keepsMembers
         ? 'Take a new backup. Start each lost member with an empty directory: it returns by itself.'
         : 'Take a new backup. Start each lost member with an empty directory, with TLS also with a new ' +

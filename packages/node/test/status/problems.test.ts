@@ -124,7 +124,7 @@ describe('the problems of a group', () => {
     expect([commandAt(0), commandAt(1)]).to.deep.equal([undefined, 'raftctl recover --host n2 --host n3']);
   });
 
-  it('advise only an empty directory for the members that a recovery has kept', () => {
+  it('advise neither the old directory of a kept member, nor to empty its new one', () => {
     const members = [
       { id: 'n1', role: 'voter' },
       ...['n2', 'n3'].map((id) => ({ id, role: 'learner', promoting: true })),
@@ -135,7 +135,7 @@ describe('the problems of a group', () => {
       n3: because('NOT_INITIALIZED', new UnavailableError('', 'not_applied')),
     });
     expect(problems.map(({ kind }) => kind)).to.have.members(['promoting', 'promoting', 'down', 'waiting']);
-    for (const { advice } of problems) expect(advice).to.include('with an empty directory');
+    for (const { advice } of problems) expect(advice).to.match(/since the recovery.*only if it has none.*Never/);
   });
 
   it('name all replicas that differ at once', () => {

@@ -22,7 +22,7 @@ import { bestOf, type NodeResponse, statusesOf } from './survey.js';
 import { backupSummary } from './backup.js';
 import { clockProblems } from './clocks.js';
 import { isWaitingError } from './waiting.js';
-import { keptMembers, recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
+import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 
 interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -78,7 +78,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const ofGroup = [
     ...(own === undefined ? clusterProblems(statuses) : []),
     ...(best === original ? [secondHistoryProblem(best)] : []),
-    ...availabilityProblems(own, members, leader, best),
+    ...availabilityProblems(own, members, leader, groupFlag(best)),
     ...ofNodes((node) =>
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
@@ -159,9 +159,8 @@ function availabilityProblems(
   own: NodeStatus | undefined,
   members: readonly Member[],
   leader: string | undefined,
-  best: NodeStatus,
+  flags: string,
 ): Problem[] {
-  const flags = groupFlag(best);
   if (own !== undefined && !members.some(({ id }) => id === own.id)) {
     const advice =
       `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
@@ -173,9 +172,7 @@ function availabilityProblems(
     ];
   }
   if (leader !== undefined) return [];
-  // Another recovery must name the members that have not returned since the last one.
-  const stillLost = keptMembers(best).map((id) => ` --host ${id}`);
-  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, stillLost.join('') + flags);
+  const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags);
   // Nothing can be recovered from nodes that have never had a leader.
   const isNew = members.every(({ status }) => status === undefined || status.term === 0);
   return [isNew ? { ...problem, ...START_ALL, detail: undefined } : problem];
