@@ -252,7 +252,7 @@ describe('raftctl init', () => {
     await start('n1', { ids: ['n1'] });
     const { code, err } = await cluster.ctl(['status']);
     expect(code).to.equal(1);
-    expect(err).to.include('n1 has no cluster yet');
+    expect(err).to.include('n1 runs without data, and waits for its cluster');
     expect((await cluster.json<{ clusterId: string }>(['init'])).clusterId).to.not.equal(first.clusterId);
   });
 
