@@ -86,7 +86,7 @@ describe('the status page in a browser', function () {
     await nodes.run('kvs', viewer, 'del', 'secret');
 
     nodes.node(leader).process?.pause();
-    await shows(page, /reaches no majority/, /has not responded within/, /Leader\s+none known/);
+    await shows(page, /reaches no majority/, /handshake took too long/, /Leader\s+none known/);
     nodes.node(leader).process?.resume();
     await nodes.serve('kvs', flags, [victim]);
     await shows(page, /Healthy/);
