@@ -42,6 +42,7 @@ describe('the status page of a host', () => {
   it('does not call a node down whose handshake is slow', async () => {
     await using cluster = await new Cluster(2).start();
     const { host } = await cluster.leader();
+    // The delay is the fault: it exceeds the timeout of a status request.
     const connect = (address: string) => sleep(2_100).then(() => cluster.network.client().connect(address));
     const { members } = await groupStatusSource(host, { transport: { connect } })(new AbortController().signal);
     expect(members.map(({ state }) => state)).to.deep.equal(['up', 'up']);

@@ -41,6 +41,8 @@ export class NodeSecurity {
   readonly #files: string[] = [];
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
+  /** Of the current policy. The checks read it every second. */
+  #tokens: TokenTable | undefined;
   #ownCalls: { readonly credential: string | undefined } | undefined;
   #watched: WatchedFiles | undefined;
   readonly #onHangUp = (): void => void this.#watched?.reload();
@@ -92,7 +94,9 @@ export class NodeSecurity {
   /** The record of the token that `checkOwnCalls` has got, if the policy has it. */
   get ownToken(): TokenRecord | undefined {
     const credential = this.#ownCalls?.credential;
-    return credential === undefined ? undefined : new TokenTable(this.access?.tokens ?? []).find(credential);
+    if (credential === undefined) return undefined;
+    this.#tokens ??= new TokenTable(this.access?.tokens ?? []);
+    return this.#tokens.find(credential);
   }
 
   #credentialProblem(): string | undefined {
@@ -185,6 +189,7 @@ export class NodeSecurity {
 
   #setAccess(policy: AccessPolicy): void {
     this.access = policy;
+    this.#tokens = undefined;
     for (const listener of this.#accessListeners) listener(policy);
   }
 }

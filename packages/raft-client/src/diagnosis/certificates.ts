@@ -19,8 +19,8 @@ export function reissueRemedy(node: string, flags = ''): Remedy {
 }
 
 /** @param caller The node that has dialled `target`. Undefined for a client. */
-export function refusalRemedy(refusal: Failure | string, caller: string | undefined, target: string): Remedy {
-  const failure = readFailure(typeof refusal === 'string' ? { message: refusal } : refusal);
+export function refusalRemedy(refusal: Failure, caller: string | undefined, target: string): Remedy {
+  const failure = readFailure(refusal);
   const node = failure.facts?.node ?? caller;
   if (hasReason(failure, 'CERTIFICATE_REVOKED', 'CERTIFICATE_EXPIRED') && node !== undefined)
     return reissueRemedy(node);
