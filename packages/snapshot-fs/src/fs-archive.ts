@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import type { Dir } from 'node:fs';
+import { type FileHandle, lstat, mkdir, open, opendir, readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import {
   AbortedError,
@@ -7,23 +8,32 @@ import {
   InvalidArgumentError,
   SnapshotNotFoundError,
   SnapshotStoreError,
+  systemClock,
 } from '@lolraft/raft-core';
-import { linkSignal, raceAbort, Semaphore } from '@lolraft/raft-core/internal';
+import { linkSignal, raceAbort, Semaphore, TimeSlicer } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { rename } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';
+import { READ } from './file-system.js';
+import { type GroupAccess, groupAccessOf, inheritedAccessOf, lacksAccess, share } from './group-access.js';
+import { SortedNames } from './sorted-names.js';
 
 /** The subfolder for files that are being written. */
 const PARTIAL = 'partial';
 /** Milliseconds without a write after which such a file is left from a crash. */
 const ABANDONED = 3_600_000;
 const READ_BYTES = 1024 * 1024;
+/** Names that are read and sorted in one turn of the event loop. */
+const LIST_BATCH = 1024;
 /** A large file is synced in steps, because the log's syncs may have to wait for one. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 /** @limit Milliseconds after which a call to the file system of an archive fails. A lost mount never responds. */
 const CALL_TIMEOUT = 60_000;
 
-/** An archive in a folder, which all members of the cluster must share. */
+/**
+ * An archive in a folder, which all members of the cluster must share. If the folder is set up for a group, as with the
+ * mode 2770, that group's users can share it. Other users can never read its files.
+ */
 export class FsArchive implements Archive {
   readonly location: string;
   /** A network file system can hang. It must leave some of Node's four threads for the log. */
@@ -45,10 +55,11 @@ export class FsArchive implements Archive {
     const file = path.join(this.location, name);
     const partial = path.join(this.location, PARTIAL, randomUUID());
     const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a write', file, run, signal);
-    await call(() => this.#prepare(path.dirname(file)));
+    const access = await call(() => this.#prepare(path.dirname(file)));
     let opening: Promise<FileHandle> | undefined;
     try {
       const handle = await call(() => (opening = open(partial, 'wx', 0o600)));
+      if (access !== undefined) await call(() => share(handle, access));
       let unsynced = 0;
       for await (const chunk of bytes) {
         await call(() => handle.appendFile(chunk));
@@ -64,15 +75,22 @@ export class FsArchive implements Archive {
     }
   }
 
-  async #prepare(folder: string): Promise<void> {
+  async #prepare(folder: string): Promise<GroupAccess | undefined> {
     const partials = path.join(this.location, PARTIAL);
     // A missing parent is a typo, and a folder that has vanished is a lost mount.
-    if (!this.#hasExisted) await createFolder(this.location);
-    await createFolder(partials);
+    if (!this.#hasExisted && (await unlessMissing(stat(this.location))) === undefined)
+      await ensureFolder(this.location, inheritedAccessOf(await unlessMissing(stat(path.dirname(this.location)))));
+    const access = groupAccessOf(await unlessMissing(stat(this.location)));
+    await ensureFolder(partials, access);
     this.#hasExisted = true;
     let current = this.location;
     for (const name of path.relative(current, folder).split(path.sep).filter(Boolean))
-      await createFolder((current = path.join(current, name)));
+      await ensureFolder((current = path.join(current, name)), access);
+    await this.#sweep(partials);
+    return access;
+  }
+
+  async #sweep(partials: string): Promise<void> {
     if (performance.now() - this.#sweptAt < ABANDONED) return;
     this.#sweptAt = performance.now();
     for (const file of (await readdir(partials)).map((name) => path.join(partials, name))) {
@@ -103,13 +121,37 @@ export class FsArchive implements Archive {
     }
   }
 
+  /** In ascending order. */
   async *list(folder: string, signal?: AbortSignal): AsyncGenerator<string, void> {
-    const parent = path.join(this.location, folder);
-    const read = () => this.#unlessMissing(readdir(parent, { withFileTypes: true }));
-    const entries = (await this.#call('a listing', parent, read, signal)) ?? [];
-    for (const name of entries.map((entry) => folder + entry.name + (entry.isDirectory() ? '/' : '')).sort())
-      if (name.endsWith('/')) yield* this.list(name, signal);
-      else yield name;
+    const names = await this.#readFolder(path.join(this.location, folder), signal);
+    const slicer = new TimeSlicer(systemClock());
+    for (const name of names) {
+      if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+      if (name.endsWith('/')) yield* this.list(folder + name, signal);
+      else yield folder + name;
+      if (slicer.isDue()) await slicer.yield();
+    }
+  }
+
+  /** An older build may have left a million files in one folder. */
+  async #readFolder(folder: string, signal?: AbortSignal): Promise<SortedNames> {
+    const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a listing', folder, run, signal);
+    const names = new SortedNames();
+    let opening: Promise<Dir> | undefined;
+    try {
+      const handle = await call(() => this.#unlessMissing((opening = opendir(folder, { bufferSize: LIST_BATCH }))));
+      if (handle === undefined) return names;
+      for (;;) {
+        const batch = await call(() => readBatch(handle));
+        names.add(batch);
+        if (batch.length < LIST_BATCH) return names;
+      }
+    } finally {
+      await raceAbort(
+        this.#call('a listing', folder, () => close(opening)),
+        signal,
+      );
+    }
   }
 
   delete(name: string, signal?: AbortSignal): Promise<void> {
@@ -150,8 +192,19 @@ export class FsArchive implements Archive {
   }
 }
 
+/** The names of folders end with a slash. */
+async function readBatch(folder: Dir): Promise<string[]> {
+  const names: string[] = [];
+  while (names.length < LIST_BATCH) {
+    const entry = await folder.read();
+    if (entry === null) break;
+    names.push(entry.isDirectory() ? `${entry.name}/` : entry.name);
+  }
+  return names;
+}
+
 /** An abort ends the wait for a file, which then still opens. The caller has had the error of one that did not. */
-async function close(opening: Promise<FileHandle> | undefined): Promise<void> {
+async function close(opening: Promise<FileHandle | Dir> | undefined): Promise<void> {
   const [result] = await Promise.allSettled([opening]);
   if (result.status === 'fulfilled') await result.value?.close();
 }
@@ -163,9 +216,16 @@ function unlessMissing<T>(call: Promise<T>): Promise<T | undefined> {
   });
 }
 
-/** Creates a folder durably, unless it exists. It creates no parent, which may have vanished a moment ago. */
+async function ensureFolder(folder: string, access: GroupAccess | undefined): Promise<void> {
+  const found = await unlessMissing(lstat(folder));
+  if (found === undefined) await createFolder(folder);
+  if (access === undefined || !lacksAccess(found ?? (await lstat(folder)), access)) return;
+  const handle = await open(folder, READ);
+  await share(handle, access).finally(() => handle.close());
+}
+
+/** Creates a folder durably. It creates no parent, which may have vanished a moment ago. */
 async function createFolder(folder: string): Promise<void> {
-  if ((await unlessMissing(stat(folder))) !== undefined) return;
   try {
     await mkdir(folder, { mode: 0o700 });
   } catch (error) {

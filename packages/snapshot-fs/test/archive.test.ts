@@ -1,13 +1,24 @@
 import { rejects } from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { closeSync, openSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  linkSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { AbortedError, InvalidArgumentError, SnapshotStoreError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { temporaryFolder } from '@lolraft/tool-storage-testkit';
-import { describeArchive, failuresOf } from '@lolraft/tool-storage-testkit/suites';
+import { describeArchive, failuresOf, namesIn } from '@lolraft/tool-storage-testkit/suites';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { FsArchive } from '../src/index.js';
@@ -75,6 +86,75 @@ describe('FsArchive', () => {
     const archive = create();
     await archive.put('a/b', []);
     for (const name of ['.', 'a', 'a/b']) expect(statSync(path.join(archive.location, name)).mode & 0o77).to.equal(0);
+  });
+
+  const modesIn = ({ location }: FsArchive, ...names: string[]): string =>
+    names.map((name) => (statSync(path.join(location, name)).mode & 0o777).toString(8)).join(' ');
+  function createWithMode(mode: string): FsArchive {
+    const archive = create();
+    mkdirSync(archive.location);
+    // Only root can choose a group that new files would not have anyway.
+    if (process.getuid?.() === 0) chownSync(archive.location, 0, 61_000);
+    chmodSync(archive.location, mode);
+    return archive;
+  }
+
+  for (const [mode, expected] of [
+    ['2770', '770 770 640'],
+    ['2777', '770 770 640'],
+    ['770', '770 770 640'],
+    ['2750', '750 750 640'],
+    ['755', '700 700 600'],
+    ['1777', '700 700 600'],
+  ] as const)
+    it(`in a folder of mode ${mode}, creates the modes ${expected} with any umask`, async function () {
+      if (process.platform === 'win32') this.skip();
+      for (const umask of [0, 0o077]) {
+        const archive = createWithMode(mode);
+        const before = process.umask(umask);
+        await archive.put('a/b', []).finally(() => process.umask(before));
+        expect(modesIn(archive, 'partial', 'a', 'a/b')).to.equal(expected);
+        if (expected.endsWith('640'))
+          expect(statSync(path.join(archive.location, 'a/b')).gid).to.equal(statSync(archive.location).gid);
+      }
+    });
+
+  it('shares a folder that it creates only if the parent has the set-group-ID bit', async function () {
+    if (process.platform === 'win32') this.skip();
+    for (const [mode, expected] of Object.entries({ 2770: '770 640', 775: '700 600' })) {
+      const archive = new FsArchive(path.join(createWithMode(mode).location, 'shop'));
+      await archive.put('a/b', []);
+      expect(modesIn(archive, '.', 'a/b')).to.equal(expected);
+    }
+  });
+
+  it('shares a folder that a crash has left private', async function () {
+    if (process.platform === 'win32') this.skip();
+    const archive = createWithMode('2770');
+    mkdirSync(path.join(archive.location, 'a'), { mode: 0o700 });
+    await archive.put('a/b', []);
+    expect(modesIn(archive, 'a')).to.equal('770');
+  });
+
+  it('lists a large folder in ascending order, and lets the event loop run meanwhile', async () => {
+    const archive = create();
+    const nested = ['a/b-1/x', 'a/b/c/x', 'a/b/x', 'a/b0'];
+    for (const name of nested) await archive.put(name, []);
+    const flat = Array.from({ length: 3_500 }, (_, i) => `a/${i}`);
+    for (const [i, name] of flat.entries())
+      linkSync(path.join(archive.location, nested[i % nested.length]!), path.join(archive.location, name));
+    expect(await namesIn(archive, 'a/')).to.deep.equal([...flat, ...nested].sort());
+
+    const nextTurn = new AbortController();
+    let taken = 0;
+    await rejects(async () => {
+      for await (const _ of archive.list('a/', nextTurn.signal)) {
+        if (taken++ === 0) void setImmediate().then(() => nextTurn.abort());
+        // The caller's work on a name.
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      }
+    }, AbortedError);
+    expect(taken).to.be.below(20);
   });
 
   it('names a folder that it cannot use, and does not take it for an empty one', async () => {

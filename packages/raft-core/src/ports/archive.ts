@@ -9,7 +9,7 @@ export interface Archive {
   put(name: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, signal?: AbortSignal): Promise<void>;
   /** @throws {SnapshotNotFoundError} from the iteration. */
   get(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
-  /** The names below a folder, which ends with `/`, in ascending order. */
+  /** The names below a folder, which ends with `/`, in any order. */
   list(folder: string, signal?: AbortSignal): AsyncIterable<string>;
   /** A missing object is no error. */
   delete(name: string, signal?: AbortSignal): Promise<void>;
