@@ -17,6 +17,7 @@ import {
   type S3Client,
 } from '@aws-sdk/client-s3';
 import { SnapshotStoreError } from '@lolraft/raft-core';
+import type { Attempts, EarlyRetry } from './early-retry.js';
 import {
   failure,
   isConditionRefused,
@@ -27,13 +28,15 @@ import {
   isEmptyResponse,
 } from './failures.js';
 import { Interruptible, type Interruptibles } from './interruptible.js';
-import type { Settings } from './options.js';
+import { MAX_TIMEOUT, type Settings } from './options.js';
 
-/** Controls what can cancel a request. */
+/** Controls what can cancel a request, and when. */
 export interface RequestContext {
   readonly signal?: AbortSignal | undefined;
   /** Send the request even if the store is closed. */
   readonly afterClose?: boolean;
+  /** The size of its body. */
+  readonly bytes?: number;
 }
 
 export interface ObjectInfo {
@@ -82,12 +85,14 @@ export class S3Bucket {
   readonly settings: Settings;
   readonly #client: S3Client;
   readonly #inFlight: Interruptibles;
+  readonly #retry: EarlyRetry | undefined;
   /** Whether writes send `If-None-Match`. True until the server rejects the header. */
   #isConditional = true;
   /** Whether copies are conditional on the source's ETag. True until the server rejects the header. */
   #isCopyConditional = true;
 
-  constructor(client: S3Client, settings: Settings, inFlight: Interruptibles) {
+  constructor(client: S3Client, settings: Settings, inFlight: Interruptibles, retry?: EarlyRetry) {
+    this.#retry = retry;
     this.#client = client;
     this.settings = settings;
     this.#inFlight = inFlight;
@@ -119,9 +124,12 @@ export class S3Bucket {
     await this.#request('ListObjectsV2', key, context, (options) => this.#client.send(command, options));
   }
 
-  /** @throws the SDK's error if the key exists (412) and the server checks that. */
-  async put(key: string, { bytes, md5, sha256 }: Body, writer: string, context: RequestContext): Promise<void> {
-    await this.#conditionally((condition) => {
+  /**
+   * @returns Whether the response confirms the object with an ETag. A proxy may send an empty one.
+   * @throws the SDK's error if the key exists (412) and the server checks that.
+   */
+  async put(key: string, { bytes, md5, sha256 }: Body, writer: string, context: RequestContext): Promise<boolean> {
+    const { ETag } = await this.#conditionally((condition) => {
       const command = new PutObjectCommand({
         ...this.#target(key, writer),
         ...condition,
@@ -130,8 +138,11 @@ export class S3Bucket {
         ContentMD5: md5,
       });
       command.middlewareStack.add(contentSha256(sha256), BUILD);
-      return this.#send('PutObject', key, context, (options) => this.#client.send(command, options));
+      return this.#send('PutObject', key, { ...context, bytes: bytes.length }, (options) =>
+        this.#client.send(command, options),
+      );
     });
+    return ETag !== undefined;
   }
 
   async begin(key: string, writer: string | undefined, context: RequestContext): Promise<Upload> {
@@ -170,7 +181,9 @@ export class S3Bucket {
       ...((await this.#sendsChecksums()) ? { ChecksumAlgorithm: CHECKSUM } : {}),
     });
     command.middlewareStack.add(contentSha256(sha256), BUILD);
-    const response = await this.#request('UploadPart', key, context, (options) => this.#client.send(command, options));
+    const response = await this.#request('UploadPart', key, { ...context, bytes: bytes.length }, (options) =>
+      this.#client.send(command, options),
+    );
     const { ETag, ChecksumCRC32 } = response;
     if (ETag === undefined) throw this.#invalidResponse('UploadPart', key, 'no ETag');
     return { ETag, PartNumber: number, ...(ChecksumCRC32 === undefined ? {} : { ChecksumCRC32 }) };
@@ -213,8 +226,9 @@ export class S3Bucket {
     work: Interruptible,
   ): Promise<GetObjectCommandOutput> {
     const command = new GetObjectCommand({ Bucket: this.settings.bucket, Key: key, Range: range, IfMatch: etag });
-    const sent = this.#client.send(command, { abortSignal: work.signal });
-    return work.within(sent, this.settings.timeoutMs, `GetObject of ${this.location(key)}`);
+    const send = (options: SendOptions) => this.#client.send(command, options);
+    const what = `GetObject of ${this.location(key)}`;
+    return this.#attempt(work, { action: 'GetObject', what, bytes: 0, timeout: this.settings.timeoutMs, send });
   }
 
   /** @throws the SDK's error if the source does not exist. */
@@ -351,34 +365,44 @@ export class S3Bucket {
   }
 
   /** Asks the server not to overwrite, if it supports that. Names are unique anyway, so nothing relies on it. */
-  async #conditionally(send: (condition: { readonly IfNoneMatch?: string }) => Promise<unknown>): Promise<void> {
+  async #conditionally<T>(send: (condition: { readonly IfNoneMatch?: string }) => Promise<T>): Promise<T> {
     if (this.#isConditional) {
       try {
-        await send({ IfNoneMatch: '*' });
-        return;
+        return await send({ IfNoneMatch: '*' });
       } catch (error) {
         if (!isConditionRefused(error)) throw error;
         this.#isConditional = false;
       }
     }
-    await send({});
+    return await send({});
   }
 
   async #send<T>(
     action: string,
     key: string,
-    { signal, afterClose = false }: RequestContext,
+    { signal, afterClose = false, bytes = 0 }: RequestContext,
     send: (options: SendOptions) => Promise<T>,
-    timeout = this.settings.timeoutMs,
+    finishTimeout?: number,
   ): Promise<T> {
     const work = new Interruptible(signal, afterClose ? undefined : this.#inFlight);
     try {
       work.check();
-      const sent = send({ abortSignal: work.signal });
-      return await work.within(sent, timeout, `${action} of ${this.location(key)}`);
+      const what = `${action} of ${this.location(key)}`;
+      // The server may work on such a request for minutes, so it is not repeated early.
+      if (finishTimeout !== undefined)
+        return await work.within(send({ abortSignal: work.signal }), finishTimeout, what);
+      const { timeoutMs, partBytes } = this.settings;
+      // A part that has grown needs no faster link.
+      const timeout = Math.min(MAX_TIMEOUT, timeoutMs * Math.max(1, Math.ceil(bytes / partBytes)));
+      return await this.#attempt(work, { action, what, bytes, timeout, send });
     } finally {
       work.dispose();
     }
+  }
+
+  #attempt<T>(work: Interruptible, attempts: Attempts<T>): Promise<T> {
+    const { send, timeout, what } = attempts;
+    return this.#retry?.send(work, attempts) ?? work.within(send({ abortSignal: work.signal }), timeout, what);
   }
 
   async #request<T>(

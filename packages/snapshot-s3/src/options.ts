@@ -7,6 +7,8 @@ const GIB = 1024 * MIB;
 /** S3's limits on the size of a part. The last part may be smaller. */
 const MIN_PART = 5 * MIB;
 const MAX_PART = 5 * GIB;
+/** Node's limit for a timer. */
+export const MAX_TIMEOUT = 0x7fff_ffff;
 
 export interface S3SnapshotsOptions {
   /** The name of an existing bucket. */
@@ -36,8 +38,8 @@ export interface S3SnapshotsOptions {
   /** Sends the MD5 of each upload for the server to verify. Turn it off for Node in FIPS mode. Default: true. */
   readonly contentMd5?: boolean;
   /**
-   * Bytes per upload part, from 5 MiB to 5 GiB. An upload has at most 10,000 parts, so snapshots over 48 GiB need
-   * larger parts. Default: 5 MiB.
+   * Bytes per upload part, from 5 MiB to 5 GiB. An upload has at most 10,000 parts, so the last 1,000 are larger,
+   * up to 1 GiB. With the default they begin at 44 GiB, and an object can have 567 GiB. Default: 5 MiB.
    */
   readonly partBytes?: number;
   /**
@@ -47,7 +49,10 @@ export interface S3SnapshotsOptions {
   readonly parallelParts?: number;
   /** Bytes per part when a larger object is copied, at most 5 GiB. Default: 256 MiB. */
   readonly copyPartBytes?: number;
-  /** Milliseconds for one request, with the SDK's retries. Default: 60,000. */
+  /**
+   * Milliseconds for one request, with the SDK's retries. An archive first makes up to two attempts of a few seconds.
+   * Default: 60,000.
+   */
   readonly timeoutMs?: number;
   /**
    * Milliseconds for a request that completes a multipart upload or copies an object. These take longer for larger
@@ -108,7 +113,7 @@ export function settingsOf(options: S3SnapshotsOptions, owner = 'S3Snapshots'): 
   if (prefix.startsWith('/') || prefix.includes('//') || Buffer.byteLength(prefix) > 512) {
     throw new InvalidArgumentError(`prefix ${JSON.stringify(prefix)} is not valid: no empty parts, at most 512 bytes`);
   }
-  const timeoutMs = integerInRange('timeoutMs', options.timeoutMs ?? 60_000, 1, 0x7fff_ffff);
+  const timeoutMs = integerInRange('timeoutMs', options.timeoutMs ?? 60_000, 1, MAX_TIMEOUT);
   return {
     bucket,
     prefix: prefix === '' ? '' : `${prefix}/`,
@@ -121,11 +126,11 @@ export function settingsOf(options: S3SnapshotsOptions, owner = 'S3Snapshots'): 
     timeoutMs,
     finishTimeoutMs: integerInRange(
       'finishTimeoutMs',
-      options.finishTimeoutMs ?? Math.min(0x7fff_ffff, 15 * timeoutMs),
+      options.finishTimeoutMs ?? Math.min(MAX_TIMEOUT, 15 * timeoutMs),
       1,
-      0x7fff_ffff,
+      MAX_TIMEOUT,
     ),
-    idleTimeoutMs: integerInRange('idleTimeoutMs', options.idleTimeoutMs ?? 20_000, 1, 0x7fff_ffff),
+    idleTimeoutMs: integerInRange('idleTimeoutMs', options.idleTimeoutMs ?? 20_000, 1, MAX_TIMEOUT),
     maxResumes: integerInRange('maxResumes', options.maxResumes ?? 5, 0, 1000),
   };
 }

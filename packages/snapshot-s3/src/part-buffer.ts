@@ -18,6 +18,10 @@ export class PartBuffer {
     this.#withMd5 = withMd5;
   }
 
+  get size(): number {
+    return this.#bytes.length;
+  }
+
   get filled(): number {
     return this.#filled;
   }

@@ -1,6 +1,7 @@
 import { type Archive, SnapshotExistsError } from '@lolraft/raft-core';
 import { S3Bucket } from './bucket.js';
 import { clientOf } from './client.js';
+import { EarlyRetry } from './early-retry.js';
 import { Interruptible, Interruptibles } from './interruptible.js';
 import { isClient, type S3SnapshotsOptions, settingsOf } from './options.js';
 import { readObject } from './s3-reader.js';
@@ -24,7 +25,7 @@ export class S3Archive implements Archive {
     const settings = settingsOf({ ...options, client }, 'S3Archive');
     const own = clientOf(client, settings);
     this.#destroyClient = () => isClient(client) || own.destroy();
-    this.#bucket = new S3Bucket(own, settings, this.#inFlight);
+    this.#bucket = new S3Bucket(own, settings, this.#inFlight, new EarlyRetry());
     this.location = `s3://${this.#bucket.location(settings.prefix)}`.slice(0, -1);
   }
 
@@ -35,7 +36,7 @@ export class S3Archive implements Archive {
   ): Promise<void> {
     const work = new Interruptible(signal, this.#inFlight);
     const deps = { bucket: this.#bucket, key: this.#key(name), tag: new Uint8Array(), signal: work.signal };
-    const writer = new S3Writer({ ...deps, check: () => work.check(), ended: () => work.dispose() });
+    const writer = new S3Writer({ ...deps, trustsPut: true, check: () => work.check(), ended: () => work.dispose() });
     try {
       for await (const chunk of bytes) await writer.write(chunk);
       await writer.commit();

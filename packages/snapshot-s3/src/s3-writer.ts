@@ -18,12 +18,26 @@ import { newTimeSlicer } from './time-slicer.js';
 
 /** S3's limit. */
 const MAX_PARTS = 10_000;
+/** Parts grow only near that limit, because some servers demand parts of one size. */
+const EQUAL_PARTS = 9_000;
+const FIRST_GROWTH = 32;
+const PARTS_PER_DOUBLING = 250;
+const MAX_GROWN_BYTES = 1024 * 1024 * 1024;
+
+/** The size of the part that follows `count` others. */
+export function partSize(count: number, partBytes: number): number {
+  if (count < EQUAL_PARTS) return partBytes;
+  const grown = partBytes * FIRST_GROWTH * 2 ** Math.floor((count - EQUAL_PARTS) / PARTS_PER_DOUBLING);
+  return Math.max(partBytes, Math.min(MAX_GROWN_BYTES, grown));
+}
 
 export interface S3WriterDeps {
   readonly bucket: S3Bucket;
   readonly key: string;
   readonly tag: SnapshotTag;
   readonly signal: AbortSignal | undefined;
+  /** Sends no HEAD after a single PUT that the server has confirmed. It would double the requests of an archive. */
+  readonly trustsPut?: boolean;
   /** Throws if the store is closed or the signal is aborted. */
   check(): void;
   ended(): void;
@@ -57,7 +71,7 @@ export class S3Writer implements SnapshotWriter {
 
   constructor(deps: S3WriterDeps) {
     this.#deps = deps;
-    this.#part = this.#newPart();
+    this.#part = this.#nextPart();
     // Each part in flight adds a listener.
     setMaxListeners(0, this.#controller.signal);
     deps.signal?.addEventListener('abort', this.#onAbort, { once: true });
@@ -78,8 +92,8 @@ export class S3Writer implements SnapshotWriter {
 
   commit(): Promise<SavedSnapshot> {
     return this.#exclusively(async () => {
-      await this.#finish();
-      await this.#verify();
+      const isConfirmed = await this.#finish();
+      if (!isConfirmed || this.#deps.trustsPut !== true) await this.#verify();
       this.#state = 'committed';
       this.#end();
       return { tag: copyBytes(this.#deps.tag), size: this.#size, checksum: this.#checksum };
@@ -118,10 +132,11 @@ export class S3Writer implements SnapshotWriter {
   /** Starts uploading the current part, once fewer than `parallelParts` are in flight. */
   async #send(): Promise<void> {
     const { bucket, key } = this.#deps;
-    const { parallelParts, partBytes } = bucket.settings;
+    // Parts that have grown are sent one at a time, to save memory.
+    const parallelParts = this.#part.size > bucket.settings.partBytes ? 1 : bucket.settings.parallelParts;
     if (this.#parts.length === MAX_PARTS) {
       throw new SnapshotStoreError(
-        `${bucket.location(key)} is larger than ${MAX_PARTS} parts of ${partBytes} bytes: raise partBytes`,
+        `${bucket.location(key)} needs more than ${MAX_PARTS} parts: use a folder, or raise partBytes in code`,
         { retryable: false },
       );
     }
@@ -145,10 +160,11 @@ export class S3Writer implements SnapshotWriter {
     );
     this.#uploading.add(done);
     void done.then(() => this.#uploading.delete(done));
-    this.#part = this.#free.pop() ?? this.#newPart();
+    this.#part = this.#nextPart();
   }
 
-  async #finish(): Promise<void> {
+  /** @returns Whether the server has confirmed a single PUT. */
+  async #finish(): Promise<boolean> {
     const { bucket, key } = this.#deps;
     const context = { signal: this.#controller.signal };
     const isSinglePart = this.#parts.length === 0;
@@ -156,8 +172,9 @@ export class S3Writer implements SnapshotWriter {
     await Promise.all(this.#uploading);
     this.#check();
     try {
-      if (this.#upload === undefined) await bucket.put(key, this.#part.body(), this.#id, context);
-      else await bucket.complete(this.#upload, await Promise.all(this.#parts), context);
+      if (this.#upload === undefined) return await bucket.put(key, this.#part.body(), this.#id, context);
+      await bucket.complete(this.#upload, await Promise.all(this.#parts), context);
+      return false;
     } catch (error) {
       // The first attempt may have succeeded and its response been lost. This error would then be from the SDK's
       // retry.
@@ -166,7 +183,7 @@ export class S3Writer implements SnapshotWriter {
       const isTimedOut = error instanceof SnapshotStoreError && error.retryable;
       if (!isTaken && !(this.#upload !== undefined && (isTimedOut || isNoSuchUpload(error)))) throw error;
       const found = await bucket.head(key, context);
-      if (found?.writer === this.#id) return;
+      if (found?.writer === this.#id) return false;
       if (isTaken) throw new SnapshotExistsError(`snapshot ${bucket.location(key)} already exists`);
       throw error;
     }
@@ -182,9 +199,11 @@ export class S3Writer implements SnapshotWriter {
     });
   }
 
-  #newPart(): PartBuffer {
+  #nextPart(): PartBuffer {
     const { partBytes, contentMd5 } = this.#deps.bucket.settings;
-    return new PartBuffer(partBytes, contentMd5);
+    const size = partSize(this.#parts.length, partBytes);
+    for (let part = this.#free.pop(); part !== undefined; part = this.#free.pop()) if (part.size === size) return part;
+    return new PartBuffer(size, contentMd5);
   }
 
   #check(): void {

@@ -56,6 +56,30 @@ describe(`S3Archive, on ${server.name}`, () => {
     client.destroy();
   });
 
+  it('stores a small object with one request, but does not trust an empty response', async () => {
+    const { proxy } = world();
+    const archive = create();
+    await archive.put('a/b', [Buffer.from('x')]);
+    expect(proxy.seen.map(({ action }) => action)).to.deep.equal(['PutObject']);
+    proxy.fault = ({ action }) => (action === 'PutObject' ? { kind: 'nothing' } : undefined);
+    expect(String(await failureOf(archive.put('a/c', [Buffer.from('x')])))).to.include('is not there');
+  });
+
+  it('repeats each request that gets no response, long before its timeout', async () => {
+    const { proxy } = world();
+    const archive = create({ timeoutMs: 3_600_000 });
+    await archive.put('a/b', [Buffer.from('x')]);
+    proxy.reset();
+    proxy.fault = ({ action }) => (proxy.count(action) === 1 ? { kind: 'hang' } : undefined);
+    const [bytes, names] = await Promise.all([
+      buffer(archive.get('a/b')),
+      namesIn(archive, 'a/'),
+      archive.put('b/c', []),
+      archive.delete('c/d'),
+    ]);
+    expect([String(bytes), ...names, ...(await namesIn(archive, 'b/'))]).to.deep.equal(['x', 'a/b', 'b/c']);
+  }).timeout(50_000);
+
   it('takes a prefix with or without a slash, or none, and stays apart from a longer one', async () => {
     const { bucket, direct } = world();
     const [bare, slashed, longer, none] = ['x/y', 'x/y/', 'x/yz', ''].map((prefix) => create({ prefix }));

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer, request, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 /** A request as the proxy saw it. */
 export interface Seen {
@@ -21,6 +22,8 @@ export type Fault =
   | { readonly kind: 'reset' }
   /** The server executes the request, but the response is lost. */
   | { readonly kind: 'loseAnswer' }
+  /** The request takes this long to reach the server, unless the client ends it. */
+  | { readonly kind: 'slow'; readonly milliseconds: number }
   /** No response ever arrives. */
   | { readonly kind: 'hang' }
   /** The response body is cut off, or stalls, after `afterBytes`. */
@@ -87,6 +90,10 @@ export class FaultProxy {
     for await (const chunk of incoming) chunks.push(chunk as Buffer);
     const body = Buffer.concat(chunks);
     if (fault?.kind === 'hang') return;
+    if (fault?.kind === 'slow') {
+      await sleep(fault.milliseconds);
+      if (outgoing.destroyed) return;
+    }
     if (fault?.kind === 'nothing') {
       outgoing.end();
       return;
