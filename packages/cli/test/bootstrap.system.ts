@@ -74,7 +74,8 @@ describe('the bootstrap of served nodes', () => {
   });
 
   it('bootstraps no cluster from nodes that were added to the member list, and keeps serving the data', async () => {
-    const { host } = await start('n1', { members: membersOf('n1') });
+    // A single node often has another address at first.
+    const { host } = await start('n1', { members: `n1=${address('n3')}` });
     await leader();
     await stop('n1');
     for (const id of IDS) await start(id, { members: membersOf(...IDS) });

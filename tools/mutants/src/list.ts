@@ -1,5 +1,6 @@
 import { AGREEMENT } from './lists/consensus/agreement.js';
 import { REQUESTS } from './lists/node/requests.js';
+import { ARCHIVES } from './lists/adapters/archives.js';
 import { DUPLEX } from './lists/adapters/duplex.js';
 import { ELECTION, LEADER, LOG } from './lists/consensus/core.js';
 import { DECLARED } from './lists/apps/declared.js';
@@ -76,6 +77,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ROCKSDB,
   ...MEMORY,
   ...WAL,
+  ...ARCHIVES,
   ...WIRE,
   ...WS,
   ...GRPC,

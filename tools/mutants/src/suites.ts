@@ -107,6 +107,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/storage-kit': [{ project: 'packages/storage-kit' }, { project: 'packages/storage-rocksdb' }],
   'packages/storage-rocksdb': [{ project: 'packages/storage-rocksdb' }],
   'packages/storage-wal': [{ project: 'packages/storage-wal' }],
+  'packages/snapshot-fs': [{ project: 'packages/snapshot-fs', only: /^archive\b/ }],
+  'packages/snapshot-s3': [{ project: 'packages/snapshot-s3', only: /^archive\b/ }],
   'packages/data-directory': [{ project: 'packages/data-directory' }],
   'packages/transport-kit': [KIT, { project: 'tools/integration', only: /^security\./, sources: /\/gate\.ts$/ }, WS],
   'packages/transport-ws': [WS],
@@ -123,7 +125,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
-  'packages/lolraft': [{ project: 'packages/lolraft', only: /^(manual-bootstrap|dev\/edits)\b/ }],
+  'packages/lolraft': [{ project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },

@@ -9,20 +9,23 @@ const FILE = 'cluster-name';
 
 /**
  * Folders of older builds and of `raftctl recover` have no name, and pass.
+ * @returns Whether the folder has a name.
  * @throws {IdentityMismatchError} if the folder was made for another cluster name.
  */
-export async function checkFolderName({ folder, name: what }: Stores, name: string): Promise<void> {
-  if (folder === undefined) return;
+export async function checkFolderName({ folder, name: what }: Stores, name: string): Promise<boolean> {
+  if (folder === undefined) return false;
   const file = path.join(folder, FILE);
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return name;
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
     throw failure(file, error);
   });
+  if (text === undefined) return false;
   if (text.trim() !== name)
     throw new IdentityMismatchError(
       `${what} was made with another cluster name: ${file} has ${JSON.stringify(text.trim())}, ` +
         `not "${name}". Change the option cluster or folder`,
     );
+  return true;
 }
 
 /** Call it before a new folder gets its first data. @throws {RaftError} */

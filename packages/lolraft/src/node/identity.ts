@@ -13,6 +13,7 @@ import {
   IdentityMismatchError,
   InvalidArgumentError,
   type MemberOption,
+  membersOf,
   type StoredState,
 } from '@lolraft/raft-core';
 import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
@@ -35,6 +36,10 @@ function isEmpty({ groups }: StoredState): boolean {
 
 function hasBootstrapped(peers: readonly Peer[], id: string): boolean {
   return peers.some((peer) => peer.clusterId === id && peer.hasBootstrapped);
+}
+
+function addCommands(members: readonly MemberOption[]): string {
+  return members.map(({ id, address }) => `raftctl add ${id} ${address}`).join('; ');
 }
 
 /**
@@ -165,11 +170,36 @@ export class ClusterIdentity implements ClusterRule {
     if (this.beganWithFewer(id)) return this.#inSmallerCluster(id);
     if (join && (await probePeers(this.#search)).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
+    const added = await this.#addedMajority(id, stored);
+    if (added !== undefined) {
+      this.#options.log(
+        `${this.#stores.name} has the data of this cluster, and the option members adds no node to it. This node runs ` +
+          `on, so that the new ones start no empty cluster. To keep the data, give all nodes clusterId: '${id}', ` +
+          `start the new ones with empty folders, and run: ${addCommands(added)}. To begin anew, give all new folders`,
+      );
+      return this.#existing(id);
+    }
     throw new IdentityMismatchError(
       `${this.#stores.name} was made with another cluster name or other members. Use the cluster and members with ` +
         'which the cluster began, and change members with raftctl. If this node has moved, set the option address. ' +
-        `After "raftctl init", keep bootstrap: 'manual'. After "raftctl recover", set the option clusterId`,
+        `After "raftctl init", keep bootstrap: 'manual'. After "raftctl recover", set the option clusterId` +
+        `. The id of this data is '${id}'`,
     );
+  }
+
+  /**
+   * The nodes that `members` adds to the stored cluster, if they are a majority. They would bootstrap an empty cluster
+   * unless they find this node running. The id does not show such an edit if an address has changed too.
+   */
+  async #addedMajority(id: string, stored: StoredState): Promise<readonly MemberOption[] | undefined> {
+    const group = stored.groups.find((each) => each.group === this.#group);
+    if (group === undefined || isEmpty(stored)) return undefined;
+    const former = membersOf(group.snapshot.configuration);
+    const added = this.members.filter((member) => !former.some((each) => each.id === member.id));
+    const keepsAll = former.length > 0 && former.length + added.length === this.members.length;
+    if (!keepsAll || added.length <= former.length) return undefined;
+    const hasSameName = this.#idOf(former) === id || (await checkFolderName(this.#stores, this.name));
+    return hasSameName ? added : undefined;
   }
 
   /** Asks the members why the core does not bootstrap the cluster `id`. Undefined if they show no conflict. */
@@ -241,7 +271,7 @@ export class ClusterIdentity implements ClusterRule {
       `this cluster began with ${first.map((member) => member.id).join(', ')}, ` +
         'and the option members adds no node to it. ' +
         'If you have not done so, run: ' +
-        added.map((member) => `raftctl add ${member.id} ${member.address}`).join('; '),
+        addCommands(added),
     );
     return this.#existing(id);
   }

@@ -46,4 +46,11 @@ export const START: readonly Mutant[] = [
     'if (names.length > 0)',
     'if (names.length < 0)',
   ),
+  mutantsOf('packages/lolraft/src/node')(
+    'the-only-node-with-data-leaves-new-members-to-bootstrap',
+    'rule 21',
+    'identity',
+    'return hasSameName ? added : undefined;',
+    'return hasSameName ? undefined : added;',
+  ),
 ];
