@@ -18,11 +18,7 @@ const app = defineApp({
 /** As if an older build had bootstrapped it. */
 async function oldCluster(): Promise<AppCluster<typeof app>> {
   const cluster = await new AppCluster(app, 3).start();
-  // Such a build writes no initial state into the first entry.
-  for (const { replica } of cluster.running) {
-    const initialize = replica.machine.initialize.bind(replica.machine);
-    replica.machine.initialize = (manifest, environment) => initialize(manifest, environment);
-  }
+  cluster.beginWithout('state', 'plansInputKeys');
   await cluster.until(() => cluster.running.every(({ replica }) => replica.machine.rules), 'the first entry');
   return cluster;
 }
@@ -69,7 +65,7 @@ describe('the cluster version', () => {
     await cluster.leader();
     await cluster.pass(3_000);
     await cluster.start(['n3']);
-    await cluster.until(async () => (await versionOf(cluster)) === 7, 'the raise');
+    await cluster.until(async () => (await versionOf(cluster)) === 8, 'the raise');
     await cluster.stop('n3');
     await cluster.client.commands.sync('a');
     expect((await cluster.client.tasks()).tasks[0]).to.include({ orderingKey: 'a' });

@@ -69,15 +69,21 @@ const calls = defineApp({
         const withKey = (timeout: number) => app.commands.add(-1, { idempotencyKey: 'once', timeout });
         const operate = async () => {
           await progress('n3');
-          await rejects(withKey(120_000), { code: 'INVALID_ARGUMENT', outcome: 'not_applied' });
+          const hasKeys = ((await app.client.status()).build?.versions.max ?? 0) >= 7;
+          if (!hasKeys) await rejects(withKey(120_000), { code: 'INVALID_ARGUMENT', outcome: 'not_applied' });
           await deploy('n1', 'new', 'SIGTERM');
-          await rejects(withKey(3_000), { appCode: 'VERSION_PENDING' });
+          if (!hasKeys) await rejects(withKey(3_000), { appCode: 'VERSION_PENDING' });
+          await rejects(app.client.raiseClusterVersion(8), { code: 'CLUSTER_VERSION' });
           await deploy('n2', 'new', 'SIGKILL');
           await deploy('n1', 'old', 'SIGKILL');
           await deploy('n3', 'new', 'SIGTERM');
           await deploy('n1', 'new', 'SIGTERM');
           // The first idempotency key raises the cluster version to 7.
           await withKey(120_000);
+          expect((await app.client.status()).clusterVersion).to.equal(7);
+          // All members have run this build, and the way back is still open.
+          for (const build of hasKeys ? ['old', 'new'] : []) await deploy('n3', build, 'SIGTERM');
+          await app.client.raiseClusterVersion(8);
           await deploy('n2', 'new', 'SIGKILL');
           await withKey(120_000);
         };

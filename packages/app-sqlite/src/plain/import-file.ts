@@ -29,7 +29,13 @@ export async function importFile(app: DeclaredApp, options: CopyOptions): Promis
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
-    const meta = { manifest: versionOf(app).manifest, now: 0, sequence: 0 };
+    const meta = {
+      manifest: versionOf(app).manifest,
+      now: 0,
+      sequence: 0,
+      mayRaise: true,
+      inputKeys: 'planned',
+    } as const;
     await writeBackup(backup, connection, { index: 1, term: 1, meta });
     return backup;
   } catch (cause) {

@@ -74,8 +74,8 @@ export async function carryOver(latest: DeclaredApp, source: Source, write: Writ
   const fitted = stored.fitTo(app, source.log);
   const unfit = [...tasks.values()].filter((task) => task.kind !== 'cron' && taskError(app, task) !== undefined);
   for (const { key, id } of unfit) tasks.delete(key, id);
-  const { now, sequence, mayRaise } = meta;
-  await write({ meta: { manifest, now, sequence, mayRaise }, tasks, ...fitted });
+  const { now, sequence, mayRaise, inputKeys } = meta;
+  await write({ meta: { manifest, now, sequence, mayRaise, inputKeys }, tasks, ...fitted });
   if (migrate !== undefined && app.version !== (meta.manifest ?? app).version)
     source.log(`migrate to version ${app.version} has not run, because the data is not that of a previous version`);
   if (unfit.length > 0) source.log(`timers and effects that this code cannot run were dropped: ${unfit.length}`);

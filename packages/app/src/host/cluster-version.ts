@@ -1,10 +1,10 @@
 import type { AppHost } from '@lolraft/raft-core';
 import { errorMessage, versionPending } from '../errors.js';
-import { DERIVED_IDS_SINCE } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
 
 type RaiseOptions = Parameters<NonNullable<AppHost['raiseClusterVersion']>>[1];
 
-/** Raises the cluster version to `DERIVED_IDS_SINCE` when the app first needs it. */
+/** Raises the cluster version when the app first needs it: to `DERIVED_IDS_SINCE`, unless another is named. */
 export class VersionRaise {
   /** The attempt in progress. It never rejects. */
   attempt: Promise<void> | undefined;
@@ -14,15 +14,24 @@ export class VersionRaise {
   /** Called after each attempt. */
   onEnd: (() => void) | undefined;
   /** Each command asks, and a version never falls. */
-  #isDone = false;
+  #known = 0;
 
   get isDone(): boolean {
-    return (this.#isDone ||= (this.host?.logStatus?.().clusterVersion ?? 0) >= DERIVED_IDS_SINCE);
+    return this.has(DERIVED_IDS_SINCE);
+  }
+
+  get isNeeded(): boolean {
+    return this.lacks(DERIVED_IDS_SINCE);
+  }
+
+  has(version: number): boolean {
+    if (this.#known < version) this.#known = this.host?.logStatus?.().clusterVersion ?? 0;
+    return this.#known >= version;
   }
 
   /** Whether the entries of that version must wait for a raise. A test cluster has no other builds, and no raise. */
-  get isNeeded(): boolean {
-    return this.host?.raiseClusterVersion !== undefined && !this.isDone;
+  lacks(version: number): boolean {
+    return this.host?.raiseClusterVersion !== undefined && !this.has(version);
   }
 
   /**
@@ -40,19 +49,21 @@ export class VersionRaise {
   }
 
   /** Joins the attempt in progress, if there is one. */
-  start(options?: RaiseOptions): Promise<void> {
-    return (this.attempt ??= this.#raise(options).then(() => {
+  start(options?: RaiseOptions, version = DERIVED_IDS_SINCE): Promise<void> {
+    return (this.attempt ??= this.#raise(options, version).then(() => {
       this.attempt = undefined;
       this.onEnd?.();
     }));
   }
 
-  async #raise(options: RaiseOptions): Promise<void> {
+  async #raise(options: RaiseOptions, version: number): Promise<void> {
     try {
-      await this.host?.raiseClusterVersion?.(DERIVED_IDS_SINCE, options);
+      await this.host?.raiseClusterVersion?.(version, options);
       this.error = undefined;
     } catch (error) {
       this.error = errorMessage(error);
+      // A member with an older build may still support the lower version.
+      if (version === INPUT_KEYS_SINCE && this.isNeeded) await this.#raise(options, DERIVED_IDS_SINCE);
     }
   }
 }

@@ -151,7 +151,8 @@ export class Replica {
           isDateConfirmed: requests.members.isConfirmed,
         }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
-      // Timers that are overdue fire at once, and must give their effects the keys that they had.
+      // Timers that are overdue fire at once, and must give their effects the keys that they had. A higher version
+      // depends on the state, which may not be loaded yet: see `Meta.inputKeys`.
       commandAfterRestore: () => ({
         payload: new Uint8Array(),
         isVersionOnly: true,

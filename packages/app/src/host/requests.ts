@@ -210,9 +210,13 @@ export class Requests {
     if (init !== undefined) this.#machine.engine?.checkFirstEntry(now);
     if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     const state = init && this.#initialState;
+    const plansInputKeys = init && true;
     const ordering = operation.type === 'command' || operation.type === 'fire' ? this.#ordering : undefined;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
-    return encodeMessage(Object.assign({}, operation, { now, seed: this.seed, init, state, ordering }), input);
+    return encodeMessage(
+      Object.assign({}, operation, { now, seed: this.seed, init, state, plansInputKeys, ordering }),
+      input,
+    );
   }
 
   /** See `Stamp.ordering`. */

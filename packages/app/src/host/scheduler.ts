@@ -2,6 +2,7 @@ import { AppError, type Timer } from '@lolraft/raft-core';
 import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage } from '../errors.js';
+import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
 import { taskError } from '../machine/task-draft.js';
 import { cronId } from '../machine/task-entries.js';
 import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '../machine/tasks.js';
@@ -57,6 +58,7 @@ export class Scheduler {
   /** Whether the delay of a parked task has ended. Its entry needs the raised version. */
   #hasParked = false;
   #hasWarnedOfRaise = false;
+  #hasRecordedInputKeys = false;
   /** Milliseconds into the term at which the running suspect has started, if there is one. */
   #suspectSince: number | undefined;
 
@@ -108,6 +110,7 @@ export class Scheduler {
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
     const raiseDelay = this.#raiseIfWanted();
     if (machine.wantsSplit) this.#splitFields();
+    this.#recordInputKeys();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
     const startsOf = (queue: string): number => {
@@ -130,6 +133,23 @@ export class Scheduler {
     writeEntry(this.#leader, { type: 'splitFields' }).catch((error: unknown) =>
       log(`the fields of the state cannot be stored apart: ${errorMessage(error)}`),
     );
+  }
+
+  /** Backups and moves copy the state, but not the cluster version. */
+  #recordInputKeys(): void {
+    const { machine, requests, log } = this.#leader;
+    if (this.#hasRecordedInputKeys || machine.meta.inputKeys === 'used' || !requests.raise.has(INPUT_KEYS_SINCE))
+      return;
+    this.#hasRecordedInputKeys = true;
+    writeEntry(this.#leader, { type: 'useInputKeys' }).catch((error: unknown) =>
+      log(`the state cannot record cluster version ${INPUT_KEYS_SINCE}: ${errorMessage(error)}`),
+    );
+  }
+
+  /** Whether the state comes from a cluster or shard with `INPUT_KEYS_SINCE`, and this group is still below it. */
+  get #awaitsInputKeys(): boolean {
+    const { machine, requests } = this.#leader;
+    return machine.meta.inputKeys === 'used' && requests.raise.lacks(INPUT_KEYS_SINCE);
   }
 
   #correctCronJobs(now: number, isClockRight: boolean): void {
@@ -161,7 +181,8 @@ export class Scheduler {
   #startQueue(queue: string, now: number): number {
     const { machine, requests, workers, clock, isDraining } = this.#leader;
     // The effects of a timer get their keys by the cluster version.
-    if (queue === TIMERS ? requests.raise.attempt !== undefined : isDraining()) return Infinity;
+    if (queue === TIMERS ? requests.raise.attempt !== undefined || this.#awaitsInputKeys : isDraining())
+      return Infinity;
     const handler = workers.handlers.get(queue);
     const running = this.#runningIn(queue);
     const elapsed = clock.now() - this.#startedAt;
@@ -206,19 +227,24 @@ export class Scheduler {
   #raiseIfWanted(): number {
     const { machine, requests, clock, log } = this.#leader;
     const { raise } = requests;
-    if (!raise.isNeeded || raise.attempt !== undefined) return Infinity;
+    const version = machine.meta.inputKeys === undefined ? DERIVED_IDS_SINCE : INPUT_KEYS_SINCE;
+    if (!raise.lacks(version) || raise.attempt !== undefined) return Infinity;
     const isNew = machine.meta.mayRaise === true;
     const isUsed = machine.wantsSplit || machine.tasks.size(TIMERS) > 0;
-    const isUrgent = machine.wantsOrdering || this.#hasParked || (isNew && isUsed);
+    const timersWait = this.#awaitsInputKeys;
+    const isUrgent = timersWait || machine.wantsOrdering || this.#hasParked || (isNew && isUsed);
     // A raise needs all members, so a new cluster does not wait for its first ordering key.
     if (!isUrgent && !(isNew && Object.keys(machine.latest.app.effects).length > 0)) return Infinity;
     if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();
     this.#raiseAt = clock.now() + backoff(RAISE_BACKOFF, ++this.#raises);
-    void raise.start().then(() => {
+    // An absent member must not hold up timers. It needs this build anyway, for data of that version.
+    void raise.start(timersWait ? { ignoresAbsent: true } : undefined, version).then(() => {
       if (!isUrgent || raise.error === undefined || this.#hasWarnedOfRaise) return;
       this.#hasWarnedOfRaise = true;
-      const cost = 'ordering keys are refused, a restore would give the effects of timers new keys';
-      log(`for now, ${cost}, and a call copies all fields: ${raise.error}`);
+      const cost = raise.isNeeded
+        ? 'ordering keys are refused, a restore would give the effects of timers new keys, and a call copies all fields'
+        : 'a restore may give the effects of timers the keys of other effects';
+      log(`for now, ${timersWait ? 'timers wait' : cost}: ${raise.error}`);
     });
     return Infinity;
   }
@@ -269,6 +295,7 @@ export class Scheduler {
       name,
       version,
       derivesIds: this.#leader.requests.raise.isDone || undefined,
+      hasInputKeys: this.#leader.requests.raise.has(INPUT_KEYS_SINCE) || undefined,
       key: this.#serves && key,
     } as const;
     if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);

@@ -4,12 +4,15 @@ import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
 import { invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
+import { sortProperties } from '../state/codec.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;
 
 /** @limit Characters of an ordering key. */
 const MAX_ORDERING_KEY = 256;
+
+type NewTask = Omit<Task, 'id' | 'key' | 'sequence' | 'attempts'>;
 
 export interface CommandInfo {
   readonly index: number;
@@ -20,6 +23,8 @@ export interface CommandInfo {
   readonly key: string | undefined;
   /** The id of the timer that has fired, if the ids of new tasks derive from it. */
   readonly timer?: string | undefined;
+  /** With `timer`: see `INPUT_KEYS_SINCE`. */
+  readonly hasInputKeys?: boolean | undefined;
   /** Whether the result is stored for an idempotency key. */
   readonly storesResult?: boolean | undefined;
   /** See `Stamp.ordering`. */
@@ -41,7 +46,7 @@ export class CommandScope {
   #undo: (() => void)[] | undefined;
   #randomBytes: Buffer | undefined;
   #blocks = 0;
-  /** For a timer's command: how many tasks of each kind and name it has added. */
+  /** For a timer's command: how many tasks it has added, by what their ids derive from. */
   #counts: Map<string, number> | undefined;
   #hasEnded = false;
 
@@ -120,11 +125,18 @@ export class CommandScope {
   /**
    * A timer fires again after a restore, and its tasks must then have the same ids. Its random numbers stay those of
    * the entry, because a client may know the timer's id.
+   *
+   * The state may differ by then, so an effect keeps its id only if it is equal, at whatever position. The id of a
+   * timer ignores its input: a date in there would otherwise change the keys of all later effects of its chain.
    */
-  #newId(what: string): string {
-    const { timer } = this.#info;
+  #newId({ kind, name, input, orderingKey }: NewTask): string {
+    const { timer, hasInputKeys } = this.#info;
     if (timer === undefined) return toUuid(this.#random(16));
     this.#checkOpen();
+    const what =
+      hasInputKeys === true && kind === 'effect'
+        ? JSON.stringify([name, orderingKey, sortProperties(input, () => `the input of the effect ${name}`)])
+        : `${kind} ${name}`;
     const count = (this.#counts ??= new Map<string, number>()).get(what) ?? 0;
     this.#counts.set(what, count + 1);
     return toUuid(createHash('sha256').update(`${timer} ${count} ${what}`).digest().subarray(0, 16));
@@ -148,8 +160,9 @@ export class CommandScope {
     return this.#add({ kind: 'effect', name, input: text, due: this.#info.now, orderingKey });
   }
 
-  #add({ kind, name, input, due, since, orderingKey }: Omit<Task, 'id' | 'key' | 'sequence' | 'attempts'>): string {
-    const id = this.#newId(`${kind} ${name}`);
+  #add(task: NewTask): string {
+    const { kind, name, input, due, since, orderingKey } = task;
+    const id = this.#newId(task);
     this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0, since, orderingKey });
     return id;
   }

@@ -222,6 +222,7 @@ export class Machine implements Contents, EngineMachine {
       if (entry.init !== undefined)
         this.initialize(entry.init, { now: entry.now, seed: `${entry.seed} schema`, index }, entry.state);
       else if (this.#class === undefined) throw wrongCode(CLASS_DATA);
+      if (entry.plansInputKeys === true) this.meta = { ...this.meta, inputKeys: 'planned' };
     }
     const behind = this.meta.now - entry.now;
     if (behind < 0 || behind > MAX_CLOCK_SKEW) this.meta = { ...this.meta, now: entry.now };
@@ -277,6 +278,9 @@ export class Machine implements Contents, EngineMachine {
         return undefined;
       case 'splitFields':
         return this.#splitFields();
+      case 'useInputKeys':
+        this.meta = { ...meta, inputKeys: 'used' };
+        return undefined;
       case 'resume':
         this.#endPause(entry.failure ?? meta.upgradeFailure);
         return undefined;
@@ -355,6 +359,7 @@ export class Machine implements Contents, EngineMachine {
             ...info,
             now: Math.max(info.now, task.due),
             timer: entry.derivesIds && task.id,
+            hasInputKeys: entry.hasInputKeys,
           })
         : new AppError('INVALID_INPUT', entry.error);
     if (entry.ordering === false && result instanceof AppError && result.appCode === VERSION_PENDING) {

@@ -24,6 +24,9 @@ export const UNCHECKED = 0;
  */
 export const DERIVED_IDS_SINCE = 7;
 
+/** The cluster version from which the key of a timer's effect also depends on the effect's input. */
+export const INPUT_KEYS_SINCE = 8;
+
 export interface Message<H> {
   readonly header: H;
   /** Encoded by the codec. */
@@ -80,6 +83,8 @@ export interface Stamp {
   readonly init?: Manifest | undefined;
   /** With `init`, but not from older builds: the leader's initial state; null if it is large or a database. */
   readonly state?: InitialState | null | undefined;
+  /** With `init`, but not from older builds: see `Meta.inputKeys`. */
+  readonly plansInputKeys?: true | undefined;
   /**
    * What the ordering key of an effect does. True: it counts. False: the command fails with `VERSION_PENDING`, until
    * the cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
@@ -135,6 +140,8 @@ export type Operation = { readonly key?: string | undefined } & (
   | { readonly type: 'trial'; readonly hasPassed?: true | undefined }
   /** See `Fields`. */
   | { readonly type: 'splitFields' }
+  /** See `Meta.inputKeys`. */
+  | { readonly type: 'useInputKeys' }
   | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
   /** `removes`: the version in force loses unused commands, which all members lack. */
   | { readonly type: 'upgrade'; readonly target: Manifest; readonly removes?: true | undefined }
@@ -149,6 +156,8 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly hasInput?: boolean | undefined;
       /** See `DERIVED_IDS_SINCE`. */
       readonly derivesIds?: true | undefined;
+      /** See `INPUT_KEYS_SINCE`. */
+      readonly hasInputKeys?: true | undefined;
       /** Why the schema has refused the input. */
       readonly error?: string | undefined;
     }

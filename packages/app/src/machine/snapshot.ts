@@ -24,11 +24,17 @@ export interface Meta {
   readonly upgradeFailure?: UpgradeFailure | undefined;
   /**
    * Commands that were added to the version in force, and that no call or timer has named. A rollback may remove them.
-   * Older builds drop this field and the next, so neither is compared or affects a result.
+   * Older builds drop this field and the next two, so none is compared or affects a result.
    */
   readonly unused?: readonly string[] | undefined;
   /** The cluster began on a build with `DERIVED_IDS_SINCE`, so its first timer or large field raises the version. */
   readonly mayRaise?: true | undefined;
+  /**
+   * `planned`: the cluster began on a build with `INPUT_KEYS_SINCE`, and goes to that version as by `mayRaise`.
+   * `used`: it has had that version. A restored cluster and a new shard begin lower, and their timers wait for it.
+   * Undefined: only the operator raises it, so a restore repeats the keys of the older version.
+   */
+  readonly inputKeys?: 'planned' | 'used' | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
   /** The sequence number of the last task. */
@@ -69,7 +75,7 @@ export function writeSnapshot(
   classSnapshot?: SnapshotSource,
   database?: SnapshotSource,
 ): SnapshotSource {
-  const { manifest, pausedFor, pause, upgradeFailure, unused, mayRaise, now, sequence } = meta;
+  const { manifest, pausedFor, pause, upgradeFailure, unused, mayRaise, inputKeys, now, sequence } = meta;
   const { fields, tables } = cloneState(state);
   const header: Header = {
     manifest,
@@ -78,6 +84,7 @@ export function writeSnapshot(
     upgradeFailure,
     unused,
     mayRaise,
+    inputKeys,
     now,
     sequence,
     fields: fields.encoded,

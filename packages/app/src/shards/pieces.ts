@@ -37,7 +37,7 @@ const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
 const CHARACTER_BYTES = 6;
 
-export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise'> {
+export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise' | 'inputKeys'> {
   /** The version in force at the source. Undefined if it had none yet; then the piece is empty. */
   readonly manifest?: Manifest | undefined;
   /** See `Meta`. Neither `now` nor `sequence` may decrease for a key that moves. */
@@ -86,7 +86,7 @@ export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input' | 'or
 
 /** Encodes the first shard keys of a range, until the piece has more than `maxBytes`. `next` is the first key left. */
 export function writePiece(
-  { meta: { manifest, unused, mayRaise, now, sequence }, state: { fields, tables }, tasks }: Contents,
+  { meta: { manifest, unused, mayRaise, inputKeys, now, sequence }, state: { fields, tables }, tasks }: Contents,
   range: ShardKeyRange,
   maxBytes: number,
 ): { readonly bytes: Uint8Array; readonly next?: string | undefined } {
@@ -94,6 +94,7 @@ export function writePiece(
     manifest,
     unused,
     mayRaise,
+    inputKeys,
     now,
     sequence,
     fields: fields.encoded,

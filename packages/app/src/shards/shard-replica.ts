@@ -174,10 +174,10 @@ export class ShardReplica {
 
   #add(piece: Piece): void {
     const machine = this.#machine;
-    const { manifest, unused, mayRaise, now, sequence } = piece.header;
+    const { manifest, unused, mayRaise, inputKeys, now, sequence } = piece.header;
     if (manifest === undefined) return;
     const index = this.#host?.logStatus?.().commitIndex ?? Infinity;
-    if (machine.meta.manifest === undefined) machine.meta = { ...machine.meta, unused, mayRaise };
+    if (machine.meta.manifest === undefined) machine.meta = { ...machine.meta, unused, mayRaise, inputKeys };
     if (machine.meta.manifest === undefined) machine.initialize(manifest);
     // The gate admits a newer piece only if another piece, which has since set the version, was in flight.
     else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest, index);
@@ -191,6 +191,7 @@ export class ShardReplica {
     const { meta } = machine;
     machine.meta = {
       ...meta,
+      inputKeys: inputKeys === 'used' ? inputKeys : meta.inputKeys,
       now: Math.max(meta.now, now),
       sequence: Math.max(meta.sequence, sequence),
       // The leader's trial of a migration has not seen these rows, so the upgrade must begin again.

@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { parse, stringify } from 'devalue';
 import { invalidValue } from '../errors.js';
-import { type Owners, ValueCheck } from './check-value.js';
+import { isPlainObject, type Owners, ValueCheck } from './check-value.js';
 
 /**
  * @limit Characters of one encoded value, such as a row or a result. A larger one gets `INVALID_VALUE`. A snapshot
@@ -55,4 +55,22 @@ export function isJson(text: string): boolean {
 export function decode(text: string): unknown {
   if (text === '') return undefined;
   return isJson(text) ? JSON.parse(text) : parse(text.slice(1), REVIVERS);
+}
+
+/** Encodes a value again, with the properties of each object sorted. Correct replicas may differ in that order. */
+export function sortProperties(text: string, name: () => string): string {
+  const root = decode(text);
+  const values = new Set([root]);
+  for (const value of values) {
+    if (types.isMap(value) || types.isSet(value)) for (const [key, item] of value.entries()) values.add(key).add(item);
+    else if (Array.isArray(value)) for (const item of Object.values(value)) values.add(item);
+    else if (isPlainObject(value))
+      for (const key of Object.keys(value).sort()) {
+        const property = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
+        Reflect.deleteProperty(value, key);
+        Object.defineProperty(value, key, property);
+        values.add(property.value);
+      }
+  }
+  return encode(root, name);
 }

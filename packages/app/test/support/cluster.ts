@@ -1,10 +1,20 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, nodeId, type RaftGroup, RaftHost, waitFor } from '@lolraft/raft-core';
+import {
+  DEFAULT_GROUP,
+  nodeId,
+  type RaftGroup,
+  RaftHost,
+  type RestoreSource,
+  type VersionRange,
+  waitFor,
+} from '@lolraft/raft-core';
+import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/memory-kit';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import { type Background, type DeclaredApp, DeclaredClient } from '../../src/index.js';
 import { START } from './log.js';
+import { decodeMessage, encodeMessage, type Entry } from '../../src/machine/messages.js';
 
 export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
@@ -22,8 +32,12 @@ type Register<A extends DeclaredApp> = (node: Background<A>, cluster: AppCluster
 export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   /** By node: the milliseconds by which its date is ahead. */
   readonly skews = new Map<string, number>();
+  /** By node: the cluster versions of an older build. */
+  readonly builds = new Map<string, VersionRange>();
+  restore: RestoreSource | undefined;
   readonly lines: string[] = [];
   readonly client: DeclaredClient<A>;
+  readonly #snapshots = new MemorySnapshotBucket();
   readonly #app: A;
   readonly #register: Register<A> | undefined;
 
@@ -51,6 +65,30 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     }, `${id} leads`);
   }
 
+  /** As if an older build, which lacks these fields, wrote the first entry. Call it right after `start`. */
+  beginWithout(...fields: (keyof Entry)[]): void {
+    for (const { machine } of this.running.map(({ replica }) => replica)) {
+      const apply = machine.apply.bind(machine);
+      machine.apply = (command) => {
+        const { header, input } = decodeMessage<Entry>(command.payload);
+        const older = Object.entries(header).filter(([name]) => !fields.includes(name as keyof Entry));
+        return apply({ ...command, payload: encodeMessage(Object.fromEntries(older), input) });
+      };
+    }
+  }
+
+  /** Returns a backup of the leader's state. */
+  async save(): Promise<RestoreSource> {
+    const { client } = this.client;
+    const node = await client.upToDateNode();
+    await client.takeSnapshot(node);
+    const pieces: Uint8Array[] = [];
+    for await (const { bytes } of client.readSnapshot(node)) pieces.push(Buffer.from(bytes));
+    return async function* () {
+      yield* pieces;
+    };
+  }
+
   /** An orderly stop. */
   async shutDown(id: string): Promise<void> {
     await this.node(id).host.shutdown();
@@ -72,7 +110,14 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
         date: () => this.date + (this.skews.get(id) ?? 0),
       },
     });
-    const host = await RaftHost.start({ ...defaults, groups: { [DEFAULT_GROUP]: { app: replica.app } } });
+    const host = await RaftHost.start(
+      {
+        ...defaults,
+        snapshots: new MemorySnapshots({ place: this.#snapshots }),
+        groups: { [DEFAULT_GROUP]: { app: replica.app, ...(this.restore && { restore: this.restore }) } },
+      },
+      this.builds.get(id),
+    );
     return { id, host, group: host.group(DEFAULT_GROUP), replica };
   }
 }

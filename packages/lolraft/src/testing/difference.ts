@@ -127,7 +127,12 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
   // The digest catches what the comparisons above miss: a row that holds undefined, a timer's name, a stored result.
   const [digest, other] = [a, b].map(({ state, tasks }) => digestOf(state) ^ tasks.digest);
   if (digest !== other) return { path: 'the digest of the state', values: [show(digest), show(other)] };
-  const [meta, otherMeta] = [a, b].map((each) => ({ ...each.meta, unused: undefined, mayRaise: undefined }));
+  const [meta, otherMeta] = [a, b].map((each) => ({
+    ...each.meta,
+    unused: undefined,
+    mayRaise: undefined,
+    inputKeys: undefined,
+  }));
   return valueDifference('the snapshot', meta, otherMeta);
 }
 
