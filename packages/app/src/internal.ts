@@ -48,7 +48,7 @@ export { MAX_FAILURES } from './host/task-reports.js';
 export { assignShardKeys } from './shards/assign-keys.js';
 export { type KeyFunctions, shardKeyOfCall } from './shards/shard-keys.js';
 export { ShardReplica } from './shards/shard-replica.js';
-export { checkShardable, refuseLead } from './shards/shard-runner.js';
+export { checkShardable, hasEffects, refuseLead } from './shards/shard-runner.js';
 export type { Positioned } from './client/own-writes.js';
 export { WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';

@@ -49,6 +49,8 @@ export class HandlerRuns {
   readonly #open = new Map<string, OpenRun>();
   /** The latest `begin` write. Tasks that need no such entry wait for it, so that all tasks start in order. */
   #lastBegin: Promise<unknown> | undefined;
+  /** Resolves when all holds that have begun so far have ended. */
+  #holds: Promise<void> | undefined;
 
   /** @param serves see `Scheduler`. */
   constructor(leader: Leader, logFailure: FailureLog, serves: ((key: string) => boolean) | undefined) {
@@ -63,6 +65,14 @@ export class HandlerRuns {
     const run = this.#run(task, handler).finally(() => this.#open.delete(slotOf(task)));
     this.#open.set(slotOf(task), { handler, ended: Promise.allSettled([run]) });
     return run;
+  }
+
+  /**
+   * Until `released` resolves, no new run calls its handler, and no result is stored. A run waits only for the holds
+   * that began before it got there, so overlapping holds cannot starve it.
+   */
+  hold(released: Promise<void>): void {
+    this.#holds = this.#holds?.then(() => released) ?? released;
   }
 
   /** Whether the task must wait for the end of a run. */
@@ -106,10 +116,14 @@ export class HandlerRuns {
       this.#lastBegin = Promise.allSettled([begun]);
       await begun;
     } else await this.#lastBegin;
+    // A backup must not have what the handler does, but lack the command that caused it.
+    await this.#holds;
     if (leader.isDraining() || this.#isObsolete(task)) return;
     const failure = crashesLeaders
       ? { error: new PermanentError('leader after leader has stopped while it ran: its handler may end the process') }
       : await this.#attempt(task, handler);
+    // A backup that lacks what the handler has done must still have its task.
+    await this.#holds;
     const isInterrupted = this.#isObsolete(task);
     leader.workers.calls.add(task.kind, task.name, failure !== undefined && !isInterrupted);
     // Unless the task was dropped, another leader runs it again.

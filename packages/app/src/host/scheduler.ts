@@ -95,6 +95,16 @@ export class Scheduler {
     return this.#runs.drain(resumed);
   }
 
+  /** Whether its term continues. */
+  get leads(): boolean {
+    return !this.#leader.signal.aborted;
+  }
+
+  /** See `HandlerRuns.hold`. */
+  hold(released: Promise<void>): void {
+    this.#runs.hold(released);
+  }
+
   #startDueTasks(): void {
     const { machine, requests, clock, signal, workers } = this.#leader;
     if (workers.isPaused) return;

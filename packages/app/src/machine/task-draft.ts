@@ -2,7 +2,7 @@ import type { DeclaredApp, MigrationContext, PendingTask } from '../declaration.
 import { errorMessage, invalidValue } from '../errors.js';
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
-import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
+import { encodeTaskInput, type NewerKey, type Task, type TaskRecord, type Tasks } from './tasks.js';
 
 /** Why `app` could not run a timer or an effect. Undefined if it could. */
 export function taskError(app: DeclaredApp, { kind, name, input }: Task): string | undefined {
@@ -25,6 +25,8 @@ export class TaskDraft {
   wasRead = false;
   /** Whether the result of the migration may depend on them. */
   isUsed = false;
+  /** On shards: the newer keys that the migration has reached, each with the records that replace it. */
+  readonly unpacked = new Map<NewerKey, readonly TaskRecord[]>();
   /** By the stored task. Undefined drops it. */
   readonly #changes = new Map<Task, Task | undefined>();
 
@@ -85,6 +87,10 @@ export class TaskDraft {
   }
 
   commit(): void {
+    for (const [{ key, id }, records] of this.unpacked) {
+      this.tasks.delete(key, id);
+      for (const record of records) this.tasks.put(record);
+    }
     for (const [stored, task] of this.#changes) {
       if (task === undefined) this.tasks.delete(stored.key, stored.id);
       else this.tasks.put(task, this.tasks.isQueued(stored));

@@ -41,11 +41,18 @@ export interface Task {
   readonly reached?: number | undefined;
 }
 
-/** What `Tasks` stores. Snapshots, databases and moves copy both kinds alike. */
-export type TaskRecord = Task | StoredResult;
+/** All data of a shard key whose version is above that of its group. See shards/newer-keys.ts. */
+export interface NewerKey extends Pick<Task, 'id' | 'key'> {
+  readonly kind: 'newer';
+  readonly version: number;
+  readonly text: string;
+}
+
+/** What `Tasks` stores. Snapshots, databases and moves copy all kinds alike. */
+export type TaskRecord = Task | StoredResult | NewerKey;
 
 export function isTask(record: TaskRecord | undefined): record is Task {
-  return record !== undefined && record.kind !== 'result';
+  return record !== undefined && record.kind !== 'result' && record.kind !== 'newer';
 }
 
 /** Characters of `Task.lastError`. */
@@ -87,6 +94,7 @@ export function encodeTaskInput(input: unknown, what: string): string {
 
 function hashOf(task: TaskRecord): number {
   if (task.kind === 'result') return hashOfResult(task);
+  if (task.kind === 'newer') return hashText(task.text, task.version);
   const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey } = task;
   const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
   if (orderingKey !== undefined) others.push(orderingKey);
@@ -125,6 +133,8 @@ export class Tasks {
   /** By the encoded tuple of key and id. */
   readonly byId = newTree<string, TaskRecord>(compareStrings);
   readonly results = new ResultIndex();
+  /** By shard key. */
+  readonly newerKeys = new Map<string, NewerKey>();
   /** Grows with each change on this node. */
   changes = 0;
   /** Depends only on the current tasks, not on their history. */
@@ -160,6 +170,7 @@ export class Tasks {
     this.byId.set(encodeKey([task.key, task.id]), task);
     this.digest = (this.digest + hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, isQueued);
+    else if (task.kind === 'newer') this.newerKeys.set(task.key, task);
     else this.results.add(task);
   }
 
@@ -217,6 +228,7 @@ export class Tasks {
     this.byId.delete(encodeKey([key, id]));
     this.digest = (this.digest - hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, false);
+    else if (task.kind === 'newer') this.newerKeys.delete(key);
     else this.results.delete(task);
   }
 

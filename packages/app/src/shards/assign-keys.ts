@@ -4,7 +4,7 @@ import { versionOf } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { Machine } from '../machine/machine.js';
 import { Runner } from '../machine/runner.js';
-import type { Task } from '../machine/tasks.js';
+import { isTask, type Task } from '../machine/tasks.js';
 import { decode } from '../state/codec.js';
 import { decodeKey } from '../state/keys.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytesOf, taskBytes } from './pieces.js';
@@ -39,7 +39,7 @@ export async function assignShardKeys(
   for (const [, task] of entriesOf(machine.tasks.byId, '')) {
     // A stored result has no input from which to take a shard key.
     if (task.kind === 'result') machine.tasks.delete('', task.id);
-    const obstacle = task.kind === 'cron' || task.kind === 'result' ? undefined : assignKey(machine, keys, task);
+    const obstacle = task.kind === 'cron' || !isTask(task) ? undefined : assignKey(machine, keys, task);
     if (obstacle !== undefined) obstacles.push(obstacle);
   }
   if (machine.rules !== undefined)

@@ -20,6 +20,7 @@ export class ImportGate {
   #leadership: AbortSignal | undefined;
   /** While the group has no version: the code of its members, by their ids. */
   #members: (readonly [string, Manifest | undefined])[] | undefined;
+  #hasNewerSource = false;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -28,17 +29,25 @@ export class ImportGate {
   /**
    * Resolves when the leader may begin its work, or the term has ended. A new group gets its version from its first
    * piece. The leader's code may be newer than the version of all other groups, so the leader must not set it.
+   * It also waits for the last piece, unless the source has a newer version by then: after a migration of the first
+   * pieces, one whose migration fails could never arrive.
+   * @param isEmpty whether the group serves no keys.
    */
-  async lead(host: AppHost, signal: AbortSignal, isNew: () => boolean): Promise<void> {
+  async lead(host: AppHost, signal: AbortSignal, isEmpty: () => boolean): Promise<void> {
     const waitsUntil = host.clock.now() + MEMBER_GRACE;
     this.#leadership = signal;
     this.#members = undefined;
-    while (!signal.aborted && isNew()) {
+    while (!signal.aborted && isEmpty() && this.#awaitsPieces) {
       const members = await describeMembers(host);
       const counted = host.clock.now() < waitsUntil ? members : members.filter(([, code]) => code !== undefined);
       if (this.#leadership === signal) this.#members = counted;
       await waitFor(host.clock, POLL_INTERVAL, signal);
     }
+  }
+
+  get #awaitsPieces(): boolean {
+    const { rules, latest, meta } = this.#machine;
+    return rules === undefined || (rules !== latest && meta.pausedFor === undefined && !this.#hasNewerSource);
   }
 
   /**
@@ -50,8 +59,10 @@ export class ImportGate {
     const { latest, meta } = this.#machine;
     const { manifest, pausedFor } = meta;
     const what = `keys of version ${source.version} of ${source.name}`;
-    if (manifest !== undefined && !covers(manifest, source))
+    if (manifest !== undefined && !covers(manifest, source)) {
+      this.#hasNewerSource = true;
       throw versionPending(`${what} wait until all members of their new group run that code`);
+    }
     if (manifest === undefined) this.#checkMembers(source, what);
     rulesFor(latest, source);
     if (manifest !== undefined && source.version === latest.app.version) return;

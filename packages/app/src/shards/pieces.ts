@@ -2,7 +2,7 @@ import { UnknownEntryError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
 import type { StoredResult } from '../machine/stored-results.js';
-import { comparedFields, isTask, type Task, type TaskRecord } from '../machine/tasks.js';
+import { comparedFields, isTask, type NewerKey, type Task, type TaskRecord } from '../machine/tasks.js';
 import type { Manifest } from '../manifest.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -56,7 +56,7 @@ export interface Piece {
 }
 
 type RowHead = [table: number, key: string];
-type TaskHead = Omit<Task, 'input'> | Omit<StoredResult, 'text'>;
+type TaskHead = Omit<Task, 'input'> | Omit<StoredResult, 'text'> | Omit<NewerKey, 'text'>;
 
 const jsonBytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
@@ -132,7 +132,9 @@ function taskLines(records: readonly TaskRecord[]): string {
     const { input, ...head } = comparedFields(task);
     text += lines({ ...head, error: head.error?.slice(0, length) }, input);
   }
-  for (const { text: value, ...head } of records.filter((record) => record.kind === 'result'))
+  for (const { text: value, ...head } of records.filter(
+    (record) => record.kind === 'result' || record.kind === 'newer',
+  ))
     text += lines(head, value);
   return text;
 }
@@ -152,7 +154,10 @@ export function readPiece(bytes: Uint8Array): Piece {
     const head = JSON.parse(texts[i] as string) as RowHead | TaskHead;
     const value = texts[i + 1] as string;
     if (Array.isArray(head)) (trees[head[0]] as RowTree).put(head[1], value);
-    else tasks.push(head.kind === 'result' ? { ...head, text: value } : { ...head, input: value });
+    else
+      tasks.push(
+        head.kind === 'result' || head.kind === 'newer' ? { ...head, text: value } : { ...head, input: value },
+      );
   }
   const tables = new Map(header.tables.map((name, position) => [name, trees[position] as RowTree]));
   return { header, state: { fields: Fields.from(header.fields), tables }, tasks };

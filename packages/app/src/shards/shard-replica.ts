@@ -1,7 +1,8 @@
-import { type AppHost, InvalidArgumentError, type RaftApp } from '@lolraft/raft-core';
+import { type AppHost, InvalidArgumentError, type RaftApp, type SnapshotSource } from '@lolraft/raft-core';
 import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
+import { versionPending } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import type { Machine } from '../machine/machine.js';
 import {
@@ -15,11 +16,12 @@ import {
 } from '../machine/messages.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { hasUsedOrdering } from '../machine/task-order.js';
-import { isTask, Tasks, TIMERS } from '../machine/tasks.js';
+import { isTask, type Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor, wrongCode } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
-import type { StoredState } from '../state/stored-state.js';
+import { NO_STATE, type StoredState } from '../state/stored-state.js';
 import { ImportGate } from './import-gate.js';
+import { packKeys, tasksWith, versionBoundaries } from './newer-keys.js';
 import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
 import { REPORTS, rangeOfReport, report } from './range-reports.js';
 import { checkShardKey, entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
@@ -30,6 +32,15 @@ export interface ShardReplicaOptions extends Omit<ReplicaOptions, 'runner'> {
   readonly serves: (key: string) => boolean;
   /** The ranges that the group serves. */
   readonly held: () => readonly ShardKeyRange[];
+}
+
+/** A group whose leader holds its effects. */
+export interface HeldShard {
+  readonly ranges: readonly ShardKeyRange[];
+  /** Whether the term and the ranges have stayed the same, as far as this node knows. */
+  readonly isUnchanged: () => boolean;
+  /** A view in memory, which can be read several times. It takes no time, and needs no release. */
+  readonly snapshot: () => SnapshotSource;
 }
 
 const UNSHARDED_DATA = 'the data was written without shards: restore a backup of it into new folders';
@@ -52,6 +63,7 @@ export class ShardReplica {
   /** Ranges whose tasks may be in the queues although they are not served, or the other way round. */
   readonly #staleRanges: ShardKeyRange[] = [];
   #host: AppHost | undefined;
+  #servingChanges = 0;
 
   constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
     const { log, guard, held } = options;
@@ -96,6 +108,8 @@ export class ShardReplica {
     const { type, name, key } = request.header;
     if (type !== 'query') return rangeOfReport(request);
     checkRequestKey(key, name);
+    if (this.#machine.tasks.newerKeys.has(key) && this.#options.serves(key))
+      throw versionPending('the restored key has a newer version than its shard, and waits for a split or a migration');
     return key;
   }
 
@@ -104,23 +118,37 @@ export class ShardReplica {
     if (!isMessage(payload) || requests.isOwnEntry(payload)) return requests.prepare(payload);
     const { type, name, key } = decodeRequest(payload, WRITES).header;
     if (type === 'call' || key !== '') checkRequestKey(key, name);
-    if (this.#options.serves(key)) return requests.prepare(payload);
+    if (this.#options.serves(key) && !this.#machine.tasks.newerKeys.has(key)) return requests.prepare(payload);
     // Only the state machine may reject a key, because this may be a retry of a write that was applied before the key
     // moved. This group's version says nothing about the key. If the key arrives meanwhile, the client retries the
-    // call.
+    // call, as it does for a newer key.
     return requests.entry({ type: 'command', name, version: UNCHECKED, key });
   }
 
   #onLeadership(host: AppHost, work: Parameters<AppHost['onLeadership']>[0]): void {
-    const isNew = (): boolean => this.#machine.rules === undefined && this.#options.held().length === 0;
+    const isEmpty = (): boolean => this.#options.held().length === 0;
     host.onLeadership((term, signal) => {
-      void this.#gate.lead(host, signal, isNew).then(() => signal.aborted || work(term, signal));
+      void this.#gate.lead(host, signal, isEmpty).then(() => signal.aborted || work(term, signal));
     });
+  }
+
+  /** See `HandlerRuns.hold`. Undefined unless this node leads the group. */
+  holdEffects(released: Promise<void>): HeldShard | undefined {
+    const { scheduler } = this.replica;
+    if (scheduler?.leads !== true) return undefined;
+    scheduler.hold(released);
+    const changes = this.#servingChanges;
+    return {
+      ranges: this.#options.held(),
+      isUnchanged: () => scheduler.leads && changes === this.#servingChanges,
+      snapshot: () => this.#machine.snapshot(),
+    };
   }
 
   /** Call when the group has started or stopped serving these ranges. */
   servingChanged(ranges: readonly ShardKeyRange[]): void {
     this.#staleRanges.push(...ranges);
+    this.#servingChanges += ranges.length;
     this.#updateQueues();
     this.replica.watches.changed(ranges.length > 0);
   }
@@ -168,8 +196,35 @@ export class ShardReplica {
       for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);
     }
     if (bytes !== undefined) this.#add(readPiece(bytes));
+    // The rows whose migration has failed may have left, and the newer keys must not wait for the backoff.
+    else if (tasks.newerKeys.size > 0)
+      machine.meta = { ...machine.meta, upgradeFailure: undefined, pausedFor: undefined, pause: undefined };
     // The trees were changed in place. Derived values are cached by the identity of this object, so replace it.
     machine.state = { ...machine.state, tablesDigest: undefined };
+  }
+
+  /** Adds a piece of a backup without a migration: see newer-keys.ts. */
+  joinKeys(bytes: Uint8Array): void {
+    const machine = this.#machine;
+    const piece = readPiece(bytes);
+    const { header, state } = piece;
+    if (header.manifest === undefined) return;
+    const { version } = header.manifest;
+    const { manifest = header.manifest, unused } = machine.meta;
+    if (version < manifest.version) {
+      machine.tasks = tasksWith(packKeys(machine, manifest.version));
+      machine.meta = { ...machine.meta, unused: header.unused };
+      machine.initialize(header.manifest);
+    }
+    if (version > manifest.version) {
+      const tasks = packKeys({ state, tasks: tasksWith(piece.tasks) }, version);
+      this.#add({ header: { ...header, manifest, unused }, state: NO_STATE, tasks });
+    } else this.#add(piece);
+  }
+
+  /** After a restore: the keys at which the group must be split, so that each part can reach the version of its keys. */
+  neededSplits(): string[] {
+    return versionBoundaries(this.#machine);
   }
 
   #add(piece: Piece): void {
@@ -206,8 +261,7 @@ export class ShardReplica {
     const { latest, meta } = this.#machine;
     const rules = this.#machine.rules as Version;
     const old = rulesFor(latest, piece.header.manifest as Manifest, piece.header.unused).app;
-    const draft = new TaskDraft(new Tasks());
-    for (const task of piece.tasks) draft.tasks.put(task);
+    const draft = new TaskDraft(tasksWith(piece.tasks));
     const state = this.#runner.withoutPromises(isTrial, () =>
       this.#runner.guard(() => complete(this.#runner.migrate(rules, old.version, piece.state, draft))),
     );

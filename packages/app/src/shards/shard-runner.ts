@@ -6,7 +6,7 @@ import { invalidValue } from '../errors.js';
 import type { CommandScope } from '../machine/context.js';
 import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
-import type { TaskDraft } from '../machine/task-draft.js';
+import { TaskDraft } from '../machine/task-draft.js';
 import type { Task } from '../machine/tasks.js';
 import { classVersionOf, historyOf, migrate } from '../machine/versions.js';
 import { hasDatabase } from '../state/database.js';
@@ -14,6 +14,7 @@ import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
 import type { Transaction } from '../state/transaction.js';
+import { unpackKey } from './newer-keys.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
 
@@ -41,6 +42,11 @@ export function checkShardable(app: DeclaredApp): void {
     for (const [name, { size }] of state.tables)
       if (size > 0) throw new InvalidArgumentError(`${what}: state.${name} begins with rows. Add them by a command`);
   }
+}
+
+/** Whether any version of the app declares an effect. */
+export function hasEffects(app: DeclaredApp): boolean {
+  return historyOf(versionOf(app)).some((version) => Object.keys(version.app.effects).length > 0);
 }
 
 /** `lead` on shards, for JavaScript callers. */
@@ -103,14 +109,29 @@ export class ShardRunner extends Runner {
     return undefined;
   }
 
-  /** Migrates the rows of each shard key on their own, so the result does not depend on which keys a group has. */
+  /** Also unpacks the newer keys up to the version of `target`. */
   override *migrate(
     target: Version,
     from: number,
     old: StoredState | { readonly classState: unknown },
     draft: TaskDraft,
   ): Stepwise<StoredState> {
-    const state = old as StoredState;
+    const migrated = yield* this.#migrateKeys(target, from, old as StoredState, draft);
+    for (const newer of draft.tasks.newerKeys.values()) {
+      if (newer.version > target.app.version) continue;
+      const { state, tasks } = unpackKey(newer, target);
+      const own = new TaskDraft(tasks);
+      const { tables } = yield* this.#migrateKeys(target, newer.version, state, own);
+      own.commit();
+      for (const [name, tree] of tables) migrated.tables.get(name)?.setPairs(tree.toArray());
+      draft.unpacked.set(newer, tasks.byId.valuesArray());
+      yield;
+    }
+    return draft.unpacked.size === 0 ? migrated : { ...migrated, tablesDigest: undefined };
+  }
+
+  /** Migrates the rows of each shard key on their own, so the result does not depend on which keys a group has. */
+  *#migrateKeys(target: Version, from: number, state: StoredState, draft: TaskDraft): Stepwise<StoredState> {
     const steps = historyOf(target).filter(({ app }) => app.version > from);
     if (steps.every((step) => !step.migrate && Object.keys(step.migrateRows).length === 0)) return cloneState(state);
     // A `migrate` without a context is not called for a key that has only tasks.
@@ -120,7 +141,7 @@ export class ShardRunner extends Runner {
     const what = `migrate to version ${target.app.version}`;
     for (const key of shardKeysIn(trees, { from: '' })) {
       // Cron jobs have the empty key.
-      if (key === '') continue;
+      if (key === '' || draft.tasks.newerKeys.has(key)) continue;
       const tasks = (): Task[] => tasksOf(draft.tasks, key);
       const part = yield* migrate(target, from, partOf(state, key), draft.context(tasks));
       const taskSize = tasks()

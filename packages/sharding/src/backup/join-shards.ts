@@ -7,7 +7,6 @@ import {
   RESTORE_GAP,
   type RestoreSource,
   type SnapshotSource,
-  type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
@@ -15,24 +14,19 @@ import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
 import { asGenerator, openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
+import type { AppWithHooks, JoinableApp } from './app-hooks.js';
 import { BackupReader, type Position, type SavedShard } from './backup-format.js';
 
 /** The group name that the factory gets for temporary apps that belong to no group. */
 const NO_GROUP = 'restore';
 const PIECE_BYTES = 256 * 1024;
 
-interface NewApp {
-  (group: string): ShardableApp;
-  /** Checks and converts a state that may have been written without shards. */
-  readonly fromUnsharded?: (snapshot: StoredSnapshot) => Promise<SnapshotSource>;
-}
-
 /**
  * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
  * does, so the app needs no extra methods, and every host computes the same state.
  * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
-export function joinShards(source: RestoreSource, newApp: NewApp): RestoreSource {
+export function joinShards(source: RestoreSource, newApp: AppWithHooks): RestoreSource {
   return async function* () {
     const { header, sessions, state, close } = await openResource(source());
     try {
@@ -68,7 +62,7 @@ async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>)
 async function converted(
   state: AsyncIterable<Uint8Array>,
   { index, term, time }: Position,
-  { fromUnsharded }: NewApp,
+  { fromUnsharded }: AppWithHooks,
 ): Promise<ReturnType<SnapshotSource['read']>> {
   if (fromUnsharded === undefined) return state;
   // An app may read its snapshot several times.
@@ -80,7 +74,7 @@ async function converted(
 async function join(
   shards: AsyncIterable<SavedShard>,
   { index, term, time }: Position,
-  newApp: NewApp,
+  newApp: AppWithHooks,
 ): Promise<{ readonly position: Position; readonly snapshot: SnapshotSource }> {
   const merged = newApp(NO_GROUP);
   if (merged.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
@@ -104,13 +98,14 @@ async function join(
 
 function copyKeys(
   source: ShardableApp,
-  target: ShardableApp,
+  target: JoinableApp,
   { from: first, to }: KeyRange,
   context: ImportContext,
 ): void {
   for (let from: Key | undefined = first; from !== undefined; ) {
     const { bytes, next } = source.exportKeys({ from, to }, PIECE_BYTES);
-    target.importKeys({ from, to: next ?? to }, bytes, context);
+    if (target.joinKeys === undefined) target.importKeys({ from, to: next ?? to }, bytes, context);
+    else target.joinKeys(bytes);
     from = next;
   }
   if (source.exportCommon === undefined) return;

@@ -9,7 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
-import { shardsOf } from '../directory/shard-map.js';
+import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { NOT_HERE } from '../group/not-here.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { openShardState } from '../group/shard-snapshot.js';
@@ -35,7 +35,7 @@ export interface ShardSnapshot {
   readonly state: AsyncIterable<Uint8Array>;
 }
 
-type Visit = (shard: ShardSnapshot) => Promise<void>;
+export type Visit = (shard: ShardSnapshot) => Promise<void>;
 type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'>;
 
 export const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
@@ -57,15 +57,10 @@ export async function readShards(
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
-    const map = await shards.map().catch((error: unknown) => {
-      throw nameGroup(error, 'without the group directory, the store');
-    });
+    const map = await readMap(shards);
     onProgress?.(map.shards.filter(({ from }) => from < key).length, map.shards.length);
+    await awaitLeader(shards, map, key, options);
     try {
-      // The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer.
-      await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { ...options, timeout }), {
-        signal: options.signal,
-      });
       const { header, range }: ShardSnapshot = await shards.callAt(
         key,
         (group, _, timeout) => readShard(group, key, visit, { ...options, timeout }),
@@ -74,11 +69,35 @@ export async function readShards(
       headers.push(header);
       next = range.to;
     } catch (error) {
-      const group = shardsOf(map, { from: key })[0]?.group ?? '';
-      throw nameGroup(error, `shard ${group}, with the keys from ${JSON.stringify(key)},`);
+      throw nameShard(error, map, key);
     }
   }
   return headers;
+}
+
+export function readMap(shards: ShardClient): Promise<ShardMap> {
+  return shards.map().catch((error: unknown) => {
+    throw nameGroup(error, 'without the group directory, the store');
+  });
+}
+
+/** The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer. */
+export async function awaitLeader(
+  shards: ShardClient,
+  map: ShardMap,
+  key: Key,
+  { signal }: CallOptions,
+): Promise<void> {
+  try {
+    await shards.callAt(key, (group, _, timeout) => confirmKey(group, key, { signal, timeout }), { signal });
+  } catch (error) {
+    throw nameShard(error, map, key);
+  }
+}
+
+function nameShard(error: unknown, map: ShardMap, key: Key): unknown {
+  const group = shardsOf(map, { from: key })[0]?.group ?? '';
+  return nameGroup(error, `shard ${group}, with the keys from ${JSON.stringify(key)},`);
 }
 
 /**

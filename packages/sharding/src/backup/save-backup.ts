@@ -2,6 +2,7 @@ import { encodeResource, groupId, type ResourceHeader, type SnapshotPart } from 
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
+import { captureShards } from './capture-shards.js';
 import { READ_SHARDS_OPTIONS, readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
 
 /** The group id that `raftctl snapshot info` shows. */
@@ -47,7 +48,9 @@ async function* piecesOf(shards: ShardClient, options: ReadShardsOptions): Async
   const write = async (shard: ShardSnapshot): Promise<void> => {
     for await (const bytes of encodeShard(shard)) await writer.write({ header: shard.header, bytes });
   };
-  const reading = readShards(shards, write, { ...options, signal: AbortSignal.any([options.signal, end.signal]) })
+  const linked = { ...options, signal: AbortSignal.any([options.signal, end.signal]) };
+  const reading = captureShards(shards, write, linked)
+    .then((isRead) => (isRead ? undefined : readShards(shards, write, linked)))
     .then(() => writer.close())
     .catch((error: unknown) => writer.abort(error));
   try {

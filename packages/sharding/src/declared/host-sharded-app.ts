@@ -4,6 +4,7 @@ import {
   assignShardKeys,
   combineReports,
   combineStatus,
+  hasEffects,
   inspectService,
   type ReplicaOptions,
   ShardReplica,
@@ -11,6 +12,7 @@ import {
 } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
 import { onAbort, readLog } from '@lolraft/raft-core/internal';
+import type { HoldEffects, JoinableApp } from '../backup/app-hooks.js';
 import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf, rangesOf } from '../keys/key-range.js';
@@ -59,6 +61,12 @@ export function hostShardedApp<A extends DeclaredApp>(
       },
     };
   };
+  const shardOf = (group: string): ShardReplica | undefined => [...running].find(([host]) => host.group === group)?.[1];
+  const holdEffects: HoldEffects = (released) =>
+    [...running].flatMap(([{ group }, shard]) => {
+      const held = shard.holdEffects(released);
+      return held === undefined ? [] : { ...held, group };
+    });
   const { name, version } = app;
   const empty: AppStatus = { name, version, upgradeError: undefined, timers: 0, effects: 0, failures: 0 };
   return Object.assign(appOf, {
@@ -77,10 +85,12 @@ export function hostShardedApp<A extends DeclaredApp>(
         replica.requests.status().upgradeError === undefined ? [] : group,
       ),
     services: [
-      shardWatchService((group) => [...running].find(([host]) => host.group === group)?.[1]),
+      shardWatchService(shardOf),
       inspectService({ app, keys, replicas: () => [...running.values()].map(({ replica }) => replica) }),
     ],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
+    holdEffects: hasEffects(app) ? holdEffects : undefined,
+    neededSplits: (group: string) => shardOf(group)?.neededSplits() ?? [],
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
   });
@@ -102,7 +112,7 @@ function createGroup(
     const keys = shard.keysOfQuery(request);
     if (!rangesOf(keys).every((range) => held.covers(range))) throw notHere(keys);
   };
-  const shardable: ShardableApp = {
+  const shardable: JoinableApp = {
     ...shard.app,
     install: async (snapshot) => {
       await shard.app.install(snapshot);
@@ -118,6 +128,7 @@ function createGroup(
     keysOfQuery: (payload) => shard.keysOfQuery(payload),
     exportKeys: (range, maxBytes) => shard.exportKeys(range, maxBytes),
     importKeys: (range, bytes) => shard.importKeys(range, bytes),
+    joinKeys: (bytes) => shard.joinKeys(bytes),
     checkImport: (bytes) => shard.checkImport(bytes),
   };
   return { shard, shardable };

@@ -10,6 +10,8 @@ import {
 } from '@lolraft/raft-core';
 import { type ClusterReport, problemLine, type StatusSource } from '@lolraft/raft-client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import type { AppWithHooks } from '../backup/app-hooks.js';
+import { captureService } from '../backup/capture-service.js';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -19,6 +21,7 @@ import { mapService } from '../directory/map-service.js';
 import { checkPolicy } from '../directory/policy.js';
 import { isLaterGroup } from '../directory/shard-map.js';
 import type { MoveStatus } from '../group/orders.js';
+import { encodeShardQuery } from '../group/orders.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
@@ -124,6 +127,8 @@ export class ShardRuntime implements AsyncDisposable {
       quota: options.quota,
       onTrouble: options.onTrouble,
     });
+    const { holdEffects }: AppWithHooks = options.app;
+    const { clock = systemClock() } = options;
     this.services = [
       mapService(this.#reports),
       recoveryService({
@@ -139,6 +144,7 @@ export class ShardRuntime implements AsyncDisposable {
         caller: () => this.#started.caller,
         roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values()),
       }),
+      ...(holdEffects ? [captureService({ host: () => this.#started.host, clock, holdEffects })] : []),
       ...(options.app.services ?? []),
     ];
   }
@@ -207,6 +213,16 @@ export class ShardRuntime implements AsyncDisposable {
     return statusWithoutMap(host.id, members, { ...caller, group: first }, conversionObstacle?.());
   }
 
+  async #initialSplits(host: RaftHost, first: string): Promise<readonly Key[]> {
+    const wanted = (await this.#options.cuts?.(host)) ?? [];
+    const { neededSplits }: AppWithHooks = this.#options.app;
+    if (neededSplits === undefined) return wanted;
+    // This host may not have the restored state yet.
+    await host.group(first).read(encodeShardQuery({ type: 'standing' }));
+    const needed = neededSplits(first);
+    return needed.length === 0 ? wanted : [...new Set([...wanted, ...needed])].sort();
+  }
+
   #ownGroups(): readonly string[] | undefined {
     if (this.#running === undefined) return undefined;
     const { host, directory, agent, note } = this.#running;
@@ -230,7 +246,7 @@ export class ShardRuntime implements AsyncDisposable {
   async begin(host: RaftHost, allOptions: HostCallOptions): Promise<DirectoryClient> {
     warnOfUnknownOptions('ShardRuntime.begin', allOptions, { clients: true, credential: true });
     const { clients, credential } = allOptions;
-    const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
+    const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, app } = this.#options;
     const restore = this.#options.restore && joinShards(this.#options.restore, app);
     const {
       first = 'main',
@@ -328,7 +344,7 @@ export class ShardRuntime implements AsyncDisposable {
         group: first,
         directory: DIRECTORY,
         replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
-        ...(cuts === undefined ? undefined : { cuts: () => cuts(host) }),
+        cuts: () => this.#initialSplits(host, first),
       },
       ...(zone === undefined ? undefined : { zone }),
     });

@@ -209,7 +209,7 @@ describe('a group of a declared app', () => {
     expect(source.piece().length).to.be.below(384 * 1024);
     const target = new Group(bank1);
     target.shard.importKeys(ALL_KEYS, source.piece());
-    expect(target.machine.tasks.byId.valuesArray().filter(({ error }) => error?.startsWith('€€'))).to.have.length(400);
+    expect([...target.machine.tasks.values()].filter(({ error }) => error?.startsWith('€€'))).to.have.length(400);
   });
 
   it('gives up an upgrade if keys arrive after the trial of its migration', () => {

@@ -1,0 +1,65 @@
+import type { Version } from '../define-app.js';
+import type { Contents } from '../machine/snapshot.js';
+import { type NewerKey, type TaskRecord, Tasks } from '../machine/tasks.js';
+import { historyOf, wrongCode } from '../machine/versions.js';
+import { storeState } from '../state/stored-state.js';
+import { entriesOf, shardKeysIn } from './shard-keys.js';
+
+/*
+ * A restore joins all shards into one group, which has one version. The shards of a backup may have several, and the
+ * migration of some may fail. So the group gets the oldest version, and each key of a newer one is packed into one
+ * record. Calls for such a key wait, and the migration of its group unpacks it. The service is split where the version
+ * changes, so no row that fails holds up that migration.
+ */
+
+type Data = Pick<Contents, 'state' | 'tasks'>;
+
+/** The JSON of `NewerKey.text`. */
+interface Packed {
+  readonly rows: readonly (readonly [table: string, row: string, text: string])[];
+  readonly records: readonly TaskRecord[];
+}
+
+function allKeys({ state, tasks }: Data): Iterable<string> {
+  return shardKeysIn([...state.tables.values(), tasks.byId], { from: '' });
+}
+
+export function tasksWith(records: Iterable<TaskRecord>): Tasks {
+  const tasks = new Tasks();
+  for (const record of records) tasks.put(record);
+  return tasks;
+}
+
+/** Returns the records that replace all rows and tasks. Cron jobs, which have the empty key, have no version. */
+export function packKeys(data: Data, version: number): TaskRecord[] {
+  return [...allKeys(data)].flatMap((key) => {
+    const records = entriesOf(data.tasks.byId, key).map(([, record]) => record);
+    if (key === '' || data.tasks.newerKeys.has(key)) return records;
+    const rows = [...data.state.tables].flatMap(([table, tree]) =>
+      entriesOf(tree, key).map(([row, { text }]) => [table, row, text] as const),
+    );
+    return [{ kind: 'newer', id: 'newer', key, version, text: JSON.stringify({ rows, records } satisfies Packed) }];
+  });
+}
+
+/** @throws {AppError} `WRONG_CODE` if the history of `code` lacks the key's version. */
+export function unpackKey({ version, text }: NewerKey, code: Version): Data {
+  const rules = historyOf(code).find(({ app }) => app.version === version);
+  if (rules === undefined) throw wrongCode(`restored keys have version ${version}: pass its declaration as previous`);
+  const { rows, records } = JSON.parse(text) as Packed;
+  const state = storeState(rules.app.state());
+  for (const [table, row, value] of rows) {
+    const tree = state.tables.get(table);
+    if (tree === undefined) throw wrongCode(`restored keys of version ${version} need the Table state.${table}`);
+    tree.put(row, value);
+  }
+  return { state, tasks: tasksWith(records) };
+}
+
+/** The keys whose version differs from that of the key before. */
+export function versionBoundaries(data: Data): string[] {
+  const { newerKeys } = data.tasks;
+  if (newerKeys.size === 0) return [];
+  const keys = [...allKeys(data)];
+  return keys.filter((key, i) => newerKeys.get(key)?.version !== newerKeys.get(keys[i - 1] ?? key)?.version);
+}

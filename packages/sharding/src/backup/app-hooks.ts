@@ -1,0 +1,29 @@
+import type { GroupId, SnapshotSource, StoredSnapshot } from '@lolraft/raft-core';
+import type { ShardableApp } from '../group/shardable-app.js';
+import type { Key, KeyRange } from '../keys/key-range.js';
+
+/** See `HeldShard` of `@lolraft/app`. */
+export interface HeldGroup {
+  readonly group: GroupId;
+  readonly ranges: readonly KeyRange[];
+  readonly isUnchanged: () => boolean;
+  readonly snapshot: () => SnapshotSource;
+}
+
+/** Holds the effects of all groups that this host leads, until `released` resolves. */
+export type HoldEffects = (released: Promise<void>) => HeldGroup[];
+
+export interface JoinableApp extends ShardableApp {
+  /** Replaces `importKeys` while the shards of a backup are joined. */
+  readonly joinKeys?: (bytes: Uint8Array) => void;
+}
+
+/** The factory of an app, with what declared apps add for backups. */
+export interface AppWithHooks {
+  (group: string): JoinableApp;
+  /** Checks and converts a state that may have been written without shards. */
+  readonly fromUnsharded?: (snapshot: StoredSnapshot) => Promise<SnapshotSource>;
+  readonly holdEffects?: HoldEffects | undefined;
+  /** The keys at which a restored group must be split. */
+  readonly neededSplits?: (group: string) => readonly Key[];
+}
