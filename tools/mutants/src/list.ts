@@ -42,6 +42,7 @@ import { CHECKPOINTS } from './lists/node/checkpoints.js';
 import { SNAPSHOTS } from './lists/node/snapshots.js';
 import { RECONCILER } from './lists/shards/reconciler.js';
 import { SHARDING } from './lists/shards/sharding.js';
+import { RESTORED_APPS } from './lists/apps/restored.js';
 import { SIZE } from './lists/apps/size.js';
 import { COMPARISON } from './lists/node/comparison.js';
 import { TURNS } from './lists/node/turns.js';
@@ -108,6 +109,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WATCH,
   ...ETCD,
   ...DECLARED,
+  ...RESTORED_APPS,
   ...LIVE_QUERIES,
   ...SQLITE,
   ...START,
