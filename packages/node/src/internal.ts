@@ -6,7 +6,6 @@ export { type CheckedBackup, checkRestoreEarly, readBackup } from './archive/opt
 export {
   type Backup,
   listBackups,
-  newestSegments,
   periodsOf,
   type Point,
   pointText,
@@ -15,8 +14,14 @@ export {
   segmentsAfter,
 } from './archive/parts.js';
 export type { ReplayApp } from './archive/replay.js';
-export { findRestorePoint, type History, listHistories } from './archive/restore-point.js';
-export { isDamage, readSegments } from './archive/segment.js';
+export { findRestorePoint } from './archive/restore-point.js';
+export { listHistories } from './archive/choose-history.js';
+export { type History, historyText } from './archive/histories.js';
+export { readLog } from './archive/log-reader.js';
+export { writeOrigin } from './archive/origin.js';
+export { archivedEnd, storesOf } from './archive/own-history.js';
+export { requestFor, withRequest } from './backup/restore-request.js';
+export { DatedBatch, isDamage, readSegments } from './archive/segment.js';
 export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
@@ -26,6 +31,6 @@ export { textLog } from './log/text-log.js';
 export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';
 export { Monitoring } from './run/monitoring.js';
-export { runNode, type RunningNode, type RunOptions } from './run/run-node.js';
+export { initializesItself, runNode, type RunningNode, type RunOptions } from './run/run-node.js';
 export { checkTls, NodeSecurity } from './security/node-security.js';
 export { parseDate } from '@lolraft/transport-kit/internal';

@@ -16,6 +16,7 @@ export {
   type RestoreResult,
   type WaitingNode,
 } from './node/bootstrap/init-service.js';
+export type { InitHooks, WaitingControl } from './node/bootstrap/init-hooks.js';
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export * from './internal/compare-clocks.js';

@@ -51,7 +51,8 @@ for (const release of releases('archives'))
         await cluster.stop();
         const { clusters } = await verifyArchive(cluster);
         expect(clusters).to.have.length(1);
-        if (!service.isSharded) expect(clusters[0]?.backups).to.have.length(1);
+        // The restart brings a second backup.
+        if (!service.isSharded) expect(clusters[0]?.backups).to.have.length(2);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)

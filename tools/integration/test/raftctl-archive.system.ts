@@ -127,13 +127,15 @@ describe('raftctl archive, and init --from an archive', function () {
       cpSync(path.join(both, 'backups', id), path.join(both, 'backups', 'other'), { recursive: true });
       const period = `can restore entry \\d+ of ${DATE} to ${partsOf(both, 'log').at(-1)?.index} of ${DATE}`;
       expect(await succeeds('archive', 'ls', both))
-        .to.match(new RegExp(`^cluster ${id}\n${period}\nBACKUP +ENTRY +BYTES\n${DATE} +\\d+ +\\d+$`, 'm'))
+        .to.match(
+          new RegExp(`^cluster ${id} ."notes", app notes.\n${period}\nBACKUP +ENTRY +BYTES\n${DATE} +\\d+ +\\d+$`, 'm'),
+        )
         .and.include('cluster other\n');
       expect(await succeeds('archive', 'log', both))
-        .to.match(new RegExp(`^cluster ${id}\n\\d+  `, 'm'))
+        .to.match(new RegExp(`^cluster ${id} ."notes", app notes.\n\\d+  `, 'm'))
         .and.include('cluster other\n');
       expect(await succeeds('archive', 'verify', both, '--cluster', id.slice(0, 4)))
-        .to.match(/\nall is well\n$/)
+        .to.match(/\nnot checked: .* replays the log .*\nall is well with the stored objects\n$/)
         .and.not.include('other');
       expect(await restored('r3', '--from', both, '--cluster', id)).to.deep.equal(TEXTS);
     });
@@ -215,6 +217,32 @@ describe('raftctl archive, and init --from an archive', function () {
     await using reader = new KvsClient({ transport: new WsClientTransport(), endpoints: cluster.addresses });
     expect(Buffer.from((await reader.get('users/1'))?.value ?? []).toString()).to.equal('Ada');
   });
+
+  for (const flags of [[], ['--shards=2']])
+    it(`creates no empty cluster beside the archive of kvs ${flags.join()}, and restores it`, async () => {
+      await using cluster = new ProcessCluster();
+      const common = [...flags, '--backup-every=500ms', '--backup-keep=100'];
+      const { archive, connection } = await serve(cluster, 'kvs', ...common);
+      {
+        await using writer = new KvsClient(connection);
+        await writer.put('users/1', 'Ada');
+      }
+      const relaunch = async (wipes: boolean, ...more: string[]): Promise<void> => {
+        const { length } = partsOf(archive, 'backups');
+        await until(() => partsOf(archive, 'backups').length > length + 1, 'a later backup');
+        await cluster.kill('n1');
+        if (wipes) cluster.wipe('n1');
+        await cluster.launch('n1', cluster.serveCommand(bin('kvs'), 'n1', '--backup-to', archive, ...common, ...more));
+      };
+      await relaunch(true);
+      const init = ['--endpoints', cluster.addresses.join(), 'init'];
+      expect((await raftctl(init)).err).to.include('no empty cluster is created');
+      await succeeds(...init, '--from', archive);
+      await relaunch(false);
+      await relaunch(true, '--backup-restore-if-empty=true');
+      await using reader = new KvsClient({ ...connection, timeout: 60_000 });
+      expect(Buffer.from((await reader.get('users/1'))?.value ?? []).toString()).to.equal('Ada');
+    });
 
   it('shows the text in the commands of the lock service', async () => {
     await using cluster = new ProcessCluster();

@@ -2,6 +2,7 @@ import { openStorage } from '@lolraft/data-directory';
 import type { HttpTls } from '@lolraft/node';
 import {
   type Composition as NodeComposition,
+  initializesItself,
   Monitoring,
   type NodeSecurity,
   runNode,
@@ -62,7 +63,9 @@ export async function serve<Own extends object>(
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
   const opened = await openResources(initialSettings, security, log);
-  let settings = initialSettings;
+  let settings: Settings & Own = initializesItself(archive, file)
+    ? { ...initialSettings, bootstrap: 'manual' }
+    : initialSettings;
   const hasShards = app.directory?.(settings) !== undefined;
   /** The backup as a file, if it comes from a client or an archive. */
   let madeFile: string | undefined;
@@ -70,7 +73,8 @@ export async function serve<Own extends object>(
   const { host, close } = await runNode({
     id,
     cluster: clusterRule(settings, { clients, signal }, log),
-    bootstrap: settings.bootstrap,
+    appName: app.name,
+    bootstrap: initialSettings.initial === 'existing' && isManual(settings) ? 'manual' : initialSettings.bootstrap,
     autoRenew: settings.autoRenew,
     groups,
     ...opened,
@@ -98,7 +102,8 @@ export async function serve<Own extends object>(
     },
     archive,
     async compose({ cluster, initial, members }, restore) {
-      if (isManual(settings) && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
+      const hasWaited = isManual(settings) || (settings.join ?? settings.clusterId) === undefined;
+      if (hasWaited && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
       // An app that places its groups opens the backup itself.
       if (restore !== undefined) settings = { ...settings, restore: madeFile ?? file };
       const own = (parts = await app.compose(settings));

@@ -12,7 +12,8 @@ export function backupPeriodOf({ backupEvery }: Settings): string | undefined {
 /** The settings of a restore, as the option `restore` of `start`. */
 export function restoreOptionOf(settings: Settings): string | RestoreOptions | undefined {
   const { restore: from, restoreAt: at, restoreBefore: before, restoreCluster: cluster } = settings;
-  return from === undefined || (at ?? before ?? cluster) === undefined ? from : { from, at, before, cluster };
+  const target = { at, before, cluster, acceptDifferences: settings.restoreAcceptDifferences };
+  return from === undefined || Object.values(target).every((each) => each === undefined) ? from : { from, ...target };
 }
 
 /**
@@ -26,5 +27,7 @@ export function checkLocations(settings: Settings, warn: Warn): CheckedBackup | 
   checkRestoreEarly(restoreOptionOf(settings), existsSync(dataDir) || settings.join !== undefined, warn);
   if (/^s3:.*\?/.test(snapshots))
     warn('snapshots takes no parameters, so they are part of the prefix: use s3Endpoint, s3Region and s3PathStyle');
-  return to === undefined ? undefined : readBackup({ to, every: backupPeriodOf(settings), keep }, warn);
+  if (to === undefined) return undefined;
+  const { backupRetention: retention, backupPrune: prune, backupRestoreIfEmpty: restoreIfEmpty } = settings;
+  return readBackup({ to, every: backupPeriodOf(settings), keep, retention, prune, restoreIfEmpty }, warn);
 }

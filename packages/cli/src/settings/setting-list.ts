@@ -185,7 +185,22 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'backupKeep',
     flag: '--backup-keep <n>',
-    description: 'keep this many backups, and all that this many periods of --backup-every need (default: 7)',
+    description: 'keep at least this many backups (default: 7, or fewer if --backup-retention needs fewer)',
+  },
+  {
+    key: 'backupRetention',
+    flag: '--backup-retention <time>',
+    description: 'for how long each entry can be restored, such as 30d (default: --backup-keep times --backup-every)',
+  },
+  {
+    key: 'backupPrune',
+    flag: '--backup-prune <true|false>',
+    description: 'false deletes nothing from the archive, as a locked bucket needs (default: true)',
+  },
+  {
+    key: 'backupRestoreIfEmpty',
+    flag: '--backup-restore-if-empty <true|false>',
+    description: 'if all members are empty, restore the latest state of this cluster name (default: false)',
   },
   {
     key: 'restore',
@@ -200,7 +215,12 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     description: 'the state at this date, such as 2030-01-31T12:00:00Z (default: the latest)',
   },
   { key: 'restoreBefore', flag: '--restore-before <index>', description: 'or the state just before this entry' },
-  { key: 'restoreCluster', flag: '--restore-cluster <id>', description: 'which cluster, if the archive has several' },
+  { key: 'restoreCluster', flag: '--restore-cluster <id>', description: 'its name or id, if the archive has several' },
+  {
+    key: 'restoreAcceptDifferences',
+    flag: '--restore-accept-differences <true|false>',
+    description: 'go on if the replay gives other results than the cluster had, and log those entries (default: false)',
+  },
   {
     key: 'restoreIndex',
     flag: '--restore-index <index>',

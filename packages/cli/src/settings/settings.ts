@@ -60,10 +60,14 @@ export interface Settings {
   readonly restoreAt?: string | undefined;
   readonly restoreBefore?: number | undefined;
   readonly restoreCluster?: string | undefined;
+  readonly restoreAcceptDifferences?: boolean | undefined;
   /** Continuous backup: see `BackupOptions`. */
   readonly backupTo?: string | undefined;
   readonly backupEvery?: number | undefined;
   readonly backupKeep?: number | undefined;
+  readonly backupRetention?: string | undefined;
+  readonly backupPrune?: boolean | undefined;
+  readonly backupRestoreIfEmpty?: boolean | undefined;
   /** A new cluster's leader may answer reads from a lease. */
   readonly leases: boolean;
   /** Whether a follower forwards writes to the leader. */

@@ -96,6 +96,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     const other = hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder: scratch });
     return { app: other, close: () => other.close() };
   };
+  let backupVersion: number | undefined;
   let importFolder: string | undefined;
   const removeImport = async (): Promise<void> => {
     if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
@@ -103,6 +104,8 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     openApp,
     dateOf: dateOfEntry,
+    appName: options.app.name,
+    versions: () => ({ state: backupVersion, code: options.app.version }),
     importFile: async (file) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');
@@ -122,6 +125,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       const trial = openApp(scratch);
       try {
         await trial.app.install(backup);
+        backupVersion = trial.app.comparison?.version?.();
       } finally {
         await trial.close();
         await rm(scratch, { recursive: true, force: true });

@@ -9,7 +9,7 @@ import type {
   Transport,
 } from '@lolraft/raft-core';
 import type { BackupOptions, RestoreOptions } from '@lolraft/node';
-import type { CheckedBackup } from '@lolraft/node/internal';
+import { type CheckedBackup, initializesItself } from '@lolraft/node/internal';
 import type { LineLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 
@@ -169,4 +169,9 @@ export interface CheckedOptions extends NodeOptions {
 /** Names the option `restore` in messages. */
 export function restoreName({ restore }: CheckedOptions): string | undefined {
   return typeof restore === 'object' ? 'the archive' : restore;
+}
+
+/** Whether an empty node waits for its cluster. */
+export function isManual({ bootstrap, backup, restore }: CheckedOptions): boolean {
+  return bootstrap === 'manual' || initializesItself(backup, restore);
 }

@@ -31,7 +31,7 @@ import {
 import type { TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
 import { idOf } from './network.js';
-import type { CheckedOptions, NodeOptions } from './options.js';
+import { type CheckedOptions, isManual, type NodeOptions } from './options.js';
 import { dataDirectoryOf } from './stores.js';
 
 /** The options that only some kinds of app have. */
@@ -157,16 +157,17 @@ export function readStartOptions<Input extends Partial<Record<keyof Rules | 'log
 }
 
 function checkCombinations(options: CheckedOptions): void {
-  const { bootstrap, transport, clientTransport, tls, tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName } = options;
+  const { transport, clientTransport, tls, tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName } = options;
   if (options.clusterId !== undefined && options.restore !== undefined)
     throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
   if (options.statusPage === true && options.http === undefined)
     throw new InvalidArgumentError('statusPage needs http, which says where to serve it, such as http: 9464');
   if ((transport === undefined) !== (clientTransport === undefined))
     throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
-  if (bootstrap === 'manual' && typeof transport === 'object')
+  if (isManual(options) && typeof transport === 'object')
     throw new InvalidArgumentError(
-      'the manual bootstrap listens twice, so transport must be a function, such as () => new GrpcTransport(options)',
+      `${options.bootstrap === 'manual' ? 'the manual bootstrap' : 'a node with restoreIfEmpty'} listens twice, ` +
+        'so transport must be a function, such as () => new GrpcTransport(options)',
     );
   const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
   if (transport !== undefined && ignored !== undefined)

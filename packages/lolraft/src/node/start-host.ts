@@ -4,6 +4,7 @@ import {
   type AppParts,
   clusterNameService,
   type Composition,
+  initializesItself,
   type Membership,
   Monitoring,
   runNode,
@@ -17,7 +18,7 @@ import { recordFolderName } from './folder-name.js';
 import { ClusterIdentity } from './identity.js';
 import { type Network, networkOf } from './network.js';
 import { openBucket } from './open-bucket.js';
-import { type CheckedOptions, restoreName } from './options.js';
+import { type CheckedOptions, isManual, restoreName } from './options.js';
 import { Shutdown } from './shutdown.js';
 import { hasJoinedShards } from './stored-shards.js';
 import { DIRECTORY } from './stored-shards.js';
@@ -40,7 +41,9 @@ export interface NodeHealth {
 }
 
 /** What a kind of app supplies to its node. */
-export interface AppKind extends Pick<RunOptions['backup'], 'openApp' | 'dateOf'> {
+export interface AppKind
+  extends Pick<RunOptions['backup'], 'openApp' | 'dateOf' | 'versions'>,
+    Pick<RunOptions, 'appName'> {
   /** A group that all initial members run. */
   readonly group: string;
   /** Verifies a backup. @throws {RaftError} */
@@ -93,7 +96,12 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
   const { id, transport, clientTransport: clients, security } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);
   const { storage, snapshots } = stores;
-  const identity = new ClusterIdentity(options, network, stores, kind.group);
+  const identity = new ClusterIdentity(
+    isManual(options) ? { ...options, bootstrap: 'manual' } : options,
+    network,
+    stores,
+    kind.group,
+  );
   // A user's transport may have restrictions of its own.
   const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
@@ -104,6 +112,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
     return await runNode({
       id,
       cluster: identity,
+      appName: kind.appName,
       bootstrap: options.bootstrap,
       autoRenew: options.autoRenew,
       groups: [kind.group],
@@ -113,13 +122,14 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
       security,
       clients,
       credential,
-      waitingTransport: network.newTransport,
+      waitingTransport: typeof options.transport === 'object' ? undefined : network.newTransport,
       backup: {
         file: restoreName(options),
         dataDirectory: stores.folder,
         openBucket,
         openApp: kind.openApp,
         dateOf: kind.dateOf,
+        versions: kind.versions,
         openSent: (sent) => kind.openBackup(sent),
         async open(stored, fetch) {
           const { groups, removed = [] } = stored;
@@ -129,7 +139,8 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
             : undefined;
         },
       },
-      archive: options.drill === true ? undefined : options.backup,
+      archive: options.drill === true && !initializesItself(options.backup, source) ? undefined : options.backup,
+      isDrill: options.drill,
       async compose(membership, restore) {
         if (isNew) await recordFolderName(stores, name);
         const app = kind.compose(membership, restore, network);

@@ -24,7 +24,7 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 }
 
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
-export interface AppLifecycle extends Partial<Pick<AppKind, 'openApp' | 'dateOf'>> {
+export interface AppLifecycle extends Partial<Pick<AppKind, 'openApp' | 'dateOf' | 'versions' | 'appName'>> {
   /** Throws if the app must not start from this backup. By default the app's `install` decides. */
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
@@ -65,6 +65,8 @@ export async function startNode<C, R, Q, A>(
     // A class app has only one instance. The restore installs its state again.
     openApp: lifecycle.openApp ?? (() => ({ app, close: () => undefined })),
     dateOf: lifecycle.dateOf,
+    versions: lifecycle.versions,
+    appName: lifecycle.appName,
     openBackup: (file) =>
       openBackup(file, lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app), lifecycle.importFile),
     compose: () => ({

@@ -20,6 +20,7 @@ import { type AppKind, startHost } from '../node/start-host.js';
 import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
 import { readStartOptions } from '../node/read-options.js';
+import { isManual } from '../node/options.js';
 
 /** See `NodeParts` of `@lolraft/sharding`. */
 interface NodeParts extends LocalApp {
@@ -138,6 +139,7 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
   let saved: RestoreSource | undefined;
   return {
     group: DIRECTORY,
+    appName: app.name,
     openApp: undefined,
     async openBackup(file) {
       saved = await openBackup(file, () => undefined);
@@ -145,7 +147,7 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
       for await (const _ of converted());
       // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
-      if (options.bootstrap !== 'manual' && Object.keys(options.members).length === 1)
+      if (!isManual(options) && Object.keys(options.members).length === 1)
         throw new InvalidArgumentError(
           `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
         );

@@ -5,15 +5,10 @@ import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ArchivedCluster, type Notes, problemOf } from './support.js';
+import { ArchivedCluster, type Notes, problemOf, reports } from './support.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const compact = (node: Notes): Promise<unknown> => node.raft.host.groups.values().next().value!.compact();
-const reports = (node: Notes, text: string): Promise<unknown> =>
-  until(
-    () => problemOf(node).includes(text),
-    () => `"${text}" is in "${problemOf(node)}"`,
-  );
 
 describe('continuous backup', function () {
   this.timeout(60_000);
@@ -132,6 +127,41 @@ describe('continuous backup', function () {
     expect(await cluster.restored()).to.deep.equal(rows);
   });
 
+  for (const request of ['get', 'delete'])
+    it(`reports for as long as the archive refuses to ${request} backups`, async () => {
+      await using cluster = new ArchivedCluster();
+      let refusals = 0;
+      cluster.archive.refuses = (each, name) => each === request && name.startsWith('backups/') && ++refusals > 0;
+      const backup = { ...cluster.backup, every: request === 'get' ? '1h' : '100ms', keep: 1 };
+      const node = await cluster.start('n1', { backup });
+      await until(() => refusals > 4, 'several attempts');
+      expect(problemOf(node)).to.include(`${request} is denied`);
+      expect(cluster.output).not.to.include('works again');
+      cluster.archive.refuses = undefined;
+      await until(() => problemOf(node) === '', 'the end of the problem');
+      await until(() => /^lol_archive_pruning_timestamp_seconds \d/m.test(node.metrics()), 'a pruning');
+    });
+
+  it('deletes nothing if pruning is off', async () => {
+    await using cluster = new ArchivedCluster();
+    cluster.archive.refuses = (request) => request === 'delete';
+    const node = await cluster.start('n1', { backup: { ...cluster.backup, every: '1ms', keep: 1, prune: false } });
+    await until(async () => (await cluster.backups()).length > 4, 'several backups');
+    expect(problemOf(node)).to.equal('');
+  });
+
+  it('takes few backups in a crash loop', async () => {
+    await using cluster = new ArchivedCluster();
+    for (let i = 0; i < 12; i++) {
+      const node = await cluster.start();
+      await cluster.add(node, 'a');
+      await until(() => /^lol_archive_pruning_timestamp_seconds \d/m.test(node.metrics()), 'all that is due');
+      await cluster.stop('n1');
+    }
+    expect((await cluster.backups()).length).to.be.within(5, 9);
+    expect(await cluster.restored()).to.have.length(12);
+  });
+
   it('keeps the existing history if a short period has no unit', async () => {
     await using cluster = new ArchivedCluster();
     let node = await cluster.start();
@@ -162,14 +192,14 @@ describe('continuous backup', function () {
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
 
-  it('refuses the archive of a lost cluster with the same id, and of a log that has gone another way', async () => {
+  it('begins a new history beside that of a lost cluster with the same id, and of a log that has gone another way', async () => {
     await using cluster = await new ArchivedCluster().useMembers('n1');
     await cluster.add(await cluster.start(), 'a');
     await cluster.stop('n1');
     cpSync(cluster.path('n1'), cluster.path('copy'), { recursive: true });
     let node = await cluster.start();
     await cluster.add(node, 'b');
-    await cluster.archived(node);
+    const history = await cluster.archived(node);
     const [rows, names] = [
       await node.queries.all(),
       async () => (await cluster.segments(node)).map(({ name }) => name),
@@ -184,10 +214,12 @@ describe('continuous backup', function () {
       await cluster.stop('n1');
       node = await cluster.start('n1', { folder });
       await reports(node, 'has another history');
+      expect(await cluster.restored({ cluster: await cluster.archived(node) })).to.eql(await node.queries.all());
       await cluster.stop('n1');
     }
     expect(await names()).to.deep.equal(before);
-    expect(await cluster.restored()).to.deep.equal(rows);
+    await rejects(cluster.restored(), /several clusters/);
+    expect(await cluster.restored({ cluster: history })).to.deep.equal(rows);
   });
 
   it('refuses wrong options before it starts', async () => {
@@ -197,6 +229,8 @@ describe('continuous backup', function () {
       [{}, /needs to/],
       [{ to: 5 }, /backup.to must be a folder/],
       [{ to: 'x', every: 'daily' }, /every must be a time/],
+      [{ to: 'x', retention: 30 }, /retention must be a time/],
+      [{ to: 'x', retention: '3m' }, /retention must be at least/],
       [{ to: 'x', keep: 0 }, /keep must be an integer/],
       [{ to: 's3://key:secret@bucket' }, /^(?!.*secret).*s3:\/\/BUCKET/],
       [{ to: 'https://bucket' }, /s3:\/\/BUCKET/],

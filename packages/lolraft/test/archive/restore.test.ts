@@ -63,7 +63,7 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
 
-  it('refuses code that gives other results than the log records', async () => {
+  it('refuses code that gives other results than the log records, unless that is accepted', async () => {
     await using cluster = new ArchivedCluster();
     const node = await cluster.start();
     const index = await cluster.add(node, 'a');
@@ -71,6 +71,37 @@ describe('a restore from an archive', function () {
     await cluster.loseDisks();
     await rejects(cluster.restored({}, notesWith('!')), new RegExp(`other results .* or to before ${index}$`));
     expect(await cluster.restored({ before: index }, notesWith('!'))).to.deep.equal([]);
+    expect((await cluster.restored({ acceptDifferences: true }, notesWith('!'))).join()).to.match(/^a! /);
+    expect(cluster.output).to.include(`"raftctl archive log": ${index} to `);
+  });
+
+  it('needs no older code after a hot fix without a version', async () => {
+    await using cluster = new ArchivedCluster();
+    let rows: string[] = [];
+    for (const [i, app] of [notes, notesWith('!')].entries()) {
+      const node = await cluster.start('n1', {}, app);
+      const index = await cluster.add(node, 'a');
+      await until(() => node.raft.status().appliedIndex >= index + 2, 'a mark and its report');
+      await until(async () => (await cluster.backups()).length > i, 'a backup after the start');
+      rows = await node.queries.all();
+      await cluster.stop('n1');
+    }
+    expect(await cluster.restored({}, notesWith('!'))).to.deep.equal(rows);
+  });
+
+  it('migrates an earlier point only with consent', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start();
+    await cluster.add(node, 'a');
+    const before = await cluster.add(node, 'b');
+    await cluster.loseDisks();
+    const next = defineApp({ ...notes, version: 2, previous: notes });
+    await rejects(
+      cluster.restored({ before }, next),
+      /has version 1 of the app, and this code migrates it to version 2/,
+    );
+    expect(await cluster.restored({ before, migrate: true }, next)).to.have.length(1);
+    expect(await cluster.restored({}, next)).to.have.length(2);
   });
 
   it('names the last point before a damaged or missing segment, and uses an older backup for a damaged one', async () => {
@@ -125,7 +156,7 @@ describe('a restore from an archive', function () {
     await until(async () => runs.size === 3 && (await resumed.status()).timers === 0, 'all work has run');
   });
 
-  it('begins a history of its own, and never guesses between two', async () => {
+  it('begins a history of its own, which continues its parent', async () => {
     await using cluster = new ArchivedCluster();
     const old = await cluster.start();
     const before = await cluster.add(old, 'a');
@@ -139,7 +170,7 @@ describe('a restore from an archive', function () {
     const [rows, { clusterId }] = [await node.queries.all(), node.raft.status()];
     await cluster.loseDisks();
     expect(await cluster.backups()).to.include.deep.members(oldBackups);
-    await rejects(cluster.restored(), new RegExp(`several clusters.*${clusterId}`));
+    expect(await cluster.restored()).to.deep.equal(rows);
     expect(await cluster.restored({ cluster: clusterId.slice(0, 8) })).to.deep.equal(rows);
     expect(await cluster.restored({ before })).to.deep.equal([]);
   });

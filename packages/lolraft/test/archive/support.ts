@@ -1,6 +1,7 @@
+import { rejects } from 'node:assert/strict';
 import { rmSync } from 'node:fs';
-import { listBackups, newestSegments, type Segment } from '@lolraft/node/internal';
-import { type Archive, SnapshotStoreError, type OptionsInput } from '@lolraft/raft-core';
+import { archivedEnd, listBackups, storesOf, type Segment, segmentsAfter } from '@lolraft/node/internal';
+import { type Archive, DEFAULT_GROUP, SnapshotStoreError, type OptionsInput } from '@lolraft/raft-core';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePort, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { type DeclaredNode, defineApp, effect, type NodeOptions, start, Table } from '../../src/index.js';
@@ -25,14 +26,36 @@ export type Notes = DeclaredNode<typeof notes>;
 
 const historyOf = (node: Notes): string => `${node.raft.status().clusterId}-0`;
 
-/** A folder whose writes can fail, or hang. */
+/** A folder whose requests can fail, or hang. It lists in descending order. */
 export class FaultyArchive extends FsArchive {
+  refuses: ((request: 'get' | 'list' | 'delete', name: string) => boolean) | undefined;
   fault: ((name: string) => 'fail' | 'hang' | undefined) | undefined;
 
   override async put(...[name, bytes, signal]: Parameters<Archive['put']>): Promise<void> {
     if (this.fault?.(name) === 'fail') throw new SnapshotStoreError('access is denied', { retryable: false });
     await until(() => this.fault?.(name) !== 'hang' || signal?.aborted, 'the archive responds');
     return super.put(name, bytes, signal);
+  }
+
+  override async *get(name: string, signal?: AbortSignal) {
+    this.#check('get', name);
+    yield* super.get(name, signal);
+  }
+
+  override async *list(folder: string, signal?: AbortSignal) {
+    this.#check('list', folder);
+    const names: string[] = [];
+    for await (const name of super.list(folder, signal)) names.push(name);
+    yield* names.reverse();
+  }
+
+  override async delete(name: string, signal?: AbortSignal): Promise<void> {
+    this.#check('delete', name);
+    await super.delete(name, signal);
+  }
+
+  #check(request: 'get' | 'list' | 'delete', name: string): void {
+    if (this.refuses?.(request, name)) throw new SnapshotStoreError(`${request} is denied`, { retryable: false });
   }
 }
 
@@ -54,6 +77,13 @@ export class ArchivedCluster extends LocalCluster<Notes> {
   ): Promise<Notes> {
     const consensus = { checkInterval: 20 };
     return this.adopt(await start({ ...this.options(id), consensus, backup: this.backup, app, ...options }));
+  }
+
+  /** Checks that a node logs `text`, and does not start. */
+  async waits(text: string, options: Parameters<ArchivedCluster['start']>[1] = {}): Promise<void> {
+    const stop = new AbortController();
+    const log = (line: string): void => void (line.includes(text) && setImmediate(() => stop.abort()));
+    await rejects(this.start('n1', { ...options, log, signal: stop.signal }), { code: 'ABORTED' });
   }
 
   async loseDisks(): Promise<void> {
@@ -79,19 +109,19 @@ export class ArchivedCluster extends LocalCluster<Notes> {
   }
 
   /** The oldest first. */
-  async segments(node: Notes): Promise<Segment[]> {
-    const segments: Segment[] = [];
-    for await (const segment of newestSegments(this.archive, historyOf(node))) segments.unshift(segment);
-    return segments;
+  segments(node: Notes): Promise<Segment[]> {
+    return segmentsAfter(this.archive, historyOf(node), 0);
   }
 
-  /** Waits until the archive has all that the node has applied. */
-  async archived(node: Notes): Promise<void> {
-    const { appliedIndex } = node.raft.status();
-    await until(async () => {
-      const [backup] = await listBackups(this.archive, historyOf(node));
-      return backup && Math.max(backup.index, (await this.segments(node)).at(-1)?.index ?? 0) >= appliedIndex;
+  /** Waits until the archive has all that the node has applied, and returns the name of its history. */
+  async archived(node: Notes): Promise<string> {
+    const { appliedIndex, clusterId: cluster, term } = node.raft.status();
+    const end = await until(async () => {
+      const stores = storesOf(node.raft.host.group(DEFAULT_GROUP).configuration);
+      const found = await archivedEnd(this.archive, { cluster, term, stores });
+      return found !== undefined && found.index >= appliedIndex ? found : undefined;
     }, `entry ${appliedIndex} is archived`);
+    return end.history;
   }
 
   /** Adds a row after a first backup, and returns the index of its entry. */
@@ -107,3 +137,9 @@ export class ArchivedCluster extends LocalCluster<Notes> {
 
 export const problemOf = (node: Notes): string =>
   node.health().problems.find((text) => text.startsWith('archive')) ?? '';
+
+export const reports = (node: Notes, text: string): Promise<unknown> =>
+  until(
+    () => problemOf(node).includes(text),
+    () => `"${text}" is in "${problemOf(node)}"`,
+  );

@@ -1,34 +1,35 @@
-import { type Archive, type RaftGroup, type RaftHost, systemClock } from '@lolraft/raft-core';
+import { type Archive, type RaftGroup, type RaftHost, type StoredState, systemClock } from '@lolraft/raft-core';
 import { waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
-import { type BackupSource, Backups } from './backups.js';
-import { type ArchiveDeps, repeat, ArchiveProblem } from './deps.js';
+import type { BackupSource } from './backups.js';
+import { type ArchiveDeps, ArchiveProblem } from './deps.js';
+import { POLL_INTERVAL, startLeaderWork } from './leader-work.js';
 import { LogTail } from './log-tail.js';
 import { LogUpload } from './log-upload.js';
 import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
-import { historyOf, SHARDS } from './parts.js';
+import type { Origin } from './origin.js';
+import { type ArchivedEnd, archivedEnd, historyOf, storesOf } from './own-history.js';
+import { SHARDS } from './parts.js';
+import type { RecordOptions } from './record-writer.js';
+import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
 
-/** Milliseconds between two looks at the group's role. */
-const POLL_INTERVAL = 100;
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
-/** Milliseconds after which an upload of the log that has not ended is a problem. */
-const SLOW_UPLOAD = 7_000;
 const BARRIER_TIMEOUT = 10_000;
-/** The longest pause after a failed backup, in milliseconds. Each attempt takes a snapshot. */
-const MAX_BACKUP_RETRY = 300_000;
+/** The cluster version since which all builds expect that segments are merged while they read them. */
+const MERGES_SINCE = 8;
 
-export interface ArchiverOptions {
+export interface ArchiverOptions extends Omit<RecordOptions, 'origin'> {
   readonly archive: Archive;
   readonly schedule: BackupSchedule;
   /** The only group, or the directory of shards. Its leader does the work. */
   readonly group: string;
   readonly app: AppParts;
-  /** The id of this node's data directory. */
-  readonly store: string;
+  /** The data directory before the start. */
+  readonly stored: StoredState;
   readonly log: Log;
 }
 
@@ -43,13 +44,20 @@ interface MemberWork extends Work {
   readonly check: MemberCheck;
 }
 
+interface TermWork extends Work {
+  readonly upload: LogUpload | undefined;
+  readonly startedAt: number;
+}
+
 /** Continuous backup on one node. It only reads from the group, which never waits for it. */
 export class Archiver {
   readonly report: ArchiveReport;
   readonly #options: ArchiverOptions;
   readonly #tail = new LogTail();
   #member: MemberWork | undefined;
-  #term: Work | undefined;
+  #term: TermWork | undefined;
+  #replayStart = new ReplayStart(0, 0);
+  #host: RaftHost | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: ArchiverOptions) {
@@ -57,16 +65,35 @@ export class Archiver {
     this.report = new ArchiveReport(options.archive.location, options.log);
   }
 
-  start(host: RaftHost): void {
-    const { group: id, app } = this.#options;
-    if (app.saveShards === undefined)
+  /** @param origin the backup with which this node has created the cluster, now or earlier. */
+  start(host: RaftHost, origin: Origin | undefined): void {
+    const { group: id, app, stored } = this.#options;
+    this.#host = host;
+    const own = this.#group;
+    if (own !== undefined && app.saveShards === undefined) {
+      const lastStored = Math.max(own.log.baseIndex, ...stored.groups.map(({ lastIndex }) => lastIndex));
+      this.#replayStart = new ReplayStart(lastStored, own.status().appliedIndex);
       host.events.on('batchApplied', ({ group, index, entries }) => {
-        if (group !== id) return;
-        const batch = host.groups.get(group)?.log.cached(index - entries + 1, index, Infinity);
-        if (batch !== undefined) this.#tail.add(batch, Date.now());
+        const batch = group === id ? this.#group?.log.cached(index - entries + 1, index, Infinity) : undefined;
+        if (batch === undefined) return;
+        this.#tail.add(batch, Date.now());
+        this.#replayStart.onApplied(batch);
       });
+    }
     host.backupStatus = () => this.report.status();
-    this.#timer = setInterval(() => this.#update(host), POLL_INTERVAL).unref();
+    this.#timer = setInterval(() => this.#update(host, origin), POLL_INTERVAL).unref();
+  }
+
+  get #group(): RaftGroup | undefined {
+    return this.#host?.groups.get(this.#options.group as RaftGroup['id']);
+  }
+
+  /** See `archivedEnd`. It needs no leader. Undefined also if this node does not run the group. */
+  async end(signal: AbortSignal): Promise<ArchivedEnd | undefined> {
+    const [host, group] = [this.#host, this.#group];
+    if (host === undefined || group === undefined) return undefined;
+    const own = { cluster: host.clusterId, term: group.log.lastTerm, stores: storesOf(group.configuration) };
+    return await archivedEnd(this.#options.archive, own, signal);
   }
 
   /** It first stores the last entries, unless that takes long. */
@@ -74,10 +101,12 @@ export class Archiver {
     clearInterval(this.#timer);
     this.#term?.stop.abort();
     const member = this.#member;
-    if (member?.check.isAccepted === true && this.#options.app.saveShards === undefined) {
-      const upload = new LogUpload(this.#depsOf(member.group, member.key, member.stop), this.#tail);
+    const history = member?.check.history;
+    const isSameEra = member?.key === historyOf(this.#host?.clusterId ?? '', member?.group.log.lastTerm ?? 0);
+    if (isSameEra && history !== undefined && this.#options.app.saveShards === undefined) {
+      const upload = new LogUpload({ ...this.#depsOf(member.group, member.stop), history }, this.#tail);
       let err: unknown = new Error('the archive responds too slowly');
-      const flushing = upload.flush().then(
+      const flushing = upload.flush(this.#term?.upload?.end).then(
         () => (err = undefined),
         (error: unknown) => (err = error),
       );
@@ -87,74 +116,74 @@ export class Archiver {
     member?.stop.abort();
   }
 
-  #update(host: RaftHost): void {
-    const running = host.groups.get(this.#options.group as RaftGroup['id']);
-    const group = running?.failure === undefined ? running : undefined;
-    const history = historyOf(host.clusterId, group?.log.lastTerm ?? 0);
-    if (this.#member?.group !== group || this.#member?.key !== history) {
+  #update(host: RaftHost, origin: Origin | undefined): void {
+    const group = this.#group?.failure === undefined ? this.#group : undefined;
+    const era = historyOf(host.clusterId, group?.log.lastTerm ?? 0);
+    if (this.#member?.group !== group || this.#member?.key !== era) {
       this.#member?.stop.abort();
-      this.#member = group && this.#checkMember(group, history);
+      this.#member = group && this.#checkMember(group, era, host.clusterId, origin);
     }
-    const leads = group?.isLeader === true && this.#member?.check.isAccepted === true;
-    const term = leads ? `${history} ${group.log.lastTerm}` : undefined;
-    if (this.#term?.key !== term) {
+    const member = this.#member;
+    const { history, leaderTerm } = member?.check ?? {};
+    const leads = group?.isLeader === true && leaderTerm === group.log.lastTerm && history !== undefined;
+    const key = leads ? `${history} ${leaderTerm}` : undefined;
+    if (this.#term?.key !== key || this.#term?.stop.signal.aborted === true) {
       this.#term?.stop.abort();
       this.report.endTerm();
-      this.#term = leads ? this.#lead(group, history, term as string) : undefined;
+      this.#term = leads ? this.#lead(member as MemberWork, history, key as string) : undefined;
     }
+    const term = this.#term;
+    if (term !== undefined)
+      this.report.checkDates(this.#options.schedule, performance.now() - term.startedAt, term.upload !== undefined);
     this.report.logNew();
   }
 
-  #depsOf(group: RaftGroup, history: string, { signal }: AbortController): ArchiveDeps {
+  #depsOf(group: RaftGroup, { signal }: AbortController): Omit<ArchiveDeps, 'history'> {
     const { archive, schedule } = this.#options;
-    return { archive, schedule, report: this.report, group, history, signal };
+    return { archive, schedule, report: this.report, group, signal };
   }
 
-  #checkMember(group: RaftGroup, history: string): MemberWork {
+  #checkMember(group: RaftGroup, key: string, cluster: string, origin: Origin | undefined): MemberWork {
     const stop = new AbortController();
-    const { store, app } = this.#options;
-    const check = new MemberCheck(this.#depsOf(group, history, stop), store, app.saveShards !== undefined);
+    const { stored, app, label, hasRandomId } = this.#options;
+    const options = {
+      cluster,
+      store: stored.store,
+      hasShards: app.saveShards !== undefined,
+      label,
+      origin,
+      hasRandomId,
+    };
+    const check = new MemberCheck(this.#depsOf(group, stop), options);
     void check.run();
-    return { key: history, group, stop, check };
+    return { key, group, stop, check };
   }
 
-  #lead(group: RaftGroup, history: string, key: string): Work {
-    const { app, schedule } = this.#options;
+  #lead({ group, check }: MemberWork, history: string, key: string): TermWork {
+    const { app, log } = this.#options;
     const stop = new AbortController();
-    const deps = this.#depsOf(group, history, stop);
+    const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
-    const backups = new Backups(deps, withoutAppData(sourceOf(group, app), this.#options.log), upload);
-    void repeat(deps, 'backup', MAX_BACKUP_RETRY, async () => {
-      // While the log cannot be stored, neither can a backup.
-      if (upload === undefined || upload.end !== undefined) await backups.step();
-      return POLL_INTERVAL;
+    const replayStart = this.#replayStart;
+    startLeaderWork(deps, {
+      source: withoutAppData({ ...sourceOf(group, app), replayStart: () => replayStart.index }, log),
+      upload,
+      async barrier() {
+        await app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT });
+        replayStart.limitTo(group.status().appliedIndex);
+      },
+      onDivergence() {
+        stop.abort();
+        check.leave(history);
+      },
+      mayRollBack: () =>
+        check.records.record?.isUpgraded !== false && group.configuration.clusterVersion < MERGES_SINCE,
     });
-    let dueAt = 0;
-    if (upload !== undefined)
-      void repeat(deps, 'log', schedule.logInterval, async () => {
-        const startedAt = performance.now();
-        if (startedAt < dueAt && !upload.isBehind) return Math.min(POLL_INTERVAL, dueAt - startedAt);
-        dueAt = 0;
-        const slow = setTimeout(
-          () => stop.signal.aborted || this.report.set('log', 'takes the log too slowly'),
-          SLOW_UPLOAD,
-        ).unref();
-        try {
-          if (upload.end === undefined)
-            await upload.open(() => app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT }));
-          await upload.upload();
-          if (!stop.signal.aborted) this.report.completeAt = startedAt;
-        } finally {
-          clearTimeout(slow);
-        }
-        dueAt = startedAt + schedule.logInterval;
-        return 0;
-      });
-    return { key, stop };
+    return { key, stop, upload, startedAt: performance.now() };
   }
 }
 
-function sourceOf(group: RaftGroup, app: AppParts): BackupSource {
+function sourceOf(group: RaftGroup, app: AppParts): Omit<BackupSource, 'replayStart'> {
   const { saveShards } = app;
   if (saveShards !== undefined) return { save: saveShards, version: () => SHARDS };
   const { comparison } = app.group(group.id).app;

@@ -1,34 +1,41 @@
 import type { SnapshotPart } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
-import { type ArchiveDeps, checkIntervalOf, sleep } from './deps.js';
+import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
-import { type Backup, listBackups, newBackup, newestSegments, SHARDS, segmentsAfter, unbroken } from './parts.js';
-import { isDamage, PARALLEL_REQUESTS } from './segment.js';
-import { retainedBackups } from './retention.js';
+import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
+import { isDamage } from './segment.js';
+import { listVerified, markKey, markVerified } from './verified.js';
 
 /** @limit Bytes of log after which a backup is due early, unless the last backup was more than half as large. */
 const MAX_LOG_BYTES = 256 * 1024 * 1024;
 /** @limit Bytes per second at which a leader writes a backup, and reads it back. */
 const BACKUP_RATE = 50 * 1024 * 1024;
-/** A listing of a long log takes many requests, so audits take at most this share of the time. */
-const AUDIT_SHARE = 0.01;
 /** Milliseconds for which a gap is reported, although a backup has ended it. */
 const GAP_NOTICE = 900_000;
+const DAY = 86_400_000;
+/** After `free` backups in a day, restarts bring one only after a pause in milliseconds, which doubles each time. */
+const RESTART_BACKOFF = { free: 5, min: 5_000, max: 7_200_000 } as const;
 
 export interface BackupSource {
   /** A backup of the present state. */
   save(signal: AbortSignal): AsyncIterable<SnapshotPart>;
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
+  /** See `ReplayStart.index`. */
+  replayStart(): number;
 }
 
-/** Takes the backups that are due, and deletes old ones, during one term of the leader. */
+/** Takes the backups that are due, and reads them back, during one term of the leader. */
 export class Backups {
+  /** The newest backup that was read back. */
+  verified: Backup | undefined;
   readonly #deps: ArchiveDeps;
   readonly #source: BackupSource;
   /** Undefined with shards. */
   readonly #log: LogUpload | undefined;
-  #newest: Backup | undefined;
+  /** The newest first. */
+  #backups: readonly Backup[] = [];
+  readonly #damaged = new Set<string>();
   #nextAuditAt = 0;
   /** Whether the newest entry cannot be restored until the next backup. */
   #isBroken = false;
@@ -45,18 +52,34 @@ export class Backups {
   async step(): Promise<void> {
     if (this.#log?.hasGap === true || performance.now() >= this.#nextAuditAt) await this.#runAudit();
     if (!this.#isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
-    const newest = this.#newest;
-    const isDue =
-      newest?.version !== this.#source.version() ||
-      this.#isBroken ||
-      // A wrong clock may have dated it in the future.
-      Math.abs(Date.now() - newest.date) >= this.#deps.schedule.every ||
-      this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size);
-    if (!isDue) return;
-    const backup = await this.#take();
-    this.#isBroken = false;
-    this.#nextAuditAt = 0;
-    await this.#prune(backup);
+    if (this.#isDue()) {
+      const logBytes = this.#log?.bytes ?? 0;
+      this.#backups = [await this.#take(), ...this.#backups];
+      this.#logBytes = -logBytes;
+      this.#isBroken = false;
+    }
+    const [newest] = this.#backups as [Backup];
+    if (newest.name !== this.verified?.name) await this.#verify(newest);
+  }
+
+  #isDue(): boolean {
+    const [newest] = this.#backups;
+    if (newest?.version !== this.#source.version() || this.#isBroken) return true;
+    // A wrong clock may have dated it in the future.
+    const age = Math.abs(Date.now() - newest.date);
+    return (
+      age >= this.#deps.schedule.every ||
+      (newest.index < this.#source.replayStart() && age >= this.#restartPause()) ||
+      this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size)
+    );
+  }
+
+  /** It follows from the archive, because a node in a crash loop remembers nothing. */
+  #restartPause(): number {
+    const { free, min, max } = RESTART_BACKOFF;
+    const period = Math.min(DAY, this.#deps.schedule.every);
+    const { length } = this.#backups.filter(({ date }) => Math.abs(Date.now() - date) < period);
+    return length < free ? 0 : Math.min(max, min * 2 ** (length - free));
   }
 
   /** Checks that the archive still has the last backup and the log since. */
@@ -64,15 +87,24 @@ export class Backups {
     const { archive, history, report, schedule, signal } = this.#deps;
     const startedAt = performance.now();
     const { end = 0, hasGap = false, bytes = 0 } = this.#log ?? {};
-    const [backup] = await listBackups(archive, history, signal);
+    const backups = (await listBackups(archive, history, signal)).filter(({ name }) => !this.#damaged.has(name));
+    // At one index, a backup with a date in the future must not hide the one that has replaced it.
+    const known = backups.findIndex(
+      ({ name, index }) => name === this.#backups[0]?.name && index === backups[0]?.index,
+    );
+    if (known > 0) backups.unshift(...backups.splice(known, 1));
+    const [backup] = backups;
+    if (!backups.some(({ name }) => name === this.verified?.name)) {
+      const marks = await listVerified(archive, history, signal);
+      this.#setVerified(backups.find((each) => marks.has(markKey(each))));
+    }
     const segments = backup && this.#log ? await segmentsAfter(archive, history, backup.index, signal) : [];
     const chain = unbroken(segments, backup?.index ?? 0);
     const reached = (chain.at(-1) ?? backup)?.index ?? end;
     this.#logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
-    const isLost = (backup?.index ?? -1) < (this.#newest?.index ?? -1);
-    const pause = Math.min(600_000, (performance.now() - startedAt) / AUDIT_SHARE);
-    this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pause);
-    report.newestBackup = this.#newest = backup;
+    const isLost = (backup?.index ?? -1) < (this.#backups[0]?.index ?? -1);
+    this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
+    this.#backups = backups;
     if (!isLost && reached >= end && !hasGap) return;
     if (this.#log !== undefined) this.#log.hasGap = false;
     this.#isBroken = true;
@@ -84,39 +116,40 @@ export class Backups {
     const { archive, history, signal } = this.#deps;
     const version = this.#source.version();
     const parts = this.#source.save(signal)[Symbol.asyncIterator]();
-    let backup: Backup;
     try {
       const first = await parts.next();
       const { index, size } =
-        version === SHARDS ? { index: (this.#newest?.index ?? 0) + 1, size: 0 } : (first.value as SnapshotPart);
-      backup = newBackup({ history, index, date: Date.now(), size, version });
+        version === SHARDS ? { index: (this.#backups[0]?.index ?? 0) + 1, size: 0 } : (first.value as SnapshotPart);
+      const backup = newBackup({ history, index, date: Date.now(), size, version });
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
       }
       await archive.put(backup.name, throttled(bytes(), signal), signal);
+      return backup;
     } finally {
       await parts.return?.();
     }
-    await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
-      if (isDamage(error)) await archive.delete(backup.name, signal);
-      throw error;
-    });
-    return backup;
   }
 
-  /** It deletes the oldest first, so an interruption leaves no gap. The verified backup always stays. */
-  async #prune(verified: Backup): Promise<void> {
-    const { archive, history, schedule, signal } = this.#deps;
-    const backups = await listBackups(archive, history, signal);
-    const retained = retainedBackups(backups, verified, schedule, Date.now());
-    const oldest = retained.at(-1) ?? verified;
-    const kept = new Set([verified, ...retained].map(({ name }) => name));
-    for (const { name } of backups.toReversed()) if (!kept.has(name)) await archive.delete(name, signal);
-    const names: string[] = [];
-    for await (const { name, index } of newestSegments(archive, history, signal))
-      if (index <= oldest.index) names.push(name);
-    while (names.length > 0)
-      await Promise.all(names.splice(-PARALLEL_REQUESTS).map((name) => archive.delete(name, signal)));
+  async #verify(backup: Backup): Promise<void> {
+    const { archive, schedule, signal } = this.#deps;
+    try {
+      await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal));
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.#damaged.add(backup.name);
+      this.#backups = this.#backups.slice(1);
+      this.#isBroken = true;
+      if (schedule.prune) await archive.delete(backup.name, signal);
+      throw error;
+    }
+    await markVerified(archive, backup, schedule.every, signal);
+    this.#setVerified(backup);
+  }
+
+  #setVerified(backup: Backup | undefined): void {
+    this.verified = backup;
+    if (!this.#deps.signal.aborted) this.#deps.report.newestBackup = backup;
   }
 }
 

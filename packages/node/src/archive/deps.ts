@@ -17,6 +17,14 @@ export interface ArchiveDeps {
 /** Milliseconds between two checks of the archive while all is well: a minute by default. */
 export const checkIntervalOf = ({ logInterval }: BackupSchedule): number => 30 * logInterval;
 
+/** A listing of a long log takes many requests, so repeated ones take at most this share of the time. */
+const LISTING_SHARE = 0.01;
+
+/** The least milliseconds until the next listing, after one that began at this time of `performance.now`. */
+export function pauseAfter(startedAt: number): number {
+  return Math.min(600_000, (performance.now() - startedAt) / LISTING_SHARE);
+}
+
 const clock = systemClock();
 
 export const sleep = (milliseconds: number, signal: AbortSignal): Promise<void> => waitFor(clock, milliseconds, signal);
@@ -26,20 +34,13 @@ export class ArchiveProblem extends Error {
   readonly code = 'ARCHIVE_PROBLEM';
 }
 
-export function otherHistory(history: string): ArchiveProblem {
-  return new ArchiveProblem(
-    `has another history under the name ${history}, so nothing is stored: ` +
-      'restore or delete that history, or give the option backup another folder or prefix',
-  );
-}
-
 /**
  * Runs `step` until the signal fires, and reports its failures.
- * @param step returns the milliseconds until its next run.
+ * @param step returns the milliseconds until its next run. Work that has failed must stay due, or its problem ends.
  * @param maxRetry the longest pause after a failure, in milliseconds.
  */
 export async function repeat(
-  { report, schedule, signal }: ArchiveDeps,
+  { report, schedule, signal }: Omit<ArchiveDeps, 'history'>,
   kind: ProblemKind,
   maxRetry: number,
   step: () => Promise<number>,

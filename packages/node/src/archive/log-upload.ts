@@ -1,8 +1,8 @@
-import { EntryBatch } from '@lolraft/raft-core';
-import { type ArchiveDeps, otherHistory } from './deps.js';
+import { CorruptionError, EntryBatch } from '@lolraft/raft-core';
+import type { ArchiveDeps } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
-import { type Backup, endOf, lastSegments, listBackups, newSegment, type Segment } from './parts.js';
-import { type DateMark, type Entries, encodeSegment, readSegments } from './segment.js';
+import { type Backup, endOf, lastSegments, listBackups, type Segment } from './parts.js';
+import { type Entries, entriesIn, putSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 /** Several, because entries without a command can be equal in two histories. */
@@ -12,8 +12,9 @@ const COMPARED_SEGMENTS = 4;
 export class LogUpload {
   /** The last index in the archive, or before the first entry that this term stores. Undefined before `open`. */
   end: number | undefined;
-  /** Bytes that this term has stored. */
+  /** What this term has stored. */
   bytes = 0;
+  segments = 0;
   /** Set if entries were compacted before their upload, or if their segment is damaged. The audit clears it. */
   hasGap = false;
   readonly #deps: ArchiveDeps;
@@ -29,24 +30,29 @@ export class LogUpload {
   /**
    * Finds the end of the archive, at a leader.
    * @param barrier resolves when this node has applied all entries that were committed at its call.
+   * @returns false if the archive has another log than this node.
    */
-  async open(barrier: () => Promise<unknown>): Promise<void> {
-    const { group, history, report } = this.#deps;
+  async open(barrier: () => Promise<unknown>): Promise<boolean> {
+    const { group, report } = this.#deps;
     const { segments, backup, end } = await this.#list();
     await barrier();
     const { appliedIndex } = group.status();
     const newest = endOf(backup, segments.at(-1));
     // The data directories may be old copies, whose log has since diverged from the archive's.
-    if ((newest?.index ?? 0) > appliedIndex || (await this.#differs(segments, backup))) throw otherHistory(history);
+    if ((newest?.index ?? 0) > appliedIndex || (await this.#differs(segments, backup))) return false;
     report.newestEntry = newest;
     this.end = end ?? appliedIndex;
+    return true;
   }
 
   /**
    * The last upload at a shutdown. Followers run it too, because all members may be stopping. A node that lacks the
    * next entry stores nothing, since the next leader may have it.
+   * @param knownEnd `end` of the present term, at a leader.
    */
-  async flush(): Promise<void> {
+  async flush(knownEnd: number | undefined): Promise<void> {
+    this.end = knownEnd;
+    if (knownEnd !== undefined) return await this.upload();
     const { segments, backup, end = Infinity } = await this.#list();
     if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return;
     if (await this.#differs(segments, backup)) return;
@@ -68,7 +74,7 @@ export class LogUpload {
     for await (const [{ first, index }, stored] of readSegments(archive, segments, signal)) {
       // A damaged segment must not end all later backups.
       if (stored instanceof Error) {
-        this.hasGap ||= index > (backup?.index ?? 0);
+        this.hasGap ||= stored instanceof CorruptionError && index > (backup?.index ?? 0);
         continue;
       }
       const inLog = group.isLeader ? group.log.baseIndex + 1 : Infinity;
@@ -77,7 +83,8 @@ export class LogUpload {
         const range = [run.first, Math.min(index, lastIndexOf(run))] as const;
         if (range[0] > range[1]) break;
         const own = EntryBatch.decode(run.first, run.bytes).slice(...range);
-        if (Buffer.compare(own.bytes, stored.batch.slice(...range).bytes) !== 0) return true;
+        const archived = Buffer.concat(entriesIn(stored, ...range).map(({ bytes }) => bytes));
+        if (!archived.equals(own.bytes)) return true;
       }
     }
     return false;
@@ -95,22 +102,17 @@ export class LogUpload {
     const { appliedIndex } = group.status();
     while (this.end !== undefined && this.end < appliedIndex) {
       const runs = await this.#read(this.end + 1);
-      const [first] = runs;
-      if (first === undefined) {
+      if (runs.length === 0) {
         if (!group.isLeader) return;
         this.end = Math.min(this.#tail.firstIndex - 1, group.log.baseIndex);
         this.hasGap = true;
         continue;
       }
-      const last = runs.at(-1) as Entries;
-      const [, date] = last.dates.at(-1) as DateMark;
-      const bytes = encodeSegment(runs);
-      const size = bytes.reduce((sum, { length }) => sum + length, 0);
-      const segment = newSegment({ history, first: first.first, index: lastIndexOf(last), date, size });
-      await archive.put(segment.name, bytes, signal);
+      const segment = await putSegment(archive, history, runs, signal);
       if (!signal.aborted) report.newestEntry = segment;
       this.end = Math.max(this.end, segment.index);
-      this.bytes += size;
+      this.bytes += segment.size;
+      this.segments++;
       this.#tail.forget(this.end);
     }
   }

@@ -1,34 +1,48 @@
 import { membersOf } from '@lolraft/raft-core';
-import { type ArchiveDeps, checkIntervalOf, otherHistory, repeat } from './deps.js';
+import { eraOf } from '@lolraft/raft-core/internal';
+import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
+import { historyOf, listMarked, type MarkedHistory, storesOf } from './own-history.js';
 import { endOf, lastSegments, listBackups } from './parts.js';
+import { type RecordOptions, RecordWriter } from './record-writer.js';
 
 /** The longest pause after a failed check, in milliseconds. */
 const MAX_RETRY = 10_000;
 /** The most milliseconds between two looks at the members, which send no request unless a check is due. */
-const POLL_INTERVAL = 500;
+const POLL_INTERVAL = 250;
+/** Without new entries, checks are this many times rarer. */
+const IDLE_FACTOR = 10;
+/** While a member is missing, the pause between checks is this share of the time since the members changed. */
+const RETRY_SHARE = 0.1;
 
-/**
- * Each member stores the id of its data directory in the archive, so the leader sees whether all members share it. A
- * new cluster with the id of a lost one finds none of its own directories there, and stores nothing.
- */
+export interface MemberOptions extends RecordOptions {
+  readonly cluster: string;
+  /** The id of this node's data directory. */
+  readonly store: string;
+  readonly hasShards: boolean;
+}
+
+/** Finds the history of this cluster in the archive, and checks that all members share it. It runs for one era. */
 export class MemberCheck {
-  /** Whether the history in the archive is that of this cluster. */
-  isAccepted = false;
-  readonly #deps: ArchiveDeps;
-  readonly #store: string;
-  readonly #hasShards: boolean;
+  /** Undefined until it is found. */
+  history: string | undefined;
+  /** The term in which this node has confirmed `history` as the leader. An earlier leader may have begun another. */
+  leaderTerm: number | undefined;
+  readonly records: RecordWriter;
+  readonly #deps: Omit<ArchiveDeps, 'history'>;
+  readonly #options: MemberOptions;
   readonly #startedAt = Date.now();
-  /** What this node had applied at a time of `performance.now`. */
-  #applied = { index: 0, at: -Infinity };
+  /** What the archive must have from a time of `performance.now` on. */
+  #expected = { index: 0, at: -Infinity };
   #isLagging = false;
-  #present = new Set<string>();
-  #checkedAt = -Infinity;
+  #present: readonly string[] = [];
+  #checked = { index: 0, at: -Infinity };
+  #members = { key: '', since: 0 };
+  #diverged: string | undefined;
 
-  /** @param store the id of this node's data directory. */
-  constructor(deps: ArchiveDeps, store: string, hasShards: boolean) {
+  constructor(deps: Omit<ArchiveDeps, 'history'>, options: MemberOptions) {
     this.#deps = deps;
-    this.#hasShards = hasShards;
-    this.#store = store;
+    this.#options = options;
+    this.records = new RecordWriter(deps.archive, options, deps.signal);
   }
 
   run(): Promise<void> {
@@ -38,48 +52,90 @@ export class MemberCheck {
     );
   }
 
+  /** The leader has found another log in this history, so it begins a new one. */
+  leave(history: string): void {
+    this.#diverged = history;
+    this.history = this.leaderTerm = undefined;
+  }
+
   async #check(): Promise<void> {
-    const { archive, group, history, report, schedule, signal } = this.#deps;
-    // A member without a store has not run yet.
-    const members = membersOf(group.configuration).filter(({ store }) => store !== undefined);
+    const { group, report } = this.#deps;
+    const stores = storesOf(group.configuration);
     // The others recognize only a directory that the configuration names.
-    if (!members.some(({ store }) => store === this.#store)) return;
-    const missing = (): string[] => members.flatMap(({ id, store = '' }) => (this.#present.has(store) ? [] : id));
-    const isComplete = this.isAccepted && missing().length === 0 && !this.#isLagging;
-    if (performance.now() - this.#checkedAt >= (isComplete ? checkIntervalOf(schedule) : schedule.logInterval)) {
-      const folder = `members/${history}/`;
-      const present = new Set<string>();
-      for await (const name of archive.list(folder, signal)) present.add(name.slice(folder.length));
-      this.#present = present;
-      if (present.size > 0 && missing().length === members.length) {
-        this.isAccepted = false;
-        throw otherHistory(history);
-      }
-      if (!present.has(this.#store)) await archive.put(folder + this.#store, [Buffer.from('\n')], signal);
-      present.add(this.#store);
-      this.isAccepted = true;
+    if (!stores.includes(this.#options.store)) return;
+    if (this.#isDue(stores)) {
+      const { appliedIndex: index } = group.status();
+      this.#checked = { index, at: -Infinity };
+      await this.#findHistory(stores);
       this.#isLagging = await this.#lags();
-      this.#checkedAt = performance.now();
+      this.#checked = { index, at: performance.now() };
     }
+    // A member without a store has not run yet.
+    const missing = membersOf(group.configuration).flatMap(({ id, store }) =>
+      store === undefined || this.#present.includes(store) ? [] : id,
+    );
     const advice = 'give each member the same option backup, with a bucket or a folder that all of them share';
-    const absent = missing().length > 0 && `has not been reached by ${missing().join(', ')}:`;
+    const absent = missing.length > 0 && `has not been reached by ${missing.join(', ')}:`;
     const problem = group.isLeader ? absent : this.#isLagging && 'gets nothing from the leader: see its status, and';
     report.set('members', problem === false ? undefined : `${problem} ${advice}`);
   }
 
+  #isDue(stores: readonly string[]): boolean {
+    const { group, schedule } = this.#deps;
+    const [now, key] = [performance.now(), `${group.log.lastTerm} ${stores.join()}`];
+    if (key !== this.#members.key) this.#members = { key, since: now };
+    if (group.isLeader && this.leaderTerm !== group.log.lastTerm) return true;
+    const [age, interval] = [now - this.#checked.at, checkIntervalOf(schedule)];
+    if (this.#isLagging || stores.some((store) => !this.#present.includes(store)))
+      return age >= Math.min(interval, Math.max(schedule.logInterval, RETRY_SHARE * (now - this.#members.since)));
+    const isIdle = group.log.lastIndex === this.#checked.index && this.#expected.index === 0;
+    return age >= (isIdle ? IDLE_FACTOR : 1) * interval;
+  }
+
+  async #findHistory(stores: readonly string[]): Promise<void> {
+    const { archive, group, signal } = this.#deps;
+    const { cluster, store, origin } = this.#options;
+    const [{ isLeader }, { lastTerm: term }] = [group, group.log];
+    const marked = await listMarked(archive, { cluster, term, stores }, signal);
+    const ofEra = marked.filter(({ era }) => era === eraOf(term));
+    let own: MarkedHistory | undefined = ofEra.findLast(({ hasMember }) => hasMember);
+    if (own === undefined || own.id === this.#diverged) {
+      if (ofEra.length > 0) this.history = this.leaderTerm = undefined;
+      // The history may belong to a member that a follower does not know yet, or that was added during the listing.
+      if (ofEra.length > 0 && !(isLeader && stores.join() === storesOf(group.configuration).join())) return;
+      const generation = (ofEra.at(-1)?.generation ?? -1) + 1;
+      own = { id: historyOf(cluster, term, generation), era: eraOf(term), generation, stores: [], hasMember: true };
+      this.#diverged = undefined;
+    }
+    if (!own.stores.includes(store)) await archive.put(`members/${own.id}/${store}`, [Buffer.from('\n')], signal);
+    this.#present = [...own.stores, store];
+    if (isLeader || (origin !== undefined && this.records.record === undefined))
+      await this.records.ensure(own, marked.includes(own) ? marked.slice(0, marked.indexOf(own)) : marked);
+    if (own.id === this.#diverged) return;
+    this.history = own.id;
+    if (isLeader) this.leaderTerm = term;
+  }
+
   /** A leader without the option reports nothing, so the followers watch its work. */
   async #lags(): Promise<boolean> {
-    const { archive, group, history, report, schedule, signal } = this.#deps;
-    const { index, at } = this.#applied;
-    if (group.isLeader || performance.now() - at < checkIntervalOf(schedule)) return false;
-    const [backup] = await listBackups(archive, history, signal);
-    const [segment] = await lastSegments(archive, history, 1, signal);
+    const { archive, group, report, schedule, signal } = this.#deps;
+    const { history } = this;
+    const startedAt = performance.now();
+    if (group.isLeader) this.#expected = { index: 0, at: -Infinity };
+    if (group.isLeader || history === undefined) return !group.isLeader;
+    if (startedAt < this.#expected.at) return this.#isLagging;
+    const { index } = this.#expected;
+    const { hasShards } = this.#options;
+    const [segment] = hasShards ? [] : await lastSegments(archive, history, 1, signal);
+    const [backup] = (segment?.index ?? -1) >= index ? [] : await listBackups(archive, history, signal);
     const end = endOf(backup, segment);
-    const lags = this.#hasShards
+    const lags = hasShards
       ? Date.now() - Math.max(end?.date ?? 0, this.#startedAt) > 2 * schedule.every
       : (end?.index ?? 0) < index;
-    if (group.status().role !== 'leader') report.newestEntry = lags ? end : undefined;
-    if (!lags) this.#applied = { index: group.status().appliedIndex, at: performance.now() };
+    const { role, appliedIndex } = group.status();
+    if (role !== 'leader') report.newestEntry = lags ? end : undefined;
+    const at = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
+    if (!lags) this.#expected = { index: hasShards || appliedIndex <= (end?.index ?? 0) ? 0 : appliedIndex, at };
     return lags;
   }
 }

@@ -1,7 +1,9 @@
 import path from 'node:path';
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import {
+  aBoolean,
   aDuration,
+  parseDuration,
   mayLackUnit,
   isObject,
   type OptionRules,
@@ -21,10 +23,19 @@ export interface BackupOptions {
    * `@lolraft/snapshot-s3`. Its URL may end with `?endpoint=URL&region=NAME&pathStyle=true`.
    */
   readonly to: string | Archive;
-  /** Time between two complete backups. A long log or a new version brings one sooner. Default: `'24h'`. */
+  /** Time between two complete backups. A long log or a restart brings one sooner. Default: `'24h'`. */
   readonly every?: number | undefined;
-  /** The archive keeps this many backups, and all that the last `keep` times `every` needs. Default: 7. */
+  /** For how long each entry can be restored, with a unit, such as `'30d'`. Default: `keep` times `every`. */
+  readonly retention?: string | undefined;
+  /** The archive keeps at least this many backups. Default: 7, or fewer if `retention` needs fewer. */
   readonly keep?: number | undefined;
+  /** With `false`, nodes delete nothing, as a locked bucket needs. Default: true. */
+  readonly prune?: boolean | undefined;
+  /**
+   * If all members are empty, they restore the latest state of their cluster's name. They wait for each other, and for
+   * the archive. It never replaces data, so it can stay set. Default: false.
+   */
+  readonly restoreIfEmpty?: boolean | undefined;
   /** The longest time between two uploads of the log. Default: `'2s'`. */
   readonly logInterval?: number | undefined;
 }
@@ -35,13 +46,17 @@ export interface RestoreTarget {
   readonly at?: Date | string | undefined;
   /** The state just before the entry with this index. */
   readonly before?: number | undefined;
-  /** The start of a cluster's id, if the archive has several that fit. */
+  /** A cluster's name, or the start of its id, if the archive has several that fit. */
   readonly cluster?: string | undefined;
 }
 
 export interface RestoreOptions extends RestoreTarget {
   /** As `backup.to`. */
   readonly from: string | Archive;
+  /** Goes on if this code gives other results than the cluster had, and logs those entries. Default: false. */
+  readonly acceptDifferences?: boolean | undefined;
+  /** With `at` or `before`: lets a later version of the app migrate the restored state. Default: false. */
+  readonly migrate?: boolean | undefined;
 }
 
 /** Times are in milliseconds. */
@@ -50,7 +65,11 @@ export interface BackupSchedule {
   readonly keep: number;
   readonly logInterval: number;
   /** For how long each entry can be restored. */
-  readonly retention: number;
+  readonly retentionTime: number;
+  /** Whether the user has given it, so that it does not follow from `every`. */
+  readonly hasRetention: boolean;
+  readonly prune: boolean;
+  readonly restoreIfEmpty: boolean;
 }
 
 export interface CheckedBackup extends BackupSchedule, Pick<BackupOptions, 'to'> {}
@@ -61,10 +80,13 @@ const isPositiveInteger = (value: unknown): boolean => Number.isSafeInteger(valu
 const aCount = rule<number>('an integer of at least 1', isPositiveInteger);
 const aPeriod: Rule<number> = (value, name, warn) => aCount(aDuration(value, name, warn), name, warn);
 
-const BACKUP_RULES: OptionRules<BackupOptions> = {
+const BACKUP_RULES: OptionRules<BackupOptions, Omit<BackupOptions, 'retention'> & { readonly retention?: number }> = {
   to: { required: checkArchive },
   every: aPeriod,
+  retention: (value, name) => parseDuration(String(value), name, { needsUnit: true }),
   keep: aCount,
+  prune: aBoolean,
+  restoreIfEmpty: aBoolean,
   logInterval: aPeriod,
 };
 
@@ -72,7 +94,11 @@ const BACKUP_RULES: OptionRules<BackupOptions> = {
 export function readBackup(value: unknown, warn: Warn): CheckedBackup {
   const input = rule<BackupOptions>("an object, such as { to: '/backups' }", isObject)(value, 'backup', warn);
   const checked = readOptions('backup', input, BACKUP_RULES, { warn, only: true, prefix: 'backup.' });
-  const { to, every = DAY, keep = 7, logInterval = 2_000 } = checked;
+  const { to, every = DAY, retention, logInterval = 2_000, prune = true, restoreIfEmpty = false } = checked;
+  const { keep = Math.min(7, Math.ceil((retention ?? Infinity) / every)) } = checked;
+  // This also catches minutes that were meant as months.
+  if (retention !== undefined && retention < every)
+    throw new InvalidArgumentError("backup.retention must be at least backup.every: write days as in '30d'");
   if (logInterval > 3_600_000) throw new InvalidArgumentError('backup.logInterval must be at most an hour');
   const location = typeof to === 'string' ? parseLocation(to, 'backup.to') : undefined;
   if (location !== undefined && location.type !== 's3' && !path.isAbsolute(location.path))
@@ -83,17 +109,24 @@ export function readBackup(value: unknown, warn: Warn): CheckedBackup {
   const isDoubtful = mayLackUnit(input.every ?? every);
   if (isDoubtful)
     warn(
-      `backup.every has no unit, so it means ${every} milliseconds. Write a unit, as in '24h' or '${every}ms'. ` +
-        `Until then, the archive keeps ${keep} days`,
+      `backup.every has no unit, so it means ${every} milliseconds. Write a unit, as in '24h' or '${every}ms'` +
+        (retention === undefined ? `. Until then, the archive keeps ${keep} days` : ''),
     );
-  return { to, every, keep, logInterval, retention: keep * (isDoubtful ? DAY : every) };
+  const kept = {
+    keep,
+    retentionTime: retention ?? keep * (isDoubtful ? DAY : every),
+    hasRetention: retention !== undefined,
+  };
+  return { to, every, logInterval, prune, restoreIfEmpty, ...kept };
 }
 
 const RESTORE_RULES: OptionRules<RestoreOptions> = {
   from: { required: checkArchive },
   at: (value, name) => new Date(parseDate(value, name)),
   before: rule('the index of an entry', isPositiveInteger),
-  cluster: rule('an id', (value) => typeof value === 'string'),
+  cluster: rule('a name or an id', (value) => typeof value === 'string'),
+  acceptDifferences: aBoolean,
+  migrate: aBoolean,
 };
 
 /** Checks what to restore, without reading it. @throws {InvalidArgumentError} */

@@ -3,13 +3,15 @@
  *
  *   backups/HISTORY/ORDER-INDEX-DATE-SIZE-VERSION   a backup, as `raftctl snapshot save` writes it
  *   log/HISTORY/ORDER-INDEX-DATE-SIZE-FIRST         a segment: the entries FIRST to INDEX
+ *   verified/HISTORY/INDEX-DATE-EVERY               shows that this backup was read back, and the schedule of its time
  *   members/HISTORY/STORE                           shows that the member with this data directory has access
+ *   histories/HISTORY/ID                            the record of the history
  *
- * ORDER falls as INDEX grows, so a listing begins with the newest. Committed entries are equal on all nodes, so the
- * segments of two leaders may overlap.
+ * ORDER falls as INDEX grows. Only older builds need it: no result depends on the order of a listing. Committed
+ * entries are equal on all nodes, so segments may overlap.
  */
-import type { Archive } from '@lolraft/raft-core';
-import { eraOf } from '@lolraft/raft-core/internal';
+import { type Archive, systemClock } from '@lolraft/raft-core';
+import { TimeSlicer } from '@lolraft/raft-core/internal';
 
 /** A position in the log. `date` is in milliseconds since 1970. */
 export interface Point {
@@ -35,13 +37,10 @@ export interface Segment extends Part {
 }
 
 export const SHARDS = 'shards';
+/** Milliseconds by which the clocks of two leaders may differ. */
+export const MAX_SKEW = 5_000;
 
 const PART = /^\w+\/([\w-]+)\/\d{16}-(\d{1,16})-(\d{1,16})-(\d{1,16})-(\w+)$/;
-
-/** The id of a cluster, and its era. A forced recovery uses indexes again, so it begins another history. */
-export function historyOf(cluster: string, term: number): string {
-  return `${cluster}-${eraOf(term)}`;
-}
 
 function named<P extends Omit<Part, 'name'>>(folder: string, part: P, last: number | string): P & Part {
   const { history, index, date, size } = part;
@@ -54,41 +53,77 @@ export const newSegment = (segment: Omit<Segment, 'name'>): Segment => named('lo
 
 /** Ignores other names. */
 async function* listParts(archive: Archive, folder: string, signal?: AbortSignal): AsyncGenerator<[Part, string]> {
+  const slicer = new TimeSlicer(systemClock());
   for await (const name of archive.list(folder, signal)) {
     const [, history, index, date, size, last = ''] = PART.exec(name) ?? [];
     if (history !== undefined)
       yield [{ name, history, index: Number(index), date: Number(date), size: Number(size) }, last];
+    if (slicer.isDue()) await slicer.yield();
   }
 }
+
+/** By history, the sorted last parts of the names below a folder. */
+export async function listByHistory(
+  archive: Archive,
+  folder: string,
+  signal?: AbortSignal,
+): Promise<Map<string, string[]>> {
+  const names: string[] = [];
+  for await (const name of archive.list(folder, signal)) names.push(name);
+  const byHistory = new Map<string, string[]>();
+  for (const name of names.sort()) {
+    const [, history, last = ''] = /^\w+\/([\w-]+)\/([\w-]+)$/.exec(name) ?? [];
+    if (history === undefined) continue;
+    if (!byHistory.has(history)) byHistory.set(history, []);
+    byHistory.get(history)?.push(last);
+  }
+  return byHistory;
+}
+
+const byName = (a: Part, b: Part): number => Number(a.name > b.name) - Number(a.name < b.name);
+const newestFirst = (a: Part, b: Part): number => b.index - a.index || b.date - a.date || byName(a, b);
+/** A segment comes before those that it contains. The order is total, so two leaders agree on which is redundant. */
+const logOrder = (a: Segment, b: Segment): number => a.first - b.first || b.index - a.index || byName(a, b);
 
 /** The newest first. Without `history`, those of all. */
 export async function listBackups(archive: Archive, history?: string, signal?: AbortSignal): Promise<Backup[]> {
   const backups: Backup[] = [];
   const folder = history === undefined ? 'backups/' : `backups/${history}/`;
   for await (const [part, version] of listParts(archive, folder, signal)) backups.push({ ...part, version });
-  return backups.sort((a, b) => b.index - a.index || b.date - a.date);
+  return backups.sort(newestFirst);
 }
 
-/** The newest first. It reads only as much of the listing as the caller takes. */
-export async function* newestSegments(
-  archive: Archive,
-  history: string,
-  signal?: AbortSignal,
-): AsyncGenerator<Segment> {
-  for await (const [part, first] of listParts(archive, `log/${history}/`, signal))
-    yield { ...part, first: Number(first) };
+interface Selection {
+  /** Only segments with entries after this index. */
+  readonly after?: number;
+  /** Only this many, the first in `order`. A log that was never merged has millions of segments. */
+  readonly limit?: number;
+  readonly order?: (a: Segment, b: Segment) => number;
 }
 
-/** At most `count` of the newest segments, the oldest first. */
-export async function lastSegments(
+/** One listing, by default in the order of the first entries. */
+export async function listSegments(
   archive: Archive,
   history: string,
-  count: number,
+  { after = 0, limit = Infinity, order = logOrder }: Selection,
   signal?: AbortSignal,
 ): Promise<Segment[]> {
   const segments: Segment[] = [];
-  for await (const segment of newestSegments(archive, history, signal)) if (segments.unshift(segment) === count) break;
-  return segments;
+  for await (const [{ name, index, date, size }, first] of listParts(archive, `log/${history}/`, signal)) {
+    if (index > after) segments.push({ name, history, index, date, size, first: Number(first) });
+    if (segments.length >= 2 * limit) segments.sort(order).length = limit;
+  }
+  return segments.sort(order).slice(0, limit);
+}
+
+/** At most `limit` of the newest segments, the oldest first. */
+export async function lastSegments(
+  archive: Archive,
+  history: string,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Segment[]> {
+  return (await listSegments(archive, history, { limit, order: newestFirst }, signal)).reverse();
 }
 
 /** The newest entry of a history, from its newest backup and its last segment. */
@@ -96,19 +131,21 @@ export function endOf<B extends Backup | undefined>(backup: B, segment: Segment 
   return segment !== undefined && segment.index > (backup?.index ?? -1) ? segment : backup;
 }
 
-/** The segments with entries after the index `after`, in the order of their first entries. */
+/**
+ * The segments with entries after the index `after`, in the order of their first entries. A listing during a merge can
+ * miss both the merged segment and its originals, so a gap counts only if a second listing has it too.
+ */
 export async function segmentsAfter(
   archive: Archive,
   history: string,
   after: number,
   signal?: AbortSignal,
 ): Promise<Segment[]> {
-  const segments: Segment[] = [];
-  for await (const segment of newestSegments(archive, history, signal)) {
-    if (segment.index <= after) break;
-    segments.push(segment);
-  }
-  return segments.sort((a, b) => a.first - b.first || b.index - a.index);
+  const segments = await listSegments(archive, history, { after }, signal);
+  const reached = unbroken(segments, after).at(-1)?.index ?? after;
+  if (segments.every(({ index }) => index <= reached)) return segments;
+  const both = [...segments, ...(await listSegments(archive, history, { after: reached }, signal))].sort(logOrder);
+  return both.filter(({ name }, position) => name !== both[position - 1]?.name);
 }
 
 /** Of the result of `segmentsAfter`: those that continue the log from `after`, up to its first gap. */

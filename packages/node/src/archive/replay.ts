@@ -28,16 +28,34 @@ export interface ReplayApp {
   close(): MaybePromise<void>;
 }
 
+export interface ReplayOptions {
+  readonly acceptDifferences: boolean;
+  readonly onProgress: (text: string) => void;
+  readonly warn: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Entries of which at least one has another result than the log records. */
+interface Difference {
+  readonly from: number;
+  to: number;
+  /** The replicas did not agree either, so no code could give the recorded results. */
+  readonly isDisputed: boolean;
+}
+
+/** Ranges of entries that a warning lists. The last one then extends to the last difference. */
+const MAX_DIFFERENCES = 100;
+
 /**
  * Applies the entries of a bundle to its backup, and writes the result to `file` as an ordinary backup. The entries
  * keep their indexes, on which the random numbers of commands depend.
- * @throws {RaftError} also if the results differ from those that the log records.
+ * @throws {RaftError} also if the results differ from those that the log records, unless that is accepted.
  */
 export async function replayBundle(
   bundle: Bundle,
   app: RaftApp,
   file: string,
-  { onProgress, signal }: { readonly onProgress: (text: string) => void; readonly signal: AbortSignal },
+  { acceptDifferences, onProgress, warn, signal }: ReplayOptions,
 ): Promise<void> {
   const { header, sessions: storedSessions, close } = await openResource(bundle.backup());
   await close();
@@ -53,6 +71,18 @@ export async function replayBundle(
   await app.install({ index, term, time, read });
   const sessions = await readSessionTable(storedSessions, header.configuration, systemClock());
   const results = new ResultDigest(index, app.comparison, header);
+  const differences: Difference[] = [];
+  const onDifference = (difference: Difference): void => {
+    const { from, to, isDisputed } = difference;
+    if (!acceptDifferences && !isDisputed)
+      throw new InvalidArgumentError(
+        `this code gives other results than the cluster had, for the entries ${from} to ${to}. To accept that, add ` +
+          '--accept-differences to "raftctl init", or set restore.acceptDifferences. ' +
+          `Otherwise restore with the code of that time, or to before ${from}`,
+      );
+    if (differences.length < MAX_DIFFERENCES) differences.push(difference);
+    else (differences.at(-1) as Difference).to = to;
+  };
   const slicer = new TimeSlicer(systemClock());
   for await (const batch of bundle.entries(index)) {
     signal.throwIfAborted();
@@ -65,11 +95,16 @@ export async function replayBundle(
       const [response] = decision.type === 'apply' ? await app.apply([commands[next++] as AppliedCommand]) : [];
       sessions.settle(batch.entry(at), decision, response);
       if (response !== undefined) results.add(at, response);
-      else compare(results, batch, at);
+      else compare(results, batch, at, onDifference);
       await slicer.yieldIfDue();
     }
     [index, term, time] = [batch.lastIndex, batch.term(batch.lastIndex), batch.time(batch.lastIndex)];
   }
+  if (differences.length > 0)
+    warn(
+      'the restored state has other results than the cluster had, so check these entries with "raftctl archive log": ' +
+        differences.map(({ from, to }) => `${from} to ${to}`).join(', '),
+    );
   const state = app.snapshot?.();
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
@@ -81,14 +116,13 @@ export async function replayBundle(
   }
 }
 
-function compare(results: ResultDigest, batch: EntryBatch, index: number): void {
+function compare(results: ResultDigest, batch: EntryBatch, index: number, report: (found: Difference) => void): void {
   const check = checkAt(batch, index);
   const round = check && results.pass(check, index);
   if (check?.type !== 'report' || round === undefined) return;
-  const recorded = check.digests.filter(({ support }) => support !== 'disputed');
-  if (round.digests.some((own) => recorded.some((each) => areComparable(each, own) && each.value !== own.value)))
-    throw new InvalidArgumentError(
-      `this code gives other results than the cluster had, for the entries ${round.firstCommand} to ${round.mark}. ` +
-        `Restore with the code of that time, or to before ${round.firstCommand}`,
-    );
+  const differing = check.digests.filter((each) =>
+    round.digests.some((own) => areComparable(each, own) && each.value !== own.value),
+  );
+  const isDisputed = differing.every(({ support }) => support === 'disputed');
+  if (differing.length > 0) report({ from: round.firstCommand, to: round.mark, isDisputed });
 }

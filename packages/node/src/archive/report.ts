@@ -3,9 +3,22 @@ import type { MetricSource, ValueDescription } from '@lolraft/raft-metrics';
 import type { Check } from '../health/check.js';
 import { type Log, notice } from '../log/log.js';
 import type { Point } from './parts.js';
+import type { BackupSchedule } from './options.js';
 
-/** Milliseconds for which a problem of each kind may last before it is reported. Members start one by one. */
-const GRACE = { access: 5_000, members: 10_000, log: 3_000, backup: 0, gap: 0 } as const;
+/** Milliseconds for which a problem may last before it is reported, the gravest first. Members start one by one. */
+const GRACE = {
+  access: 5_000,
+  log: 3_000,
+  backup: 0,
+  fork: 0,
+  gap: 0,
+  members: 10_000,
+  listing: 5_000,
+  pruning: 0,
+} as const;
+/** Milliseconds by which the log, and a backup or a pruning, may be late although no request has failed. */
+const LOG_DELAY = 7_000;
+const BACKUP_DELAY = 3 * 3_600_000;
 
 export type ProblemKind = keyof typeof GRACE;
 
@@ -22,15 +35,22 @@ const ENTRY = gauge(
   'lol_archive_entry_timestamp_seconds',
   'The date of the newest archived entry. At least the leader has it.',
 );
-const BACKUP = gauge('lol_archive_backup_timestamp_seconds', 'At the leader: the date of the newest backup.');
+const BACKUP = gauge('lol_archive_backup_timestamp_seconds', 'At the leader: the date of the newest verified backup.');
+const PRUNING = gauge('lol_archive_pruning_timestamp_seconds', 'At the leader: the date of the last complete pruning.');
 
-/** What one node shows of its archive: in status, in metrics, and in its log. */
+/**
+ * What one node shows of its archive: in status, in metrics, and in its log. The leader's health follows from three
+ * dates: of the archived log, the verified backup and the pruning. Each job stays due until its date has advanced.
+ */
 export class ArchiveReport {
   /** Known at the leader, and at a follower that has found it too old. */
   newestEntry: Point | undefined;
+  /** At the leader: the newest that was read back. */
   newestBackup: Point | undefined;
   /** At the leader: the last time of `performance.now` at which the archive had the whole log. */
   completeAt: number | undefined;
+  /** At the leader: the date of the last complete pruning. */
+  prunedAt: number | undefined;
   readonly #location: string;
   readonly #log: Log;
   readonly #problems = new Map<ProblemKind, { text: string; readonly since: number; isLogged: boolean }>();
@@ -55,15 +75,28 @@ export class ArchiveReport {
 
   /** The next leader reports what still holds. */
   endTerm(): void {
-    for (const kind of ['members', 'log', 'backup', 'gap'] as const) this.#problems.delete(kind);
-    this.newestEntry = this.newestBackup = this.completeAt = undefined;
+    for (const kind of this.#problems.keys()) if (kind !== 'access') this.#problems.delete(kind);
+    this.newestEntry = this.newestBackup = this.completeAt = this.prunedAt = undefined;
+  }
+
+  /**
+   * Reports dates that are too old, unless an error says why. Call it regularly at the leader.
+   * @param termAge milliseconds for which it has led.
+   */
+  checkDates({ every, logInterval }: BackupSchedule, termAge: number, hasLog: boolean): void {
+    const isOld = (date = 0): boolean => termAge > BACKUP_DELAY && Date.now() - date > every + BACKUP_DELAY;
+    const logAge = this.completeAt === undefined ? termAge : performance.now() - this.completeAt - logInterval;
+    const report = (kind: ProblemKind, text: string): unknown => this.#problems.has(kind) || this.set(kind, text);
+    if (hasLog && logAge > LOG_DELAY) report('log', 'takes the log too slowly');
+    if (isOld(this.newestBackup?.date)) report('backup', 'takes a backup too slowly');
+    else if (isOld(this.prunedAt)) report('pruning', 'is pruned too slowly');
   }
 
   /** The archive of an idle cluster is current, however old its newest entry is. A log needs a backup before it. */
   status(): BackupStatus {
     const { newestBackup, newestEntry = newestBackup, completeAt } = this;
     if (newestBackup === undefined || newestEntry === undefined) return {};
-    const isCurrent = completeAt !== undefined && this.#lasting.length === 0;
+    const isCurrent = completeAt !== undefined && !this.#problems.has('log') && !this.#problems.has('gap');
     return { age: isCurrent ? performance.now() - completeAt : Math.max(0, Date.now() - newestEntry.date) };
   }
 
@@ -77,7 +110,10 @@ export class ArchiveReport {
 
   get #lasting(): { text: string; isLogged: boolean }[] {
     const now = performance.now();
-    return [...this.#problems].flatMap(([kind, problem]) => (now - problem.since >= GRACE[kind] ? problem : []));
+    return Object.entries(GRACE).flatMap(([kind, grace]) => {
+      const problem = this.#problems.get(kind as ProblemKind);
+      return problem !== undefined && now - problem.since >= grace ? problem : [];
+    });
   }
 
   #describe(text: string): string {
@@ -94,11 +130,14 @@ export class ArchiveReport {
   };
 
   readonly metrics: MetricSource = {
-    metrics: [PROBLEM, ENTRY, BACKUP],
+    metrics: [PROBLEM, ENTRY, BACKUP, PRUNING],
     read: () => {
-      const seconds = (point: Point | undefined): number[] => (point === undefined ? [] : [point.date / 1_000]);
-      const values = [[Number(this.#lasting.length > 0)], seconds(this.newestEntry), seconds(this.newestBackup)];
-      return [PROBLEM, ENTRY, BACKUP].map((metric, position) => ({
+      const dates = [this.newestEntry?.date, this.newestBackup?.date, this.prunedAt];
+      const values = [
+        [Number(this.#lasting.length > 0)],
+        ...dates.map((date) => (date === undefined ? [] : [date / 1_000])),
+      ];
+      return [PROBLEM, ENTRY, BACKUP, PRUNING].map((metric, position) => ({
         type: 'gauge',
         metric,
         series: (values[position] ?? []).map((value) => ({ labels: {}, value })),

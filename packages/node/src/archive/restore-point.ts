@@ -4,20 +4,25 @@ import { counted } from '../backup/counted.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
+import { chooseHistory, isWithin } from './choose-history.js';
+import { historyText } from './histories.js';
+import { type ClusterLabel, isSameCluster } from './history-record.js';
+import { readLog } from './log-reader.js';
 import {
   type Backup,
-  endOf,
-  lastSegments,
-  listBackups,
+  MAX_SKEW,
   type Point,
   pointText,
   type Segment,
   SHARDS,
   segmentsAfter,
+  unbroken,
 } from './parts.js';
-import { isDamage, readSegments } from './segment.js';
+import { DatedBatch, isDamage } from './segment.js';
 
 export interface SearchOptions {
+  /** The cluster that is being created, if it is known. */
+  readonly label?: ClusterLabel | undefined;
   /** The date that a command has itself, as those of declared apps do. */
   readonly dateOf?: ((payload: Uint8Array) => number | undefined) | undefined;
   readonly onProgress: (text: string) => void;
@@ -29,55 +34,11 @@ export interface SearchOptions {
 export interface RestorePoint {
   /** Such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
+  readonly history: string;
   /** The approximate bytes of `read`. */
   readonly size: number;
   /** A backup, or a bundle if entries follow it. A restore accepts either. */
   read(): AsyncIterable<Uint8Array>;
-}
-
-/** Milliseconds by which the clocks of two leaders may differ. */
-const MAX_SKEW = 5_000;
-
-type Limits = ReturnType<typeof limitsOf>;
-
-const isWithin = (point: Point, limits: Limits): boolean => point.index <= limits.index && point.date <= limits.date;
-
-/** One history of an archive. `end` is its newest entry. */
-export interface History {
-  readonly id: string;
-  /** The newest first. It is never empty. */
-  readonly backups: readonly Backup[];
-  readonly end: Point;
-}
-
-/** Those whose id begins with `cluster`. @throws {InvalidArgumentError} if there is none. */
-export async function listHistories(archive: Archive, cluster = '', signal?: AbortSignal): Promise<History[]> {
-  const all = await listBackups(archive, undefined, signal);
-  const known = [...new Set(all.map(({ history }) => history))];
-  const histories: History[] = [];
-  for (const id of known.includes(cluster) ? [cluster] : known.filter((each) => each.startsWith(cluster))) {
-    const backups = all.filter(({ history }) => history === id);
-    const [newest] = backups as [Backup];
-    const [segment] = await lastSegments(archive, id, 1, signal);
-    histories.push({ id, backups, end: endOf(newest, segment) });
-  }
-  if (histories.length > 0) return histories.sort((a, b) => a.end.date - b.end.date);
-  const which = known.length === 0 ? ': check the folder or the prefix' : ` of the cluster ${cluster}`;
-  throw new InvalidArgumentError(`${archive.location} has no backup${which}`);
-}
-
-/** A restored cluster has its own history, so an archive may have several. It never guesses between them. */
-function choose(archive: Archive, all: readonly History[], limits: Limits): History {
-  const begun = all.filter(({ backups }) => backups.some((backup) => isWithin(backup, limits)));
-  const oldest = all[0]?.backups.at(-1) as Backup;
-  if (begun.length === 0) throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(oldest)}`);
-  const covering = begun.filter(({ end }) => end.index >= limits.index || end.date >= limits.date);
-  const fitting = covering.length > 0 ? covering : begun;
-  if (fitting.length === 1) return fitting[0] as History;
-  const list = fitting.map(({ id, end }) => `${id}, up to ${pointText(end)}`).join('; ');
-  throw new InvalidArgumentError(
-    `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ${list}`,
-  );
 }
 
 /**
@@ -90,10 +51,12 @@ export async function findRestorePoint(
   target: RestoreTarget,
   options: SearchOptions,
 ): Promise<RestorePoint> {
-  const { signal } = options;
+  const { label, signal } = options;
   const limits = limitsOf(target);
-  const history = choose(archive, await listHistories(archive, target.cluster, signal), limits);
-  const { id, end } = history;
+  const history = await chooseHistory(archive, limits, { cluster: target.cluster, label, signal });
+  const { id, end, record } = history;
+  if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
+    options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
@@ -106,7 +69,7 @@ export async function findRestorePoint(
     options,
   );
   const segments = await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal);
-  const { point, chain, isReached, damage, later = [] } = await scan(archive, segments, backup, limits, options);
+  const { point, isReached, damage, later = [] } = await scan(archive, segments, backup, limits, options);
   // A backup's date is later than that of its last entry, so only shards compare it.
   const dates = hasShards ? history.backups : [...segments, later].flat();
   checkOrder(archive.location, dates, [...history.backups, ...segments], limits.date);
@@ -118,16 +81,16 @@ export async function findRestorePoint(
         (next === undefined ? '' : `. The next one is ${pointText(next)}`),
     );
   }
-  const needed = chain.filter(({ first }) => first <= point.index && point.index > backup.index);
+  const needed = unbroken(segments, backup.index).filter(({ first }) => first <= point.index);
   const read = (): AsyncIterable<Uint8Array> => {
     const bytes = archive.get(backup.name, signal);
-    if (needed.length === 0) return bytes;
+    if (point.index === backup.index) return bytes;
     const header = { backupBytes: backup.size, lastIndex: point.index };
-    return encodeBundle(header, bytes, entriesOf(archive, needed, backup.index, point.index, signal));
+    return encodeBundle(header, bytes, entriesOf(archive, segments, backup.index, point.index, signal));
   };
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
-  return { description: `${what} of the cluster ${id}`, size, read };
+  return { description: `${what} of the cluster ${historyText(history)}`, history: id, size, read };
 }
 
 /** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */
@@ -167,8 +130,6 @@ async function intactBackup(archive: Archive, backups: readonly Backup[], option
 
 interface Scan {
   readonly point: Point;
-  /** The intact segments that lead to it. */
-  readonly chain: readonly Segment[];
   readonly isReached: boolean;
   /** The next command, if its date has ended the scan. */
   readonly later?: Point;
@@ -176,50 +137,38 @@ interface Scan {
   readonly damage?: string | undefined;
 }
 
-/** Follows the log up to the limits, or as far as it is intact. Another segment may overlap a damaged one. */
+/** Follows the log up to the limits, or as far as it is intact. */
 async function scan(
   archive: Archive,
   segments: readonly Segment[],
   { index, date }: Point,
-  limits: Limits,
+  limits: Point,
   { dateOf, onProgress, signal }: SearchOptions,
 ): Promise<Scan> {
   const point = { index, date };
-  const chain: Segment[] = [];
-  let damaged: { readonly index: number; readonly message: string } | undefined;
-  const needed = segments.filter((segment) => segment.index > index && segment.first <= limits.index);
-  for await (const [segment, read] of readSegments(archive, needed, signal)) {
-    if (segment.first > point.index + 1) break;
-    if (segment.index <= point.index) continue;
-    if (read instanceof Error) {
-      damaged = { index: segment.index, message: read.message };
-      continue;
-    }
-    onProgress(`verifying the log: ${pointText(segment)}`);
-    chain.push(segment);
+  for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
+    if (!(read instanceof DatedBatch)) return { point, isReached: false, damage: read.damage };
+    onProgress(`verifying the log: ${pointText(point)}`);
     const { batch } = read;
-    for (let next = point.index + 1; next <= Math.min(batch.lastIndex, limits.index); point.index = next++) {
+    for (let next = batch.firstIndex; next <= batch.lastIndex; point.index = next++) {
       const isCommand = batch.kind(next) === EntryKind.Command;
       const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
       if (entryDate <= limits.date) point.date = entryDate;
-      else if (isCommand) return { point, chain, isReached: true, later: { index: next, date: entryDate } };
+      else if (isCommand) return { point, isReached: true, later: { index: next, date: entryDate } };
     }
   }
-  const damage = damaged !== undefined && damaged.index > point.index ? damaged.message : undefined;
-  return { point, chain, isReached: point.index >= limits.index, damage };
+  return { point, isReached: point.index >= limits.index };
 }
 
 async function* entriesOf(
   archive: Archive,
-  chain: readonly Segment[],
+  segments: readonly Segment[],
   after: number,
   to: number,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<EntryBatch, void> {
-  let next = after + 1;
-  for await (const [, read] of readSegments(archive, chain, signal)) {
-    if (read instanceof Error) throw read;
-    if (next <= to) yield read.batch.slice(next, Math.min(read.batch.lastIndex, to));
-    next = read.batch.lastIndex + 1;
+  for await (const read of readLog(archive, segments, { after, to }, signal)) {
+    if (!(read instanceof DatedBatch)) throw new CorruptionError(read.damage ?? `entry ${read.from} was just deleted`);
+    yield read.batch;
   }
 }

@@ -1,18 +1,24 @@
 // A segment is one line with a checksum and JSON, and then entries as the log stores them, each with its own checksum.
-import { buffer } from 'node:stream/consumers';
+// A merged segment is large, so all work on one is done in pieces, between which the event loop runs.
 import { crc32 } from 'node:zlib';
 import {
   type Archive,
   CorruptionError,
   EntryBatch,
   SnapshotNotFoundError,
+  systemClock,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import type { Segment } from './parts.js';
+import { ChunkReader, TimeSlicer } from '@lolraft/raft-core/internal';
+import { newSegment, type Segment } from './parts.js';
 
-const FORMAT = 1;
+const HEADER_START = '{"format":1,"dates":[';
 /** Requests that run at once, because a bucket takes long for each. */
 export const PARALLEL_REQUESTS = 8;
+const READ_AHEAD_BYTES = 32 * 1024 * 1024;
+const PIECE_BYTES = 64 * 1024;
+/** An entry begins with its length. */
+const LENGTH_BYTES = 4;
 
 /** The entries up to `index`, after the previous mark, were applied at `date` or before. */
 export type DateMark = [index: number, date: number];
@@ -24,28 +30,142 @@ export interface Entries {
   readonly dates: readonly DateMark[];
 }
 
-export function encodeSegment(runs: readonly Entries[]): Uint8Array[] {
-  const header = JSON.stringify({ format: FORMAT, dates: runs.flatMap(({ dates }) => dates) });
-  return [Buffer.from(`${crc32(header)} ${header}\n`), ...runs.map(({ bytes }) => bytes)];
+/** Verified entries. */
+export class DatedBatch implements Entries {
+  readonly batch: EntryBatch;
+  readonly dates: readonly DateMark[];
+
+  /** @param dates marks that cover at least the batch. */
+  constructor(batch: EntryBatch, dates: readonly DateMark[]) {
+    const last = markAt(dates, batch.lastIndex);
+    this.batch = batch;
+    this.dates = [...dates.slice(markAt(dates, batch.firstIndex), last), [batch.lastIndex, dates[last]?.[1] ?? 0]];
+  }
+
+  get first(): number {
+    return this.batch.firstIndex;
+  }
+
+  get bytes(): Uint8Array {
+    return this.batch.bytes;
+  }
+
+  /** When the entry was applied, or later. */
+  dateOf(index: number): number {
+    return (this.dates[markAt(this.dates, index)] as DateMark)[1];
+  }
 }
 
-export interface DatedBatch {
-  readonly batch: EntryBatch;
-  /** When the entry was applied, or later. */
-  readonly dateOf: (index: number) => number;
+/** The position of the mark that covers an entry. */
+function markAt(dates: readonly DateMark[], index: number): number {
+  let [low, high] = [0, dates.length - 1];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((dates[middle] as DateMark)[0] < index) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The entries `from` to `to` that these batches have. */
+export function entriesIn(batches: readonly DatedBatch[], from: number, to = Infinity): DatedBatch[] {
+  return batches.flatMap((each) => {
+    const { batch, dates } = each;
+    const [first, last] = [Math.max(from, batch.firstIndex), Math.min(to, batch.lastIndex)];
+    if (first > last) return [];
+    return last - first + 1 === batch.count ? each : new DatedBatch(batch.slice(first, last), dates);
+  });
+}
+
+/** Stores consecutive runs, at least one, as one segment. */
+export async function putSegment(
+  archive: Archive,
+  history: string,
+  runs: readonly Entries[],
+  signal?: AbortSignal,
+): Promise<Segment> {
+  const slicer = new TimeSlicer(systemClock());
+  const marks: string[] = [];
+  for (const { dates } of runs) {
+    marks.push(JSON.stringify(dates).slice(1, -1));
+    await slicer.yieldIfDue();
+  }
+  const header = `${HEADER_START}${marks.join()}]}`;
+  const chunks = [Buffer.from(`${crc32(header)} ${header}\n`), ...runs.map(({ bytes }) => bytes)];
+  const size = chunks.reduce((sum, { length }) => sum + length, 0);
+  const [index, date] = (runs.at(-1) as Entries).dates.at(-1) as DateMark;
+  const segment = newSegment({ history, first: (runs[0] as Entries).first, index, date, size });
+  await archive.put(segment.name, joined(chunks), signal);
+  return segment;
+}
+
+/** Joins small chunks, because a folder writes each with a call of its own. */
+function* joined(chunks: readonly Uint8Array[]): Generator<Uint8Array, void> {
+  let [from, size] = [0, 0];
+  for (const [position, chunk] of chunks.entries()) {
+    size += chunk.length;
+    if (size < PIECE_BYTES && position + 1 < chunks.length) continue;
+    yield from === position ? chunk : Buffer.concat(chunks.slice(from, position + 1));
+    [from, size] = [position + 1, 0];
+  }
+}
+
+/** Returns the marks of the first line, and the bytes that were read beyond it. */
+async function readHeader(reader: ChunkReader, name: string, slicer: TimeSlicer): Promise<[DateMark[], Buffer]> {
+  const pieces: Buffer[] = [];
+  for (let last: Buffer | undefined; last === undefined || (last.length > 0 && !last.includes('\n')); )
+    pieces.push((last = Buffer.from(await reader.take(PIECE_BYTES))));
+  const bytes = Buffer.concat(pieces);
+  const [start, end] = [bytes.indexOf(' ') + 1, bytes.indexOf('\n')];
+  if (end <= start || bytes.toString('latin1', 0, start) !== `${crc32(bytes.subarray(start, end))} `)
+    throw new CorruptionError('its first line fails its checksum');
+  const header = bytes.toString('latin1', start, end);
+  if (!header.startsWith(HEADER_START)) throw new UnknownEntryError(`${name} has an unknown format: run a newer build`);
+  const marks = header.slice(HEADER_START.length, -']}'.length);
+  const dates: DateMark[] = [];
+  for (let from = 0; from < marks.length; await slicer.yieldIfDue()) {
+    const to = marks.indexOf(']', from + PIECE_BYTES) + 1 || marks.length;
+    dates.push(...(JSON.parse(`[${marks.slice(from, to)}]`) as DateMark[]));
+    from = to + 1;
+  }
+  return [dates, bytes.subarray(end + 1)];
+}
+
+/** The bytes of the complete entries at the start. */
+function completeBytes(bytes: Buffer): number {
+  let end = 0;
+  while (end + LENGTH_BYTES <= bytes.length) {
+    const length = bytes.readUInt32LE(end);
+    if (length === 0 || end + length > bytes.length) break;
+    end += length;
+  }
+  return end;
 }
 
 /** @throws {CorruptionError | SnapshotNotFoundError | UnknownEntryError} */
-async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<DatedBatch> {
-  const bytes = await buffer(archive.get(segment.name, signal));
-  const end = bytes.indexOf('\n') + 1;
-  const [, checksum, header = ''] = /^(\d+) (.*)\n$/.exec(bytes.toString('latin1', 0, end)) ?? [];
-  if (Number(checksum) !== crc32(header)) throw new CorruptionError('its first line fails its checksum');
-  const { format, dates } = JSON.parse(header) as { format: number; dates: DateMark[] };
-  if (format !== FORMAT) throw new UnknownEntryError(`${segment.name} has format ${format}: run a newer build`);
-  const batch = EntryBatch.decode(segment.first, bytes.subarray(end));
-  if (batch.lastIndex !== segment.index) throw new CorruptionError(`it ends at entry ${batch.lastIndex}`);
-  return { batch, dateOf: (index) => dates.find(([last]) => index <= last)?.[1] ?? segment.date };
+async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<DatedBatch[]> {
+  const chunks = archive.get(segment.name, signal)[Symbol.asyncIterator]();
+  const reader = new ChunkReader(chunks);
+  const slicer = new TimeSlicer(systemClock(), { sliceMs: 1 });
+  try {
+    const [dates, start] = await readHeader(reader, segment.name, slicer);
+    const batches: DatedBatch[] = [];
+    let next = segment.first;
+    for (let rest = start, isLast = false; !isLast; ) {
+      const wanted = Math.max(PIECE_BYTES, rest.length);
+      const more = await reader.take(wanted);
+      const bytes = Buffer.concat([rest, more]);
+      isLast = more.length < wanted;
+      const batch = EntryBatch.decode(next, isLast ? bytes : bytes.subarray(0, completeBytes(bytes)));
+      if (batch.count > 0) batches.push(new DatedBatch(batch, dates));
+      [next, rest] = [batch.lastIndex + 1, bytes.subarray(batch.byteLength)];
+      await slicer.yieldIfDue();
+    }
+    if (next - 1 !== segment.index) throw new CorruptionError(`it ends at entry ${next - 1}`);
+    return batches;
+  } finally {
+    await chunks.return?.();
+  }
 }
 
 /** Whether the error concerns one object, unlike an outage. */
@@ -53,21 +173,27 @@ export function isDamage(error: unknown): error is Error {
   return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
 }
 
-/** Reads ahead. A damaged segment gives its error in place of its entries. */
+/** Reads ahead. In place of its entries, a segment may give a `CorruptionError` or a `SnapshotNotFoundError`. */
 export async function* readSegments(
   archive: Archive,
   segments: readonly Segment[],
   signal?: AbortSignal,
-): AsyncGenerator<readonly [Segment, DatedBatch | Error], void> {
-  for (let from = 0; from < segments.length; from += PARALLEL_REQUESTS)
-    yield* await Promise.all(
-      segments.slice(from, from + PARALLEL_REQUESTS).map(async (segment) => {
-        try {
-          return [segment, await readSegment(archive, segment, signal)] as const;
-        } catch (error) {
-          if (!isDamage(error)) throw error;
-          return [segment, new CorruptionError(`${segment.name} is damaged: ${error.message}`)] as const;
-        }
-      }),
-    );
+): AsyncGenerator<readonly [Segment, DatedBatch[] | Error], void> {
+  const read = async (segment: Segment): Promise<readonly [Segment, DatedBatch[] | Error]> => {
+    try {
+      return [segment, await readSegment(archive, segment, signal)];
+    } catch (error) {
+      if (error instanceof SnapshotNotFoundError) return [segment, error];
+      if (!isDamage(error)) throw error;
+      return [segment, new CorruptionError(`${segment.name} is damaged: ${error.message}`)];
+    }
+  };
+  for (let from = 0; from < segments.length; ) {
+    let bytes = 0;
+    const next = segments
+      .slice(from, from + PARALLEL_REQUESTS)
+      .filter(({ size }, position) => (bytes += size) <= READ_AHEAD_BYTES || position === 0);
+    from += next.length;
+    yield* await Promise.all(next.map(read));
+  }
 }

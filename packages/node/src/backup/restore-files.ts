@@ -1,7 +1,14 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
+import {
+  type Archive,
+  CorruptionError,
+  InvalidArgumentError,
+  type MaybePromise,
+  openResource,
+  type ResourceHeader,
+} from '@lolraft/raft-core';
 import { durationText, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
@@ -11,18 +18,24 @@ import { findRestorePoint, type SearchOptions } from '../archive/restore-point.j
 import { type Log, notice } from '../log/log.js';
 import { counted } from './counted.js';
 import { step } from './restore-source.js';
+import { createReadStream } from 'node:fs';
+import { type Origin, readOrigin, writeOrigin } from '../archive/origin.js';
+import { storesOf } from '../archive/own-history.js';
+import { requestFor, type RestoreRequest, withoutRequest, withRequest } from './restore-request.js';
 
 /** The folder in a data directory for the temporary files of a restore. Every start deletes it. */
 export const RESTORE_FOLDER = 'restore.partial';
 /** Milliseconds between two log lines about the progress of a restore. */
 const PROGRESS_INTERVAL = 5_000;
 
-export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf'> {
+export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'label'> {
   /** Undefined if the node has no data directory. */
   readonly dataDirectory: string | undefined;
   readonly openBucket: OpenBucket;
   /** An app for a replay, which may keep files in `folder`. Undefined with shards. */
   readonly openApp: ((folder: string) => MaybePromise<ReplayApp>) | undefined;
+  /** For an app with versions: that of the state in the backup which was last verified, and that of the code. */
+  readonly versions?: (() => { readonly state: number | undefined; readonly code: number }) | undefined;
 }
 
 /** Turns what a node is to restore into the file of a backup, and logs the progress until `clear`. */
@@ -31,6 +44,9 @@ export class RestoreFiles {
   readonly #options: RestoreFilesOptions;
   readonly #log: Log;
   readonly #signal: AbortSignal;
+  /** The last result of `fetch` or `store`. */
+  #file: string | undefined;
+  #request: RestoreRequest | undefined;
   #step = '';
   #timer: NodeJS.Timeout | undefined;
 
@@ -46,27 +62,30 @@ export class RestoreFiles {
 
   /** Returns the path of a backup. @throws {RaftError} */
   async fetch(source: string | RestoreOptions): Promise<string> {
-    checkRestore(source, (text) => this.#log.warn({}, text));
+    checkRestore(source, this.warn);
     this.progress('verifying the backup');
-    if (typeof source === 'string' && !isArchive(source, 'restore')) return source;
+    if (typeof source === 'string' && !isArchive(source, 'restore')) return (this.#file = source);
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
-    const point = await findRestorePoint(opened.archive, target, {
-      dateOf: this.#options.dateOf,
-      onProgress: this.progress,
-      warn: (text) => this.#log.warn({}, text),
-      signal: this.#signal,
-    });
     const isLatest = (target.at ?? target.before) === undefined;
     const advice = isLatest ? '. If that cluster still runs, give all members one date, or their states differ' : '';
+    return await this.store(await this.find(opened.archive, target, advice), this.warn);
+  }
+
+  /** Returns the bytes for `store`. @param advice ends the log line. @throws as `findRestorePoint`. */
+  async find(archive: Archive, target: Omit<RestoreOptions, 'from'>, advice = ''): Promise<AsyncIterable<Uint8Array>> {
+    const { dateOf, label } = this.#options;
+    const search = { dateOf, label, onProgress: this.progress, warn: this.warn, signal: this.#signal };
+    const point = await findRestorePoint(archive, target, search);
     notice(this.#log, {}, `restoring ${point.description}${advice}`);
-    return await this.store(point.read());
+    return withRequest(requestFor(point.history, target), point.read());
   }
 
   /** Stores a backup or a bundle, and returns the path of a backup. @throws {RaftError} */
-  async store(bytes: AsyncIterable<Uint8Array>): Promise<string> {
+  async store(sent: AsyncIterable<Uint8Array>, warn: (text: string) => void): Promise<string> {
+    const bytes = withoutRequest(sent, (request) => (this.#request = request));
     const file = path.join(this.folder, 'backup');
     const replayed = path.join(this.folder, 'replayed');
     const scratch = path.join(this.folder, 'replay');
@@ -79,17 +98,54 @@ export class RestoreFiles {
     if (bundle !== undefined)
       await step('this app cannot replay the archive', async () => {
         if (openApp === undefined) throw new Error('this node has shards. Restore without them, and take a backup');
+        const options = { acceptDifferences: this.#request?.acceptDifferences === true, warn, signal: this.#signal };
         const instance = await openApp(scratch);
         try {
-          await replayBundle(bundle, instance.app, replayed, { onProgress: progress, signal: this.#signal });
+          await replayBundle(bundle, instance.app, replayed, { ...options, onProgress: progress });
         } finally {
           await instance.close();
           for (const each of [scratch, file]) await rm(each, { recursive: true, force: true });
         }
       });
     progress('verifying the backup');
-    return bundle === undefined ? file : replayed;
+    return (this.#file = bundle === undefined ? file : replayed);
   }
+
+  /** Call it after the app has verified the backup. @throws {InvalidArgumentError} */
+  checkMigration(warn: (text: string) => void): void {
+    const { state = 0, code = 0 } = this.#options.versions?.() ?? {};
+    if (state === 0 || state >= code) return;
+    const text = `the restored state has version ${state} of the app, and this code migrates it to version ${code}`;
+    if (this.#request?.mayMigrate === false)
+      throw new InvalidArgumentError(
+        `${text}. Restore with the code of version ${state}. If the migration is correct, add --migrate to ` +
+          '"raftctl init", or set restore.migrate',
+      );
+    warn(text);
+  }
+
+  /**
+   * The backup with which this node has created its cluster. Call it before `clear`.
+   * @param isRestored whether that has happened in this start.
+   */
+  async origin(isRestored: boolean): Promise<Origin | undefined> {
+    const { dataDirectory } = this.#options;
+    if (!isRestored) return dataDirectory === undefined ? undefined : await readOrigin(dataDirectory, this.#log);
+    const header = this.#file === undefined ? undefined : await headerOf(this.#file);
+    if (header === undefined) return undefined;
+    const { cluster, term, configuration } = header;
+    const origin = {
+      cluster,
+      term,
+      stores: storesOf(configuration),
+      history: this.#request?.history,
+      date: Date.now(),
+    };
+    if (dataDirectory !== undefined) await writeOrigin(dataDirectory, origin);
+    return origin;
+  }
+
+  readonly warn = (text: string): void => this.#log.warn({}, text);
 
   readonly progress = (text: string): void => {
     const startedAt = performance.now();
@@ -109,6 +165,19 @@ export class RestoreFiles {
 
   clear(): Promise<void> {
     this.pause();
+    this.#file = this.#request = undefined;
     return rm(this.folder, { recursive: true, force: true });
+  }
+}
+
+/** Undefined for a file that was imported, such as one of SQLite or etcd. */
+async function headerOf(file: string): Promise<ResourceHeader | undefined> {
+  try {
+    const { header, close } = await openResource(createReadStream(file));
+    await close();
+    return header;
+  } catch (error) {
+    if (error instanceof CorruptionError) return undefined;
+    throw error;
   }
 }

@@ -15,8 +15,10 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
       const renamed = (text: string): string =>
         text.slice(text.startsWith(RESTORE_LABEL) ? RESTORE_LABEL.length : 0).replaceAll(file, 'the file');
       try {
-        file = await files.store(bytes);
-        return await openSent(file, (text) => warn(renamed(text)));
+        file = await files.store(bytes, warn);
+        const source = await openSent(file, (text) => warn(renamed(text)));
+        files.checkMigration(warn);
+        return source;
       } catch (error) {
         if (isDiskFull(error)) throw new StorageFullError(`the disk of ${files.folder} is full: free some space`);
         throw error instanceof Error ? Object.assign(error, { message: renamed(error.message) }) : error;

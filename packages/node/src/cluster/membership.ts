@@ -3,6 +3,9 @@ import {
   AbortedError,
   type ClusterOption,
   DEFAULT_GROUP,
+  IdentityMismatchError,
+  systemClock,
+  waitFor,
   type Initialized,
   type InitOptions,
   type MemberOption,
@@ -11,9 +14,14 @@ import {
   UnavailableError,
   waitForInit,
 } from '@lolraft/raft-core';
-import { isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type InitHooks, isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { type Log, notice } from '../log/log.js';
 import { checkedTransport, fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
+import type { BootstrapCheck } from '../archive/bootstrap-check.js';
+import { probePeers } from './search.js';
+
+/** Milliseconds between two searches for a running member, by a node that cannot listen meanwhile. */
+const PROBE_INTERVAL = 1_000;
 
 /** The cluster that a node starts in. */
 export interface Membership {
@@ -37,20 +45,70 @@ export interface ClusterRule {
   refusalOf?(peer: Peer): string | undefined;
 }
 
+export interface WaitOptions extends Omit<InitOptions, 'members' | 'transport' | 'hooks'> {
+  readonly group: string;
+  readonly signal: AbortSignal;
+  /** Undefined if the node has only one transport, which the host needs. */
+  readonly transport: InitOptions['transport'] | undefined;
+}
+
+type Found = Membership & Pick<Initialized, 'restore'>;
+
 /**
- * The manual bootstrap: waits until the node has a cluster, from `raftctl init`, another member, or its storage.
+ * Waits for the cluster if the bootstrap is manual, or if an automatic one would ignore a backup.
+ * @param configured The result of `ClusterRule.resolve`.
+ * @param archive Undefined unless the node is empty, has an archive, and has no backup to restore.
  * @throws {AbortedError} once `signal` fires.
  */
-export async function waitForCluster(
+export async function findMembership(
+  rule: ClusterRule,
+  configured: Membership | undefined,
+  archive: BootstrapCheck | undefined,
+  options: WaitOptions,
+  log: Log,
+): Promise<Found> {
+  const { id, signal, transport } = options;
+  const [first] = rule.members.map((member) => member.id).sort();
+  const hooks: InitHooks | undefined = archive && {
+    async checkEmpty() {
+      const refusal = await archive.refusal();
+      if (refusal !== undefined) throw new IdentityMismatchError(refusal);
+    },
+    onListening: (node) => void (archive.restoreIfEmpty && id === first && archive.initialize(node)),
+  };
+  const wait = { ...options, hooks, transport: transport as InitOptions['transport'] };
+  if (configured === undefined) {
+    const text = `no member has a cluster yet, or none responds. If all are empty, ${first} looks for a backup`;
+    return await waitForCluster(rule, wait, log, { text: archive?.restoreIfEmpty === true ? text : undefined });
+  }
+  if (archive === undefined || configured.initial !== 'new') return configured;
+  const addresses = rule.members.filter((member) => member.id !== id).map(({ address }) => address);
+  const exists = async (): Promise<boolean> =>
+    (await probePeers({ ...options, addresses })).some(({ hasBootstrapped }) => hasBootstrapped);
+  const refusal = (await exists()) ? undefined : await archive.refusal();
+  if (refusal === undefined) return configured;
+  log.error({}, refusal);
+  if (transport !== undefined)
+    return await waitForCluster(rule, wait, log, { text: 'this node waits for a member, or a restore', configured });
+  while (!(await exists())) {
+    await waitFor(systemClock(), PROBE_INTERVAL, signal);
+    if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+  }
+  return configured;
+}
+
+/** Listens until the node has a cluster: from `raftctl init`, another member, or its storage. */
+async function waitForCluster(
   rule: ClusterRule,
   options: Omit<InitOptions, 'members'> & { readonly group: string; readonly signal: AbortSignal },
   log: Log,
-): Promise<Membership & Pick<Initialized, 'restore'>> {
+  { text, configured }: { readonly text: string | undefined; readonly configured?: Membership },
+): Promise<Found> {
   const { id, group, signal } = options;
   const { name, members, clusterId } = rule;
   const logged = new Set<string>();
   const joined = new AbortController();
-  let existing: Initialized | undefined;
+  let existing: Found | undefined;
   const clients = checkedTransport(options.clients, options.credential, async (connection, call, address) => {
     if (rule.refusalOf === undefined) return undefined;
     try {
@@ -88,14 +146,22 @@ export async function waitForCluster(
         { peer, why: `${reason}: ${refusalRemedy(refusal, id, peer).advice}` },
         'cannot ask a member for its cluster',
       ),
-    onWaiting: () => notice(log, {}, waiting),
+    onWaiting: () => notice(log, {}, text ?? waiting),
+    hooks: options.hooks && {
+      ...options.hooks,
+      // The automatic bootstrap needs no right to read the other members.
+      onUnreadableMember() {
+        existing ??= configured;
+        if (existing !== undefined) joined.abort();
+      },
+    },
     signal: AbortSignal.any([signal, joined.signal]),
   }).catch((error: unknown) => {
     if (existing === undefined || !(error instanceof AbortedError)) throw error;
     return existing;
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-  return { ...found, cluster: { ...found.cluster, name } };
+  return { ...found, cluster: { name, ...found.cluster } };
 }
 
 /** Logs the command that adds this node, for each group that it is waiting to join. */

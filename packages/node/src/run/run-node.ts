@@ -19,7 +19,7 @@ import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
 import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
-import { type ClusterRule, logWaiting, type Membership, waitForCluster } from '../cluster/membership.js';
+import { type ClusterRule, findMembership, logWaiting, type Membership } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
@@ -31,10 +31,14 @@ import type { NodeSecurity } from '../security/node-security.js';
 import type { AppParts, Composition } from './composition.js';
 import { drainHost } from './drain.js';
 import type { Monitoring } from './monitoring.js';
+import { BootstrapCheck } from '../archive/bootstrap-check.js';
 
 export interface RunOptions {
   readonly id: string;
+  /** With `initializesItself`, it follows the rules of the manual bootstrap. */
   readonly cluster: ClusterRule;
+  /** The name of the app, for the archive. */
+  readonly appName?: string | undefined;
   readonly bootstrap?: 'auto' | 'manual' | undefined;
   /** See `HostOptions.autoRenew`. Default: true with the manual bootstrap. */
   readonly autoRenew?: boolean | undefined;
@@ -49,8 +53,8 @@ export interface RunOptions {
   /** How this node calls the others. */
   readonly clients: ClientTransport;
   readonly credential?: string | undefined;
-  /** Creates the transport that listens during the manual bootstrap. */
-  readonly waitingTransport: () => MaybePromise<Transport>;
+  /** Creates the transport that listens while the node waits for a cluster. The manual bootstrap needs it. */
+  readonly waitingTransport: (() => MaybePromise<Transport>) | undefined;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
   readonly backup: RestoreFilesOptions & {
     /** Names it in messages. */
@@ -64,6 +68,8 @@ export interface RunOptions {
   };
   /** Continuous backup. */
   readonly archive?: CheckedBackup | undefined;
+  /** The node only reads its archive. */
+  readonly isDrill?: boolean | undefined;
   readonly compose: (membership: Membership, restore: RestoreSource | undefined) => Promise<Composition>;
   /** Milliseconds that a shutdown waits before its handover, and at most for pending calls after it. */
   readonly drainDelay: number;
@@ -77,6 +83,11 @@ export interface RunningNode {
   readonly host: RaftHost;
   /** Reports "not ready", transfers leadership, lets calls finish, and closes everything. Idempotent. */
   readonly close: () => Promise<void>;
+}
+
+/** Whether empty members wait as in the manual bootstrap, and one of them does what `raftctl init` would. */
+export function initializesItself(archive: CheckedBackup | undefined, restore: unknown): boolean {
+  return archive?.restoreIfEmpty === true && restore === undefined;
 }
 
 /**
@@ -101,31 +112,31 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
-    files = new RestoreFiles(backup, stored.store, log, signal);
-    const spool = fileSpool(files, backup.openSent);
+    const label = { name: cluster.members.length > 0 ? cluster.name : undefined, app: options.appName };
+    files = new RestoreFiles({ ...backup, label }, stored.store, log, signal);
     await files.clear();
-    let membership = await cluster.resolve(stored, signal);
-    let restore = await backup.open(stored, files.fetch.bind(files));
-    files.pause();
-    if (membership === undefined) {
-      const wait = { id, group, storage, clients, credential, restore, signal, transport: options.waitingTransport };
-      const canRestore = snapshots !== undefined && options.groups.length === 1;
-      const { restore: sent, ...found } = await waitForCluster(cluster, canRestore ? { ...wait, spool } : wait, log);
-      membership = found;
-      restore ??= sent;
-      if (restore !== undefined && stored.groups.length === 0 && !isBootstrapRecord(membership.members))
-        log.warn(
-          {},
-          `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
-        );
-    }
+    const check =
+      opened &&
+      new BootstrapCheck({
+        archive: opened.archive,
+        label,
+        members: cluster.members,
+        restoreIfEmpty: initializesItself(schedule, backup.file),
+        isAutomatic: options.bootstrap !== 'manual',
+        files,
+        log,
+        signal,
+      });
+    const { membership, restore, isRestored } = await findStart(options, stored, files, check);
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
     const autoRenew = autoRenewOf(options, app);
     app.checkStored?.(stored);
+    const hasRandomId = isManual(options) && cluster.clusterId === undefined;
+    const archive = options.isDrill === true ? undefined : opened?.archive;
     const archiver =
-      opened && schedule && new Archiver({ archive: opened.archive, schedule, group, app, store: stored.store, log });
+      archive && schedule && new Archiver({ archive, schedule, group, app, stored, label, hasRandomId, log });
     const archiveMetrics = archiver === undefined ? [] : [archiver.report.metrics];
     if (archiver !== undefined) monitoring.notes.push(archiver.report.note);
     if (restore !== undefined) files.progress('storing the backup');
@@ -153,9 +164,10 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       },
     });
     if (security.tls !== undefined) monitoring.notes.push(dialCheck(host, composition.host.transport));
+    const origin = await files.origin(isRestored);
     const detach = await composition.attach(host);
     await files.clear();
-    archiver?.start(host);
+    archiver?.start(host, origin);
     monitoring.attach(host, app, { transport: clients, credential });
     logWaiting(host, membership, cluster, autoRenew === true, log);
     const closeArchive = opened?.[Symbol.dispose];
@@ -175,9 +187,49 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   }
 }
 
+function isManual({ bootstrap, archive, backup }: RunOptions): boolean {
+  return bootstrap === 'manual' || initializesItself(archive, backup.file);
+}
+
+interface Start {
+  readonly membership: Membership;
+  readonly restore: RestoreSource | undefined;
+  /** Whether the cluster begins with `restore` now. */
+  readonly isRestored: boolean;
+}
+
+/** Finds the cluster in which the node starts, and the backup with which that begins. It may wait for both. */
+async function findStart(
+  options: RunOptions,
+  stored: StoredState,
+  files: RestoreFiles,
+  check: BootstrapCheck | undefined,
+): Promise<Start> {
+  const { id, cluster, storage, snapshots, clients, credential, backup, log, signal } = options;
+  const [group = DEFAULT_GROUP] = options.groups;
+  const configured = await cluster.resolve(stored, signal);
+  const given = await backup.open(stored, files.fetch.bind(files));
+  files.pause();
+  files.checkMigration(files.warn);
+  const spool = snapshots !== undefined && options.groups.length === 1 ? fileSpool(files, backup.openSent) : undefined;
+  const transport = options.waitingTransport;
+  const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
+  const isEmpty = stored.groups.length + (stored.removed?.length ?? 0) === 0;
+  const archive = isEmpty && given === undefined ? check : undefined;
+  const { restore = given, ...membership } = await findMembership(cluster, configured, archive, wait, log);
+  const joins = configured === undefined && !isBootstrapRecord(membership.members);
+  if (restore !== undefined && stored.groups.length === 0 && joins)
+    log.warn(
+      {},
+      `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
+    );
+  return { membership, restore, isRestored: restore !== undefined && isEmpty && !joins };
+}
+
 /** With shards, the reconciler requests the renewals, so that a host does not fetch all its groups at once. */
-function autoRenewOf({ autoRenew, bootstrap }: RunOptions, app: AppParts): boolean | undefined {
-  if (app.placedGroup === undefined) return autoRenew ?? (bootstrap === 'manual' || undefined);
+function autoRenewOf(options: RunOptions, app: AppParts): boolean | undefined {
+  const { autoRenew } = options;
+  if (app.placedGroup === undefined) return autoRenew ?? (isManual(options) || undefined);
   if (autoRenew === false)
     throw new InvalidArgumentError('autoRenew does not apply to shards: "raftctl shards pause" stops their repair');
   return undefined;

@@ -17,7 +17,7 @@ function subcommand(name: string, description: string): Command {
   return new Command(name)
     .description(description)
     .argument('<location>', 'a folder, or s3://BUCKET/PREFIX')
-    .option('--cluster <id>', 'only the cluster whose id begins with this');
+    .option('--cluster <id>', 'only the cluster with this name, or whose id begins with this');
 }
 
 export function archiveCommand(calls: Calls): Command {
@@ -31,7 +31,10 @@ export function archiveCommand(calls: Calls): Command {
     )
     .addCommand(
       subcommand('verify', 'read every backup and the log, and show what is damaged and what can be restored')
-        .addHelpText('after', '\nExit codes: 0 if all is well, 1 if there is damage or a gap.\n')
+        .addHelpText(
+          'after',
+          '\nExit codes: 0 if all objects are intact, 1 if there is damage or a gap. It runs no command.\n',
+        )
         .action(calls.offline(lazy(async () => (await import('./archive-contents.js')).archiveVerify))),
     )
     .addCommand(

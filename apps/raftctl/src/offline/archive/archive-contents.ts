@@ -3,6 +3,7 @@ import { openBucket } from '@lolraft/cli/backup';
 import {
   type Backup,
   type History,
+  historyText,
   isDamage,
   listHistories,
   openArchive,
@@ -22,6 +23,8 @@ import type { Call } from '../../command.js';
 
 /** Milliseconds for which the log may end before a new backup, because it is uploaded at intervals. */
 const UPLOAD_GRACE = 60_000;
+
+const NOT_CHECKED = 'whether the code of the app loads these backups, and replays the log with the same results';
 
 type ArchiveCall = Call<{ readonly cluster?: string }>;
 
@@ -48,7 +51,7 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
   for (;;) {
     for (const listing of listings)
       await read(call, opened.archive, listing, problems).finally(() => terminal.progress(undefined));
-    // A part that the leader has pruned meanwhile is no damage.
+    // A part that the leader has pruned or merged meanwhile is no damage.
     const current = damagedIn(listings) === 0 ? listings : await list(opened.archive, options.cluster);
     if (damagedIn(current) === damagedIn(listings)) break;
     listings = current;
@@ -89,13 +92,17 @@ function show(call: Call, listings: readonly Listing[], problems?: Problems): bo
   const clusters = listings.map((listing) => summaryOf(listing, problems));
   const ok = clusters.every(({ damaged = [], gaps }) => damaged.length + gaps.length === 0);
   call.show(
-    () => [clusters.map(summaryText).join('\n\n'), ...(problems !== undefined && ok ? ['\nall is well'] : [])],
-    () => ({ ok: problems && ok, clusters }),
+    () => [
+      clusters.map((each, i) => `${headingOf(listings[i] as Listing)}\n${summaryText(each)}`).join('\n\n'),
+      ...(problems === undefined ? [] : [`\nnot checked: ${NOT_CHECKED}. A drill shows that`]),
+      ...(problems !== undefined && ok ? ['all is well with the stored objects'] : []),
+    ],
+    () => ({ ok: problems && ok, notChecked: problems && NOT_CHECKED, clusters }),
   );
   return ok;
 }
 
-function summaryOf({ id, backups, segments, end }: Listing, problems: Problems | undefined) {
+function summaryOf({ id, record, isEnd, backups, segments, end }: Listing, problems: Problems | undefined) {
   const isIntact = ({ name }: Backup | Segment): boolean => problems?.get(name) === undefined;
   const shards = backups[0]?.version === SHARDS;
   const periods = shards ? [] : periodsOf(backups.filter(isIntact), segments.filter(isIntact));
@@ -106,6 +113,10 @@ function summaryOf({ id, backups, segments, end }: Listing, problems: Problems |
   const shown = ({ index, date }: Point) => ({ index, date: dateText(date) });
   return {
     id,
+    name: record?.name,
+    app: record?.app,
+    parent: record?.parent?.history,
+    isEnd,
     shards,
     periods: periods.map(({ from, to }) => ({ from: shown(from), to: shown(to) })),
     gaps: shards ? [] : gaps.filter(({ from, to }, i) => from <= to && !isPending(from, periods[i]?.from)),
@@ -117,10 +128,19 @@ function summaryOf({ id, backups, segments, end }: Listing, problems: Problems |
   };
 }
 
-function summaryText({ id, shards, periods, gaps, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
+function headingOf(history: History): string {
+  const { record, backups, children, isEnd } = history;
+  const shards = backups[0]?.version === SHARDS ? ' has shards, so only its backups can be restored' : '';
+  return [
+    `cluster ${historyText(history)}${shards}`,
+    ...(record?.parent === undefined ? [] : [`continues ${printable(record.parent.history)}`]),
+    ...children.map((child) => `${isEnd ? 'has the copy' : 'is continued by'} ${historyText(child)}`),
+  ].join('\n');
+}
+
+function summaryText({ shards, periods, gaps, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
   const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes}`]));
   return [
-    `cluster ${id}${shards ? ' has shards, so only its backups can be restored' : ''}`,
     ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
     ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),
     ...damaged.map(printable),

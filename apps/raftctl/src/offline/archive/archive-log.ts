@@ -5,7 +5,9 @@ import {
   type History,
   listHistories,
   openArchive,
-  readSegments,
+  readLog,
+  DatedBatch,
+  historyText,
   SHARDS,
   segmentsAfter,
 } from '@lolraft/node/internal';
@@ -33,7 +35,7 @@ export async function archiveLog(call: Call<LogFlags>, location: string): Promis
     throw new InvalidArgumentError('shards have no common log, only backups: see "raftctl archive ls"');
   let code: number = EXIT.ok;
   for (const history of histories) {
-    if (histories.length > 1 && !json) terminal.print(`cluster ${history.id}`);
+    if (histories.length > 1 && !json) terminal.print(`cluster ${historyText(history)}`);
     code = Math.max(code, await printLog(call, opened.archive, history, { since, until }));
   }
   return code;
@@ -48,22 +50,18 @@ async function printLog(
   const segments = await segmentsAfter(archive, id, 0);
   const start = segments.findIndex(({ date }) => date >= since);
   if (start < 0) return EXIT.ok;
-  // The highest index so far. The segments of two leaders may overlap.
-  let last = segments.slice(0, start).reduce((max, { index }) => Math.max(max, index), 0);
+  const skipped = segments.slice(0, start).reduce((max, { index }) => Math.max(max, index), 0);
+  const after = Math.max(skipped, Math.min((segments[0]?.first ?? 0) - 1, (backups.at(-1) as Backup).index));
   let code: number = EXIT.ok;
-  const warn = (text: string): void => {
-    terminal.note(`raftctl: warning: ${text}`);
-    code = EXIT.failed;
-  };
-  for await (const [{ first }, read] of readSegments(archive, segments.slice(start))) {
-    if (read instanceof Error) {
-      warn(read.message);
+  for await (const read of readLog(archive, segments, { after })) {
+    if (!(read instanceof DatedBatch)) {
+      const cause = read.damage === undefined ? '' : `: ${read.damage}`;
+      terminal.note(`raftctl: warning: the entries ${read.from} to ${read.to} are missing${cause}`);
+      code = EXIT.failed;
       continue;
     }
-    const expected = Math.max(last, (backups.at(-1) as Backup).index) + 1;
-    if (first > expected) warn(`the entries ${expected} to ${first - 1} are missing`);
     const { batch } = read;
-    for (let index = Math.max(first, last + 1); index <= batch.lastIndex; last = index++) {
+    for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
       if (batch.kind(index) !== EntryKind.Command) continue;
       const { text, fields } = describeCommand(batch.payload(index), read.dateOf(index));
       const date = Date.parse(fields.date);

@@ -2,35 +2,44 @@
 import { dateOfEntry } from '@lolraft/app/internal';
 import { wholeNumber } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
-import { findRestorePoint, isArchive, openArchive } from '@lolraft/node/internal';
+import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
 import type { OnlineCall } from '../../command.js';
-import type { InitResult } from './cluster-init.js';
+import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
+import type { WaitingNode } from '@lolraft/raft-core/internal';
 
 export interface TargetFlags {
   readonly at?: string;
   readonly before?: string;
   readonly cluster?: string;
+  readonly acceptDifferences?: true;
+  readonly migrate?: true;
 }
 
 /** Undefined if `from` names a file. */
 export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: string): Promise<InitResult | undefined> {
   if (!isArchive(from, '--from')) return undefined;
   const { terminal } = call;
-  const { at, before, cluster } = call.options;
+  const { before } = call.options;
+  const target = { ...call.options, before: before === undefined ? undefined : wholeNumber(before, '--before') };
+  const warn = (text: string): void => {
+    terminal.progress(undefined);
+    terminal.note(`raftctl: warning: ${text}`);
+  };
   using opened = await openArchive(from, openBucket);
-  const point = await findRestorePoint(
-    opened.archive,
-    { at, before: before === undefined ? undefined : wholeNumber(before, '--before'), cluster },
-    {
-      dateOf: dateOfEntry,
-      onProgress: (text) => terminal.progress(text),
-      warn(text) {
-        terminal.progress(undefined);
-        terminal.note(`raftctl: warning: ${text}`);
-      },
-    },
-  ).finally(() => terminal.progress(undefined));
+  const init = new ClusterInit(call);
+  const waiting = await Promise.all(call.endpoints.map((address) => init.waitingAt(address)));
+  const point = await findRestorePoint(opened.archive, target, {
+    label: { name: waiting.find((node) => node !== undefined)?.name },
+    dateOf: dateOfEntry,
+    onProgress: (text) => terminal.progress(text),
+    warn,
+  }).finally(() => terminal.progress(undefined));
   if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
-  return await new ClusterRestore(call, { bytes: point.read(), size: point.size }).run();
+  const read = ({ id, acceptsRequest }: WaitingNode): AsyncIterable<Uint8Array> => {
+    if (acceptsRequest === true) return withRequest(requestFor(point.history, target), point.read());
+    warn(`${id} runs an older build, which accepts no differing results, and migrates without asking`);
+    return point.read();
+  };
+  return await new ClusterRestore(call, { read, size: point.size }).run();
 }

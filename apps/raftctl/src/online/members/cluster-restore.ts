@@ -15,8 +15,8 @@ import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted, RETRY_MS } f
 const IMPORT_FACTOR = 10;
 
 export interface BackupStream {
-  /** Read at most once. */
-  readonly bytes: AsyncIterable<Uint8Array>;
+  /** Called at most once. */
+  readonly read: (node: WaitingNode) => AsyncIterable<Uint8Array>;
   readonly size?: number | undefined;
 }
 
@@ -72,7 +72,7 @@ export class ClusterRestore {
   async #send(node: WaitingNode, connection: ClientConnection, options: CallOptions): Promise<RestoreResult> {
     checkAdmits(node, true);
     try {
-      return await requestRestore(connection, { ...options, signal: this.#signal }, this.#read(node.id));
+      return await requestRestore(connection, { ...options, signal: this.#signal }, this.#read(node));
     } catch (error) {
       if (this.#startedAt === undefined || !isInterrupted(error)) throw error;
       const cause = this.#signal.aborted ? '--timeout has passed' : error.message;
@@ -85,12 +85,13 @@ export class ClusterRestore {
     }
   }
 
-  async *#read(id: string): AsyncGenerator<Uint8Array, void, undefined> {
-    const { bytes, size } = this.#backup;
+  async *#read(node: WaitingNode): AsyncGenerator<Uint8Array, void, undefined> {
+    const { id } = node;
+    const { read, size } = this.#backup;
     this.#startedAt = performance.now();
     this.#note(`sending the backup to ${id}`);
     let sent = 0;
-    for await (const chunk of bytes) {
+    for await (const chunk of read(node)) {
       yield chunk;
       sent += chunk.length;
       this.#call.terminal.progress(`${sent}${size === undefined ? '' : ` of ${size}`} bytes`);

@@ -20,7 +20,8 @@ With --from, the cluster begins with a backup of "raftctl snapshot save", or an 
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
 limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
-Never run it from a start script: after a loss of all directories it would create an empty cluster.
+Never run it from a start script: after a loss of all directories it would create an empty cluster, unless the
+nodes find a backup of theirs in their archive.
 `;
 
 function linesOf({ clusterId, created, restored, leader, members }: InitResult): string[] {
@@ -44,7 +45,7 @@ async function openFile(file: string): Promise<BackupStream> {
       `${journal} may have changes that ${file} lacks: stop the program that writes, ` +
         `run sqlite3 ${file} ".backup copy.db", and send copy.db`,
     );
-  return { bytes: readFile(file), size: stats.isFile() ? stats.size : undefined };
+  return { read: () => readFile(file), size: stats.isFile() ? stats.size : undefined };
 }
 
 interface Flags extends TargetFlags {
@@ -63,9 +64,11 @@ async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResul
 }
 
 async function init(call: OnlineCall<Flags>): Promise<number> {
-  const { from, at, before, cluster } = call.options;
+  const { from, at, before, cluster, acceptDifferences, migrate } = call.options;
   if (from === undefined && (at ?? before ?? cluster) !== undefined)
     throw new InvalidArgumentError('--at, --before and --cluster need --from, which names the archive');
+  if (from === undefined && (acceptDifferences ?? migrate) !== undefined)
+    throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
   const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
   call.show(
     () => linesOf(result),
@@ -82,7 +85,12 @@ export function initCommand(calls: Calls): Command {
     .addOption(from)
     .option('--at <date>', 'the state of the archive at this date, such as 2030-01-31T12:00:00Z (default: the latest)')
     .option('--before <index>', 'or its state just before this entry')
-    .option('--cluster <id>', 'which cluster, if the archive has several')
+    .option('--cluster <id>', 'the name or id of the cluster, if the archive has several')
+    .option(
+      '--accept-differences',
+      'go on if the code gives other results than the cluster had, and list those entries',
+    )
+    .option('--migrate', 'with --at or --before: let a later version of the app migrate the restored state')
     .addHelpText('after', HELP)
     .action(calls.online(init, { showsNodes: true }));
 }

@@ -25,6 +25,8 @@ export interface WaitingNode {
   readonly callerAddress?: string | undefined;
   /** Whether its cluster can begin with a backup that a client sends. */
   readonly acceptsBackup?: boolean | undefined;
+  /** Whether options for the restore may come before that backup. */
+  readonly acceptsRequest?: boolean | undefined;
   /** The method that it is running: `Init` or `Restore`. */
   readonly running?: string | undefined;
   /** The cluster to which an interrupted bootstrap has bound its storage. */
@@ -53,6 +55,7 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         ...(isText(clusterId) && { clusterId }),
         ...(isText(callerAddress) && { callerAddress }),
         ...(fields['acceptsBackup'] === true && { acceptsBackup: true }),
+        ...(fields['acceptsRequest'] === true && { acceptsRequest: true }),
         ...(isText(running) && { running }),
         ...(isText(boundTo) && { boundTo }),
       };
@@ -109,6 +112,12 @@ export function encodeRestoreResult({ clusterId, index, warnings }: RestoreResul
   return new TextEncoder().encode([clusterId, index, ...warnings].join('\n'));
 }
 
+/** Undefined for the first response, which is empty. */
+export function decodeRestoreResult(bytes: Uint8Array): RestoreResult | undefined {
+  const [clusterId = '', index, ...warnings] = new TextDecoder().decode(bytes).split('\n');
+  return index === undefined ? undefined : { clusterId, index: Number(index), warnings };
+}
+
 const MESSAGE_BYTES = 64 * 1024;
 
 /**
@@ -131,8 +140,8 @@ export async function requestRestore(
   const request = { type: 'invokeDuplex', service: INIT_SERVICE, method: 'Restore' } as const;
   try {
     for await (const { bytes } of connection.duplex(request, messages(), options)) {
-      const [clusterId = '', index, ...warnings] = new TextDecoder().decode(bytes).split('\n');
-      if (index !== undefined) return { clusterId, index: Number(index), warnings };
+      const result = decodeRestoreResult(bytes);
+      if (result !== undefined) return result;
       setReady(true);
     }
     throw new ProtocolError('unexpected response to Restore');

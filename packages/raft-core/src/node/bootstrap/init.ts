@@ -27,6 +27,7 @@ import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
 import { checkAddresses } from './group-bootstrap.js';
 import {
   describeWaitingNode,
+  decodeRestoreResult,
   encodeRestoreResult,
   encodeWaitingNode,
   INIT_SERVICE,
@@ -39,6 +40,7 @@ import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restor
 import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
 import { systemClock } from '../system-clock.js';
 import { waitFor } from '../wait-for.js';
+import type { InitHooks, WaitingControl } from './init-hooks.js';
 
 /** The interval between searches for the cluster, and the timeout of a call to a member. Milliseconds. */
 const SEARCH_INTERVAL = 250;
@@ -68,6 +70,8 @@ export interface InitOptions {
   readonly restore?: RestoreSource | undefined;
   /** @internal Lets a client send the backup. The host must then be given `Initialized.restore`. */
   readonly spool?: BackupSpool | undefined;
+  /** @internal */
+  readonly hooks?: InitHooks | undefined;
   /** Called once the node listens, if it has to wait and no member has a cluster. */
   readonly onWaiting?: (() => void) | undefined;
   /**
@@ -94,6 +98,7 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   clusterId: true,
   restore: true,
   spool: true,
+  hooks: true,
   onWaiting: true,
   onRefused: true,
   signal: true,
@@ -131,9 +136,8 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
-  return await new InitWaiter(options, clock, { ...own, ...ids, acceptsBackup: options.spool !== undefined }).run(
-    store,
-  );
+  const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true };
+  return await new InitWaiter(options, clock, { ...own, ...ids, ...accepts }).run(store);
 }
 
 /** Whether the group has members without stores, and an empty log. Such a group would bootstrap automatically. */
@@ -186,6 +190,7 @@ class InitWaiter {
       // The start may wait long for a host name. Closing the transport ends it.
       if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
       this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
+      this.#options.hooks?.onListening(this.#control());
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
         if (searches > 0 && (onRefused === undefined || this.#refusals.size === 0)) {
@@ -220,6 +225,7 @@ class InitWaiter {
   }
 
   #dialledBy(id: string, address: string | undefined): void {
+    if (this.#refusals.has(id)) this.#options.hooks?.onUnreadableMember?.();
     const hasCapacity = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
     if (hasCapacity && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
   }
@@ -284,15 +290,39 @@ class InitWaiter {
     );
   }
 
+  async #init(): Promise<Uint8Array> {
+    await this.#beginRequest('Init');
+    const create = async (): Promise<Initialized> => {
+      const { hooks } = this.#options;
+      // The check may take long, so the members are collected again after it.
+      if (hooks !== undefined) await this.#collect().then(() => hooks.checkEmpty());
+      return this.#finish(this.#record(await this.#collect()));
+    };
+    const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
+    if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
+    return new TextEncoder().encode(cluster.id);
+  }
+
+  #control(): WaitingControl {
+    const { signal } = this.#end;
+    return {
+      signal,
+      checkMembers: async () => {
+        await this.#findOr(() => this.#collect());
+        if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      },
+      init: () => this.#init(),
+      restore: async (backup) => {
+        const warnings: string[] = [];
+        for await (const response of this.#restore(this.#options.spool as BackupSpool, backup, signal))
+          warnings.push(...(decodeRestoreResult(response)?.warnings ?? []));
+        return warnings;
+      },
+    };
+  }
+
   #service(): MountedService {
     const { spool } = this.#options;
-    const init = async (): Promise<Uint8Array> => {
-      await this.#beginRequest('Init');
-      const create = async (): Promise<Initialized> => this.#finish(this.#record(await this.#collect()));
-      const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
-      if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
-      return new TextEncoder().encode(cluster.id);
-    };
     return {
       name: INIT_SERVICE,
       methods: {
@@ -301,7 +331,7 @@ class InitWaiter {
           role: 'read',
           handle: (request) => this.#describeOwn(new TextDecoder().decode(request)),
         },
-        Init: { kind: 'unary', role: 'admin', handle: init },
+        Init: { kind: 'unary', role: 'admin', handle: () => this.#init() },
       },
       ...(spool && {
         duplex: { Restore: { role: 'admin', handle: (bytes, { signal }) => this.#restore(spool, bytes, signal) } },

@@ -1,0 +1,130 @@
+// An empty node consults its archive before it creates a cluster.
+import { access } from 'node:fs/promises';
+import path from 'node:path';
+import {
+  type Archive,
+  IdentityMismatchError,
+  type MemberOption,
+  membersOf,
+  openResource,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { backoff, errorMessage, raceAbort, type WaitingControl } from '@lolraft/raft-core/internal';
+import { FsArchive } from '@lolraft/snapshot-fs';
+import type { RestoreFiles } from '../backup/restore-files.js';
+import type { Log } from '../log/log.js';
+import { sleep } from './deps.js';
+import { historyText, type ListedHistory, listRecords } from './histories.js';
+import { type ClusterLabel, isSameCluster } from './history-record.js';
+import type { Backup } from './parts.js';
+import { isDamage } from './segment.js';
+
+/** Milliseconds after which the archive counts as unreadable, unless the node waits for it. */
+const TIMEOUT = 15_000;
+/** Milliseconds between two attempts of `restoreIfEmpty`. */
+const RETRY = { min: 250, max: 5_000 } as const;
+/** After a failed restore, the pause is this many times its duration, so that an operator's own restore gets a turn. */
+const RESTORE_PAUSE_FACTOR = 10;
+
+export interface BootstrapCheckOptions {
+  readonly archive: Archive;
+  readonly label: ClusterLabel;
+  readonly members: readonly MemberOption[];
+  readonly restoreIfEmpty: boolean;
+  /** Whether the node creates an empty cluster by itself if there is no backup. */
+  readonly isAutomatic: boolean;
+  readonly files: RestoreFiles;
+  readonly log: Log;
+  readonly signal: AbortSignal;
+}
+
+export class BootstrapCheck {
+  readonly restoreIfEmpty: boolean;
+  readonly #options: BootstrapCheckOptions;
+
+  constructor(options: BootstrapCheckOptions) {
+    this.restoreIfEmpty = options.restoreIfEmpty;
+    this.#options = options;
+  }
+
+  /**
+   * Why no empty cluster may be created; undefined if one may.
+   * @throws {RaftError} with `restoreIfEmpty`, if the archive does not show that.
+   */
+  async refusal(): Promise<string | undefined> {
+    const { archive, log, signal } = this.#options;
+    let own: ListedHistory | undefined;
+    try {
+      const limited = this.restoreIfEmpty ? signal : AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]);
+      own = await raceAbort(this.#findOwn(limited), limited);
+    } catch (err) {
+      if (signal.aborted || err instanceof IdentityMismatchError) throw err;
+      const text = `the archive ${archive.location} cannot be read`;
+      if (this.restoreIfEmpty) throw new UnavailableError(`${text}: ${errorMessage(err)}`, 'not_applied', err);
+      log.warn({ err }, `${text}, so this node starts without knowing whether its cluster has a backup`);
+    }
+    return own && this.#advice(`has a backup of this cluster, ${historyText(own)}`);
+  }
+
+  #advice(finding: string): string {
+    const { location } = this.#options.archive;
+    return (
+      `the archive ${location} ${finding}, so no empty cluster is created. If a member still has the data, start it. ` +
+      `To restore, run "raftctl init --from ${location}", or set restore. To begin anew, give backup another folder ` +
+      'or prefix'
+    );
+  }
+
+  async #findOwn(signal: AbortSignal): Promise<ListedHistory | undefined> {
+    const { archive, label } = this.#options;
+    // A mount that is missing looks like an empty archive.
+    if (archive instanceof FsArchive) await access(path.dirname(archive.location));
+    const dateOf = ({ backups }: ListedHistory): number => backups[0]?.date ?? 0;
+    const all = (await listRecords(archive, signal)).filter(({ backups }) => backups.length > 0);
+    const named = all.sort((a, b) => dateOf(b) - dateOf(a)).find(({ record }) => isSameCluster(record, label));
+    if (named !== undefined) return named;
+    const unnamed = all.filter(({ record }) => record?.name === undefined);
+    for (const history of unnamed) if (await this.#mayHaveMember(history.backups[0] as Backup, signal)) return history;
+    if (this.restoreIfEmpty && unnamed[0] !== undefined)
+      throw new IdentityMismatchError(this.#advice(`has a backup of a cluster of unknown name, ${unnamed[0].id}`));
+    return undefined;
+  }
+
+  /** Older builds record no name, so the addresses of the members identify their clusters. */
+  async #mayHaveMember({ name }: Backup, signal: AbortSignal): Promise<boolean> {
+    const { archive, members } = this.#options;
+    try {
+      const { header, close } = await openResource(archive.get(name, signal));
+      await close();
+      return membersOf(header.configuration).some((old) => members.some(({ address }) => address === old.address));
+    } catch (error) {
+      if (isDamage(error)) return true;
+      throw error;
+    }
+  }
+
+  /** Does what an operator would do with `raftctl init`, at one waiting member. It retries until the wait ends. */
+  async initialize(node: WaitingControl): Promise<void> {
+    const { archive, files, isAutomatic, log } = this.#options;
+    let logged: string | undefined;
+    for (let attempts = 1; !node.signal.aborted; attempts++) {
+      let restoringSince: number | undefined;
+      let why = `the archive ${archive.location} has no backup of it. For a new cluster, run "raftctl init"`;
+      try {
+        // While a member runs, the archive may still get entries.
+        await node.checkMembers();
+        if ((await this.refusal()) !== undefined) {
+          const bytes = await files.find(archive, {}).finally(() => files.pause());
+          restoringSince = performance.now();
+          for (const text of await node.restore(bytes)) files.warn(text);
+        } else if (isAutomatic) await node.init();
+      } catch (error) {
+        why = errorMessage(error);
+      }
+      if (why !== logged && !node.signal.aborted) log.warn({ why }, 'this node waits to create its cluster');
+      logged = why;
+      const pause = RESTORE_PAUSE_FACTOR * (performance.now() - (restoringSince ?? Infinity));
+      await sleep(Math.max(pause, backoff(RETRY, attempts, Math.random)), node.signal);
+    }
+  }
+}

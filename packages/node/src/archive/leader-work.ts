@@ -1,0 +1,79 @@
+import { type BackupSource, Backups } from './backups.js';
+import { type ArchiveDeps, checkIntervalOf, repeat } from './deps.js';
+import { ForkCheck } from './fork-check.js';
+import type { LogUpload } from './log-upload.js';
+import { UPLOADS_PER_MERGE } from './merge.js';
+import type { Segment } from './parts.js';
+import { Pruning } from './pruning.js';
+
+/** Milliseconds between two looks at what is due. They send no request. */
+export const POLL_INTERVAL = 100;
+/** The longest pause after a failed backup or pruning, in milliseconds. Each attempt at a backup takes a snapshot. */
+const MAX_RETRY = 300_000;
+
+export interface LeaderOptions {
+  readonly source: BackupSource;
+  /** Undefined with shards. */
+  readonly upload: LogUpload | undefined;
+  /** See `LogUpload.open`. */
+  readonly barrier: () => Promise<unknown>;
+  /** Called if the history has another log than this node. Nothing is stored in it then. */
+  readonly onDivergence: () => void;
+  readonly mayRollBack: () => boolean;
+}
+
+/** Runs the leader's jobs until the signal fires. Each has its own loop, so that a slow one delays no other. */
+export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void {
+  const { source, upload } = options;
+  const backups = new Backups(deps, source, upload);
+  if (upload !== undefined) void uploadLog(deps, upload, options);
+  let hasBackup = false;
+  void repeat(deps, 'backup', MAX_RETRY, async () => {
+    // While the log cannot be stored, neither can a backup.
+    if (upload !== undefined && upload.end === undefined) return POLL_INTERVAL;
+    await backups.step();
+    if (!hasBackup) void Promise.all([prune(deps, backups, options), checkForks(deps)]);
+    hasBackup = true;
+    return POLL_INTERVAL;
+  });
+}
+
+function uploadLog(deps: ArchiveDeps, upload: LogUpload, { barrier, onDivergence }: LeaderOptions): Promise<void> {
+  const { report, schedule, signal } = deps;
+  let dueAt = 0;
+  return repeat(deps, 'log', schedule.logInterval, async () => {
+    const startedAt = performance.now();
+    if (startedAt < dueAt && !upload.isBehind) return Math.min(POLL_INTERVAL, dueAt - startedAt);
+    dueAt = 0;
+    if (upload.end === undefined && !(await upload.open(barrier)) && !signal.aborted) onDivergence();
+    await upload.upload();
+    if (!signal.aborted) report.completeAt = startedAt;
+    dueAt = startedAt + schedule.logInterval;
+    return 0;
+  });
+}
+
+function prune(deps: ArchiveDeps, backups: Backups, { upload, mayRollBack }: LeaderOptions): Promise<void> {
+  const { report, schedule, signal } = deps;
+  const onDamage = ({ index }: Segment): void => {
+    if (upload !== undefined) upload.hasGap ||= index > (backups.verified?.index ?? 0);
+  };
+  const pruning = new Pruning({ ...deps, mayRollBack, onDamage });
+  let done: string | undefined;
+  return repeat(deps, 'pruning', MAX_RETRY, async () => {
+    const { verified } = backups;
+    const due = [verified?.name, mayRollBack(), Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
+    if (verified !== undefined && due !== done) {
+      await pruning.run(verified);
+      done = due;
+      if (!signal.aborted) report.prunedAt = Date.now();
+    }
+    return Math.min(schedule.logInterval, schedule.every);
+  });
+}
+
+function checkForks(deps: ArchiveDeps): Promise<void> {
+  const check = new ForkCheck(deps);
+  const interval = checkIntervalOf(deps.schedule);
+  return repeat(deps, 'listing', interval, () => check.step().then(() => interval));
+}

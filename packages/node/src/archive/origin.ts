@@ -1,0 +1,33 @@
+// A restored cluster may reach its archive much later, so the node that restored it keeps the parent in a file.
+import { readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { errorCode } from '@lolraft/storage-kit';
+import type { Log } from '../log/log.js';
+import type { LogIdentity } from './own-history.js';
+
+const FILE = 'origin.json';
+
+/** The state with which a cluster began. */
+export interface Origin extends LogIdentity {
+  /** Known if the state comes from an archive. */
+  readonly history?: string | undefined;
+  /** When the cluster began, in milliseconds since 1970. */
+  readonly date: number;
+}
+
+export async function writeOrigin(dataDirectory: string, origin: Omit<Origin, 'date'>): Promise<void> {
+  const json = JSON.stringify({ date: Date.now(), ...origin });
+  await writeFile(path.join(dataDirectory, FILE), `${json}\n`, { flush: true, mode: 0o600 });
+}
+
+/** Without an origin, a later restore only demands a choice. So a bad file does not stop the node. */
+export async function readOrigin(dataDirectory: string, log: Log): Promise<Origin | undefined> {
+  const file = path.join(dataDirectory, FILE);
+  try {
+    const origin = JSON.parse((await readFile(file, 'utf8')).trim()) as Origin;
+    return { ...origin, stores: origin.stores.map(String) };
+  } catch (err) {
+    if (errorCode(err) !== 'ENOENT') log.warn({ err }, `${file} cannot be read, so it is ignored: delete it`);
+    return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+/*
+ * A history is named CLUSTER-ERA, because a forced recovery uses indexes again. Two clusters can have one id, so each
+ * member stores the id of its data directory there. A cluster that finds only other directories, or another log,
+ * begins CLUSTER-ERA-1, and so on.
+ */
+import { type Archive, type Configuration, membersOf } from '@lolraft/raft-core';
+import { eraOf } from '@lolraft/raft-core/internal';
+import { endOf, lastSegments, listBackups, listByHistory, type Point } from './parts.js';
+
+/** What a replica or a backup shows of its history. */
+export interface LogIdentity {
+  readonly cluster: string;
+  /** Of its last entry. */
+  readonly term: number;
+  /** The ids of the members' data directories. */
+  readonly stores: readonly string[];
+}
+
+export interface MarkedHistory {
+  readonly id: string;
+  readonly era: number;
+  readonly generation: number;
+  /** The data directories that have reached it. */
+  readonly stores: readonly string[];
+  /** Whether one of them is in the `LogIdentity`. */
+  readonly hasMember: boolean;
+}
+
+export function historyOf(cluster: string, term: number, generation = 0): string {
+  return `${cluster}-${eraOf(term)}${generation === 0 ? '' : `-${generation}`}`;
+}
+
+export function storesOf(configuration: Configuration): string[] {
+  return membersOf(configuration).flatMap(({ store }) => store ?? []);
+}
+
+/** Those with this cluster id, up to the era of the term. The oldest first. */
+export async function listMarked(archive: Archive, own: LogIdentity, signal?: AbortSignal): Promise<MarkedHistory[]> {
+  const marked = [...(await listByHistory(archive, 'members/', signal))].flatMap(([id, stores]) => {
+    const [, cluster, era, generation = 0] = /^(\w+)-(\d+)(?:-(\d+))?$/.exec(id) ?? [];
+    if (cluster !== own.cluster || Number(era) > eraOf(own.term)) return [];
+    const hasMember = stores.some((store) => own.stores.includes(store));
+    return { id, era: Number(era), generation: Number(generation), stores, hasMember };
+  });
+  return marked.sort((a, b) => a.era - b.era || a.generation - b.generation);
+}
+
+export interface ArchivedEnd extends Point {
+  readonly history: string;
+}
+
+/** The newest entry in the history of a replica. With shards it is the newest backup. Undefined without a backup. */
+export async function archivedEnd(
+  archive: Archive,
+  own: LogIdentity,
+  signal?: AbortSignal,
+): Promise<ArchivedEnd | undefined> {
+  const marked = await listMarked(archive, own, signal);
+  const history = marked.findLast(({ era, hasMember }) => era === eraOf(own.term) && hasMember)?.id;
+  if (history === undefined) return undefined;
+  const [backup] = await listBackups(archive, history, signal);
+  if (backup === undefined) return undefined;
+  const { index, date } = endOf(backup, (await lastSegments(archive, history, 1, signal))[0]);
+  return { history, index, date };
+}

@@ -1,0 +1,69 @@
+import type { ArchiveDeps } from './deps.js';
+import { deleteAll, mergeSegments } from './merge.js';
+import { type Backup, listBackups, listSegments, type Segment } from './parts.js';
+import { retainedBackups } from './retention.js';
+import { listVerified, markKey } from './verified.js';
+
+/** Segments of one listing that the leader works on at a time. */
+const WINDOW = 10_000;
+
+export interface PruningOptions extends Pick<ArchiveDeps, 'archive' | 'history' | 'schedule' | 'signal'> {
+  /** Whether a member may go back to a build whose restore does not expect merges. */
+  readonly mayRollBack: () => boolean;
+  readonly onDamage: (segment: Segment) => void;
+}
+
+/** Deletes what the retention does not need, and merges the rest of the log. It touches only its own history. */
+export class Pruning {
+  readonly #options: PruningOptions;
+  readonly #damaged = new Set<string>();
+  /** The name of the verified backup at the last pruning of backups. */
+  #verified: string | undefined;
+  /** The index of the oldest backup that stays. */
+  #oldest = 0;
+  /** The log up to this index is merged, but its originals had to stay. */
+  #mergedUpTo = 0;
+
+  constructor(options: PruningOptions) {
+    this.#options = options;
+  }
+
+  /** @param verified the newest backup that was read back. */
+  async run(verified: Backup): Promise<void> {
+    const { archive, history, schedule, mayRollBack, signal } = this.#options;
+    const isNew = schedule.prune && verified.name !== this.#verified;
+    if (isNew) await this.#pruneBackups(verified);
+    const mayDelete = schedule.prune && !mayRollBack();
+    const onDamage = (segment: Segment): void => {
+      this.#damaged.add(segment.name);
+      this.#options.onDamage(segment);
+    };
+    for (let after = mayDelete || isNew ? 0 : this.#mergedUpTo; ; ) {
+      const segments = await listSegments(archive, history, { after, limit: WINDOW }, signal);
+      const expired = segments.filter(({ index }) => index <= this.#oldest);
+      await deleteAll(archive, expired, signal);
+      const rest = segments.filter(({ name, index }) => index > this.#oldest && !this.#damaged.has(name));
+      await mergeSegments(rest, { archive, logInterval: schedule.logInterval, mayDelete, onDamage, signal });
+      if (segments.length < WINDOW) break;
+      // The next window has the last hour again, because it was not complete in this one.
+      this.#mergedUpTo = after = (segments.at(-WINDOW / 4) as Segment).index;
+    }
+    this.#verified = verified.name;
+  }
+
+  /** It deletes the oldest first, so an interruption leaves no gap. */
+  async #pruneBackups(verified: Backup): Promise<void> {
+    const { archive, history, schedule, signal } = this.#options;
+    const marks = await listVerified(archive, history, signal);
+    const listed = await listBackups(archive, history, signal);
+    // The audit replaces a lost backup.
+    if (!listed.some(({ name }) => name === verified.name)) return;
+    const backups = listed.map((backup) => ({ ...backup, every: marks.get(markKey(backup))?.every }));
+    const retained = retainedBackups(backups, verified, schedule, Date.now());
+    const kept = new Set(retained.map(markKey));
+    for (const backup of backups.toReversed())
+      if (!kept.has(markKey(backup))) await archive.delete(backup.name, signal);
+    for (const [key, { name }] of marks) if (!kept.has(key)) await archive.delete(name, signal);
+    this.#oldest = (retained.at(-1) as Backup).index;
+  }
+}

@@ -1,0 +1,19 @@
+/** The requests of `raftctl init`, for the process of the waiting node itself. Each throws a `RaftError`. */
+export interface WaitingControl {
+  /** Fires when the wait ends. */
+  readonly signal: AbortSignal;
+  /** Resolves if all members run, and none has a cluster. */
+  checkMembers(): Promise<void>;
+  init(): Promise<unknown>;
+  /** @returns The warnings about the backup. */
+  restore(backup: AsyncIterable<Uint8Array>): Promise<readonly string[]>;
+}
+
+/** Lets a node with an archive take part in its own bootstrap. */
+export interface InitHooks {
+  /** Called before a cluster without a backup is created. @throws {RaftError} to refuse that. */
+  checkEmpty(): Promise<void>;
+  onListening(node: WaitingControl): void;
+  /** Called if a member runs a cluster, as its dial shows, but does not let this node read which. */
+  onUnreadableMember?(): void;
+}
