@@ -82,7 +82,7 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   if (only !== undefined && fitting.size === 1 && hasBegun(only)) return only;
   throw new InvalidArgumentError(
     `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ` +
-      endsText(fitting.size > 1 ? [...fitting] : candidates),
+      endsText(all.filter((each) => (fitting.size > 1 ? fitting.has(each) : candidates.includes(each)))),
   );
 }
 
