@@ -32,6 +32,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'js lock': ['packages/lock-client/README.md', 1],
   // tools/packaging/test/frameworks.release.ts compiles and runs them.
   'ts recipe': ['docs/frameworks.md', 6],
+  // runbook-drill.system.ts runs it.
+  'ts drill': ['docs/runbooks/backup-and-restore.md', 1],
   // Below.
   python: ['docs/other-languages.md', 1],
   'python readme': ['packages/app-bridge/README.md', 1],

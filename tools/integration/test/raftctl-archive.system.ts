@@ -240,7 +240,8 @@ describe('raftctl archive, and init --from an archive', function () {
       await succeeds(...init, '--from', archive);
       await relaunch(false);
       await relaunch(true, '--backup-restore-if-empty=true');
-      await using reader = new KvsClient({ ...connection, timeout: 60_000 });
+      await until(async () => (await raftctl([...init.slice(0, 2), 'status'])).code === 0, 'a healthy cluster');
+      await using reader = new KvsClient(connection);
       expect(Buffer.from((await reader.get('users/1'))?.value ?? []).toString()).to.equal('Ada');
     });
 

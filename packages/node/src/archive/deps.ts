@@ -22,7 +22,7 @@ const LISTING_SHARE = 0.01;
 
 /** The least milliseconds until the next listing, after one that began at this time of `performance.now`. */
 export function pauseAfter(startedAt: number): number {
-  return Math.min(600_000, (performance.now() - startedAt) / LISTING_SHARE);
+  return Math.min(3_600_000, (performance.now() - startedAt) / LISTING_SHARE);
 }
 
 const clock = systemClock();

@@ -1,5 +1,5 @@
 import { type BackupSource, Backups } from './backups.js';
-import { type ArchiveDeps, checkIntervalOf, repeat } from './deps.js';
+import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
 import { ForkCheck } from './fork-check.js';
 import type { LogUpload } from './log-upload.js';
 import { UPLOADS_PER_MERGE } from './merge.js';
@@ -60,13 +60,18 @@ function prune(deps: ArchiveDeps, backups: Backups, { upload, mayRollBack }: Lea
   };
   const pruning = new Pruning({ ...deps, mayRollBack, onDamage });
   let done: string | undefined;
+  let pausedUntil = 0;
   return repeat(deps, 'pruning', MAX_RETRY, async () => {
     const { verified } = backups;
     const due = [verified?.name, mayRollBack(), Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
-    if (verified !== undefined && due !== done) {
+    const keepsOriginals = !schedule.prune || mayRollBack();
+    if (verified !== undefined && due !== done && !(keepsOriginals && performance.now() < pausedUntil)) {
+      const startedAt = performance.now();
       await pruning.run(verified);
       done = due;
       if (!signal.aborted) report.prunedAt = Date.now();
+      // If the originals stay, each listing is long.
+      pausedUntil = performance.now() + pauseAfter(startedAt);
     }
     return Math.min(schedule.logInterval, schedule.every);
   });

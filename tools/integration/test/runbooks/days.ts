@@ -97,7 +97,7 @@ const restore: Day['run'] = async (practice, nodes, page) => {
     await practice.run('until raftctl archive ls backups; do sleep 0.2; done');
     // The later days run without an archive.
     for (const { id } of nodes) await practice.run(`ready ${id}; sed -i /BACKUP_TO/d "$CLUSTER"/${id}/kvs.env`);
-    if (!practice.kind.hasShards) await practice.follow(stepsOf(page, 'Find a bad command'));
+    if (!practice.kind.hasShards) await practice.follow(stepsOf(page, 'Get deleted rows back'));
     return await practice.follow(stepsOf(page, 'Restore'));
   });
   await practice.run(`rm -r backups ${nodes.map((node) => `${dataOf(node)}.before-restore`).join(' ')}`);

@@ -14,7 +14,9 @@ export function stepsOf(page: string, heading?: string): Block[] {
   const lines = textOf(page).split('\n');
   const headingOf = ({ line }: Block) => lines.slice(0, line).findLast((text) => text.startsWith('##'));
   const blocks = blocksOf(path.join(FOLDER, page)).filter(
-    (block) => heading === undefined || headingOf(block)?.replace(/^#+ /, '') === heading,
+    // runbook-drill.system.ts runs that program.
+    (block) =>
+      block.language !== 'ts drill' && (heading === undefined || headingOf(block)?.replace(/^#+ /, '') === heading),
   );
   if (blocks.length === 0) throw new Error(`${page} has no commands${heading === undefined ? '' : ` in "${heading}"`}`);
   return blocks;
