@@ -40,6 +40,12 @@ backup:
   everyHours: 24
   # The archive keeps this many backups, and all that this many periods need.
   keep: 7
+  # How far back a restore can go, such as 30d. Empty: as follows from everyHours and keep.
+  retention: ""
+  # false: the nodes never delete from the archive, as for a bucket that forbids it.
+  prune: true
+  # If all volumes are empty, the pods restore the latest state without `raftctl init --from`. A drill ignores it.
+  restoreIfEmpty: false
 
 # For practising a restore: the nodes write no backups, and an app runs no timers, effects or cron jobs.
 drill: false

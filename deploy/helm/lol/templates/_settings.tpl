@@ -1,7 +1,12 @@
 {{/* The option `backup` of `start`, as JSON. With --reuse-values, the values may lack the defaults. */}}
 {{- define "lol.backup" -}}
 {{- with .Values.backup }}
-{{- dict "to" .to "every" (mul (.everyHours | default 24) 3600000) "keep" (int (.keep | default 7)) | toJson }}
+{{- $backup := dict "to" .to "every" (mul (.everyHours | default 24) 3600000) "keep" (int (.keep | default 7)) }}
+{{- /* Only what differs from the defaults, because an older image lacks these options. */}}
+{{- if .retention }}{{ $_ := set $backup "retention" .retention }}{{ end }}
+{{- if eq (toString .prune) "false" }}{{ $_ := set $backup "prune" false }}{{ end }}
+{{- if and .restoreIfEmpty (not $.Values.drill) }}{{ $_ := set $backup "restoreIfEmpty" true }}{{ end }}
+{{- toJson $backup }}
 {{- end }}
 {{- end }}
 
@@ -26,6 +31,9 @@ SHUTDOWN_TIMEOUT: "30000"
 BACKUP_TO: {{ quote $backup.to }}
 BACKUP_EVERY: "{{ int64 $backup.every }}ms"
 BACKUP_KEEP: "{{ int $backup.keep }}"
+{{- range $name, $value := pick $backup "retention" "prune" "restoreIfEmpty" }}
+BACKUP_{{ snakecase $name | upper }}: {{ quote $value }}
+{{- end }}
 {{- end }}
 {{- if .Values.shards }}
 SHARDS: {{ quote .Values.shards }}

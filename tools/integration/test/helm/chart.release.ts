@@ -36,6 +36,7 @@ describe('the Helm chart', function () {
       ['tls.names[0]=db-1.db-peers.default.svc', 'must not name a pod'],
       ['networkPolicy.ports.web[0].podSelector.matchLabels.a=b', 'no port web'],
       ['backup.keep=0', 'schema'],
+      ['backup.retention=30', 'schema'],
       ['replicas=11', 'at most 9'],
       ['kind=app', 'needs an image'],
       ['kind=lock,shards=4', 'has no shards'],
@@ -61,6 +62,11 @@ describe('the Helm chart', function () {
     const [, quoted = ''] = /LOL_OPTIONS, value: (".*") \}/.exec(await render(`kind=app,image=a:1,${backup}`)) ?? [];
     const options = JSON.parse((JSON.parse(quoted) as string).replace('$(MEMBERS)', '')) as { backup: unknown };
     expect(options.backup).to.deep.equal({ to, every: 7_200_000, keep: 7 });
+    const all = `${backup},backup.retention=30d,backup.prune=false,backup.restoreIfEmpty=true`;
+    for (const [name, value] of Object.entries({ RETENTION: '30d', PRUNE: 'false', RESTORE_IF_EMPTY: 'true' }))
+      expect(await render(all)).to.include(`{ name: KVS_BACKUP_${name}, value: "${value}" }`);
+    expect(await render(`kind=app,image=a:1,${all}`)).to.include('restoreIfEmpty');
+    expect(await render(`kind=app,image=a:1,drill=true,${all}`)).not.to.include('restoreIfEmpty');
     expect(await render('backup=null')).not.to.match(/BACKUP|envFrom/);
   });
 
