@@ -66,6 +66,13 @@ describe('raftctl recover --host without shards', function () {
     expect(group('n1').configuration.removals?.map(({ time }) => time)).to.deep.equal([0, 0]);
   });
 
+  it('does not take a cluster for one with shards if no host responds', async () => {
+    await using cluster = await TestCluster.start('silent', 1, undefined, { build: BUILD_VERSIONS });
+    await cluster.stop('n1');
+    const { err } = await cluster.ctl(['recover', '--host', 'n2', '--endpoints', 'mem:n1'], testTerminal(['no']));
+    expect(err).to.include('no host responds at mem:n1').and.not.include('UNSAFE');
+  });
+
   it('does not overlook a member that was added while the survivor was down', async () => {
     await using cluster = await TestCluster.start('unseen', 3, undefined, { build: BUILD_VERSIONS });
     const { clusterId } = cluster.node('n1');

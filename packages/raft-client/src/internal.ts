@@ -35,6 +35,8 @@ export {
 } from './diagnosis/quorum.js';
 export { isRemoteFailure } from './calls/remote-failure.js';
 export * from './recovery/admin-methods.js';
+export * from './recovery/archive-service.js';
+export * from './recovery/archived-writes.js';
 export { findHosts, type HostSearch } from './recovery/find-hosts.js';
 export * from './recovery/host-state.js';
 export * from './recovery/losses.js';

@@ -6,6 +6,7 @@ import { ELECTION, LEADER, LOG } from './lists/consensus/core.js';
 import { DECLARED } from './lists/apps/declared.js';
 import { DIRECTORIES } from './lists/consensus/directories.js';
 import { ARCHIVE } from './lists/node/archive.js';
+import { ARCHIVED_WRITES } from './lists/node/archived-writes.js';
 import { DRIVER } from './lists/node/driver.js';
 import { LEADING } from './lists/apps/leading.js';
 import { LEASE_CLIENT, LEASE_KEEPING } from './lists/apps/lease-keeping.js';
@@ -68,6 +69,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...FORWARDING,
   ...MEMBERSHIP,
   ...RECOVERY,
+  ...ARCHIVED_WRITES,
   ...AGREEMENT,
   ...REQUESTS,
   ...SNAPSHOTS,

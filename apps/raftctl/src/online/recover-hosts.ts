@@ -1,12 +1,19 @@
 import { commaList, EXIT } from '@lolraft/cli';
-import { type GroupRecovery, planGroupRecoveries, recoverGroup, recoversGroups } from '@lolraft/raft-client/internal';
+import {
+  checkArchivedWrites,
+  fetchArchivedWrites,
+  type GroupRecovery,
+  planGroupRecoveries,
+  recoverGroup,
+  recoversGroups,
+} from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP, InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import type { RecoveredGroup } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import { confirmDataLoss } from '../offline/confirm-data-loss.js';
 import { lossTable, recoverShards } from './shards/recover-shards.js';
 
-const OFFLINE_FLAGS = ['into', 'members', 'snapshots', 'newSnapshots', 'damaged'] as const;
+const OFFLINE_FLAGS = ['into', 'members', 'snapshots', 'newSnapshots', 'damaged', 'archive'] as const;
 /** Milliseconds for each step. */
 const TIMEOUT = 60_000;
 
@@ -14,6 +21,7 @@ interface RecoverFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[number], un
   readonly host?: readonly string[];
   readonly allowEmpty?: true;
   readonly keepMembers?: true;
+  readonly dropArchived?: true;
   readonly yesIKnow?: true;
 }
 
@@ -38,12 +46,14 @@ export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<numb
   const keepsMembers = options.keepMembers === true;
   const plan = (): Promise<GroupRecovery[]> => planGroupRecoveries(client, endpoints, hosts, namedGroup, keepsMembers);
   const groups = (await recoversGroups(client, endpoints)) ? await plan() : undefined;
+  if (groups !== undefined) await checkArchive(call, groups);
   const preview = groups === undefined || options.yesIKnow === true ? [] : [lossTable(groups.map(resultOf))];
   if (!(await confirmDataLoss(call, [...warning(hosts), ...(keepsMembers ? [KEPT_CERTIFICATES] : []), ...preview]))) {
     terminal.note('raftctl: nothing was changed');
     return EXIT.failed;
   }
-  if (groups === undefined) return recoverShards(call, hosts, options.allowEmpty === true);
+  if (groups === undefined)
+    return recoverShards(call, hosts, options.allowEmpty === true, options.dropArchived === true);
   const recovered = groups.map(resultOf);
   // A host may have returned while the prompt was open.
   if (options.yesIKnow !== true && JSON.stringify((await plan()).map(resultOf)) !== JSON.stringify(recovered))
@@ -63,6 +73,13 @@ export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<numb
     () => ({ recovered, next }),
   );
   return EXIT.ok;
+}
+
+async function checkArchive(call: OnlineCall<RecoverFlags>, groups: readonly GroupRecovery[]): Promise<void> {
+  const hosts = new Set(groups.flatMap(({ newest, others }) => [newest, ...others].map(({ host }) => host)));
+  const archived = await fetchArchivedWrites(call.client, [...hosts], call.namedTimeout);
+  const check = { survivors: groups.map(({ newest }) => newest), dropArchived: call.options.dropArchived };
+  for (const text of checkArchivedWrites(archived, check)) call.terminal.note(`!! ${text}`);
 }
 
 function resultOf({ newest: { group, host, lastIndex } }: GroupRecovery): RecoveredGroup {

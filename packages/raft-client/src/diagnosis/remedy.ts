@@ -31,6 +31,6 @@ export function majorityRemedy(down: readonly string[], withoutData: readonly st
   return byCommand(
     `raftctl recover ${[...down, ...withoutData].map((id) => `--host ${id}`).join(' ')}${flags}`,
     `${steps.join(', and ')}. Only for ${withoutData.length === 0 ? 'nodes that are' : 'data that is'} lost for good:`,
-    ' (unsafe: read docs/runbooks/losing-a-majority.md)',
+    ' (unsafe, and restoring an archive may lose less: read docs/runbooks/losing-a-majority.md)',
   );
 }

@@ -5,6 +5,7 @@ import {
   membersOf,
   MethodNotFoundError,
   nodeId,
+  UnavailableError,
 } from '@lolraft/raft-core';
 import { eraOf } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '../calls/remote-failure.js';
@@ -33,7 +34,7 @@ export interface GroupRecovery {
   readonly keepsMembers: boolean;
 }
 
-/** Whether the first endpoint that responds has `groupRecoveryService`. */
+/** Whether the first endpoint that responds has `groupRecoveryService`. @throws {UnavailableError} if none does. */
 export function recoversGroups(client: Client, endpoints: readonly string[]): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const probes = endpoints.map(async (address) => {
@@ -45,7 +46,10 @@ export function recoversGroups(client: Client, endpoints: readonly string[]): Pr
         else if (!isRemoteFailure(error)) throw error;
       }
     });
-    Promise.all(probes).then(() => resolve(false), reject);
+    Promise.all(probes).then(
+      () => reject(new UnavailableError(`no host responds at ${endpoints.join(', ')}`, 'not_applied')),
+      reject,
+    );
   });
 }
 

@@ -19,7 +19,14 @@ import { ReplicaPlans } from './replica-plans.js';
 
 const ADMIN_CALL_OPTIONS = { timeout: true, signal: true };
 const SPLIT_OPTIONS = { ...ADMIN_CALL_OPTIONS, hosts: true };
-const RECOVERY_OPTIONS = { hosts: true, group: true, allowEmpty: true, timeout: true };
+const RECOVERY_OPTIONS = {
+  hosts: true,
+  group: true,
+  allowEmpty: true,
+  dropArchived: true,
+  onWarning: true,
+  timeout: true,
+};
 
 /**
  * `ShardAdmin` changes the shards of a running service. The hosts do the work. Each call waits for completion, and can
@@ -116,7 +123,8 @@ export class ShardAdmin implements AsyncDisposable {
   /**
    * Unsafe: revives each group, including the directory, whose majority was on permanently lost hosts. Acknowledged
    * writes may be lost. See docs/runbooks/losing-a-majority.md. It can be called again after any failure.
-   * @throws {AppError} with `appCode` `REFUSED` if the hosts do not look lost. Nothing was changed then.
+   * @throws {AppError} with `appCode` `REFUSED` if the hosts do not look lost, or their archive has newer writes.
+   * Nothing was changed then.
    */
   recover(options: RecoveryOptions): Promise<RecoveryResult> {
     warnOfUnknownOptions('ShardAdmin.recover', options, RECOVERY_OPTIONS);

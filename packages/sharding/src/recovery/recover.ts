@@ -1,5 +1,12 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { findHosts, type HostSearch, RECOVERY_REFUSED } from '@lolraft/raft-client/internal';
+import {
+  type ArchiveReading,
+  checkArchivedWrites,
+  fetchArchivedWrites,
+  findHosts,
+  type HostSearch,
+  RECOVERY_REFUSED,
+} from '@lolraft/raft-client/internal';
 import {
   AppError,
   type Clock,
@@ -43,6 +50,10 @@ export interface RecoveryOptions {
   readonly group?: string | undefined;
   /** Keys of which no replica has survived are served again, without their data. */
   readonly allowEmpty?: boolean | undefined;
+  /** Go on although the newest backup in the hosts' archive has writes that the survivors lack. */
+  readonly dropArchived?: boolean | undefined;
+  /** Called if archived writes are dropped, or the archive cannot be compared. */
+  readonly onWarning?: ((message: string) => void) | undefined;
   /** Timeout of each step, in milliseconds. Default: 60,000. */
   readonly timeout?: number | undefined;
 }
@@ -116,6 +127,8 @@ class Recovery {
   readonly #options: RunOptions;
   /** See `RecoveryRecord.id`. Undefined until this run forces a group, or finds one that an earlier run has forced. */
   #id: number | undefined;
+  /** Read once, because each attempt would wait for an archive that hangs. */
+  #archived: Promise<ArchiveReading> | undefined;
 
   constructor(deps: Deps, options: RunOptions) {
     this.#deps = deps;
@@ -140,6 +153,7 @@ class Recovery {
     if (isFirstAttempt) this.#checkNeed(losses, due, statuses);
     this.#checkGroup(losses);
     const shards = due.filter(({ id }) => id !== DIRECTORY);
+    await this.#checkArchive(losses, shards);
     if (shards.length > 0) await this.#haltMoves(losses, statuses, shards);
     for (const loss of shards) {
       // A survivor keeps all its claims for `assignRanges`. An empty replica of the first group would claim all keys.
@@ -148,6 +162,14 @@ class Recovery {
         encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop, isForced: true, recovery }),
       );
     }
+  }
+
+  async #checkArchive({ hosts }: Losses, shards: readonly GroupLoss[]): Promise<void> {
+    const { allowEmpty: servesEmpty = false, dropArchived, onWarning, timeout } = this.#options;
+    if (shards.length === 0 && !servesEmpty) return;
+    const archived = await (this.#archived ??= fetchArchivedWrites(this.#deps.client, hosts, timeout));
+    const survivors = shards.flatMap(({ newest }) => newest ?? []);
+    for (const text of checkArchivedWrites(archived, { survivors, servesEmpty, dropArchived })) onWarning?.(text);
   }
 
   /**

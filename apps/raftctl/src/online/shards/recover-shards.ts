@@ -4,10 +4,16 @@ import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 
 /** Recovers the groups of a service with shards that have lost their majority. */
-export async function recoverShards(call: OnlineCall, hosts: readonly string[], allowEmpty: boolean): Promise<number> {
+export async function recoverShards(
+  call: OnlineCall,
+  hosts: readonly string[],
+  allowEmpty: boolean,
+  dropArchived: boolean,
+): Promise<number> {
   const { terminal, connection, namedGroup: group, namedTimeout: timeout } = call;
   await using admin = new ShardAdmin(forwarded(connection));
-  const result = await admin.recover({ hosts, group, allowEmpty, timeout });
+  const onWarning = (text: string): void => terminal.note(`!! ${text}`);
+  const result = await admin.recover({ hosts, group, allowEmpty, dropArchived, onWarning, timeout });
   call.show(
     () => linesOf(result, hosts, allowEmpty),
     () => result,

@@ -1,0 +1,69 @@
+// The archive as a survivor: it may have writes that all surviving replicas lack.
+import { eraOf } from '@lolraft/raft-core/internal';
+import type { InspectedReplica } from './host-state.js';
+import { refuseRecovery } from './losses.js';
+
+/** The last entry of a group that an archive has. */
+export interface ArchivedPosition {
+  readonly group: string;
+  readonly term: number;
+  readonly index: number;
+}
+
+export interface ArchivedWrites {
+  readonly location: string;
+  readonly history: string;
+  /** Of its newest entry or backup, in milliseconds since 1970. */
+  readonly date: number;
+  /** Undefined for a backup of shards by an older build. */
+  readonly positions: readonly ArchivedPosition[] | undefined;
+}
+
+/** The result of reading an archive. Null if the cluster has none. */
+export type ArchiveReading = ArchivedWrites | { readonly failure: string } | null;
+
+export interface ArchiveCheck {
+  /** The replicas from which the recovery would go on. */
+  readonly survivors: readonly Pick<InspectedReplica, 'group' | 'lastTerm' | 'lastIndex'>[];
+  /** Whether it would serve keys without their data. A backup has all keys. */
+  readonly servesEmpty?: boolean | undefined;
+  readonly dropArchived: boolean | undefined;
+}
+
+/**
+ * @returns Warnings for the operator.
+ * @throws {AppError} if the recovery would drop archived writes without consent.
+ */
+export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveCheck): string[] {
+  if (archived === null) return [];
+  if ('failure' in archived) return [notCompared(archived.failure)];
+  const { location, history, positions } = archived;
+  const date = new Date(archived.date).toISOString();
+  const dropped = check.survivors.flatMap((survivor) => {
+    const ahead = positions?.findLast((each) => each.group === survivor.group && isAhead(each, survivor));
+    if (ahead === undefined) return [];
+    return (
+      `group ${ahead.group} up to entry ${ahead.index} of term ${ahead.term}, ` +
+      `while its survivor ends at entry ${survivor.lastIndex} of term ${survivor.lastTerm}`
+    );
+  });
+  if (check.servesEmpty === true) dropped.push('the keys that would be served empty');
+  if (dropped.length === 0)
+    return positions === undefined ? [notCompared(`the backup of ${date} in ${location} names no entries`)] : [];
+  const finding = `the archive ${location}, as of ${date}, has writes that this recovery drops: ${dropped.join('; ')}`;
+  if (check.dropArchived === true) return [`${finding}. They stay in its history ${history}`];
+  return refuseRecovery(
+    `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
+      `${history}" (docs/runbooks/backup-and-restore.md). That drops all writes after that date. ` +
+      'To recover without the archived writes, add --drop-archived',
+  );
+}
+
+function notCompared(why: string): string {
+  return `the survivors were not compared with an archive, which may have newer writes: ${why}`;
+}
+
+/** A longer log of an earlier term ends with entries that were never committed. A later era uses indexes again. */
+function isAhead({ term, index }: ArchivedPosition, survivor: ArchiveCheck['survivors'][number]): boolean {
+  return term > survivor.lastTerm || (index > survivor.lastIndex && eraOf(term) === eraOf(survivor.lastTerm));
+}

@@ -1,0 +1,24 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { type ArchiveCheck, checkArchivedWrites } from '../src/recovery/archived-writes.js';
+
+describe('the archive as a survivor', () => {
+  const archived = { location: '/a', history: 'c-0', date: 0, positions: [{ group: 'g', term: 5, index: 100 }] };
+  const check = (lastTerm: number, lastIndex: number, more: Partial<ArchiveCheck> = {}): string[] =>
+    checkArchivedWrites(archived, { survivors: [{ group: 'g', lastTerm, lastIndex }], dropArchived: false, ...more });
+
+  it('accepts a survivor that has the last archived entry, or was recovered since', () => {
+    expect([...check(5, 100), ...check(6, 101), ...check(2 ** 40 + 5, 50)]).to.deep.equal([]);
+  });
+
+  it('refuses a shorter log, a longer one of an earlier term, and empty keys', () => {
+    for (const refused of [() => check(5, 99), () => check(4, 200), () => check(5, 100, { servesEmpty: true })])
+      expect(refused).to.throw(/init --from \/a --cluster c-0.*--drop-archived/);
+  });
+
+  it('only warns with consent, or if it cannot compare', () => {
+    expect(check(5, 99, { dropArchived: true }).join()).to.include('stay in its history c-0');
+    for (const reading of [{ failure: 'denied' }, { ...archived, positions: undefined }])
+      expect(checkArchivedWrites(reading, { survivors: [], dropArchived: false }).join()).to.include('not compared');
+  });
+});
