@@ -6,6 +6,7 @@ export { type CheckedBackup, checkRestoreEarly, readBackup } from './archive/opt
 export {
   type Backup,
   listBackups,
+  newBackup,
   periodsOf,
   type Point,
   pointText,
@@ -21,13 +22,18 @@ export { readLog } from './archive/log-reader.js';
 export { writeOrigin } from './archive/origin.js';
 export { archivedEnd, storesOf } from './archive/own-history.js';
 export { requestFor, withRequest } from './backup/restore-request.js';
-export { DatedBatch, isDamage, readSegments } from './archive/segment.js';
+export { DatedBatch, isDamage, putSegment, readSegments } from './archive/segment.js';
+export { UPLOADS_PER_MERGE } from './archive/merge.js';
+export { Pruning } from './archive/pruning.js';
+export { markVerified } from './archive/verified.js';
 export type { ClusterRule, Membership } from './cluster/membership.js';
 export { clusterNameService, type Peer } from '@lolraft/raft-client/client/internal';
 export { findCluster, probePeers, type SearchOptions } from './cluster/search.js';
 export { certificateOf } from './http/responder.js';
 export { parseLocation, warnIfNotLocal } from './location.js';
 export { textLog } from './log/text-log.js';
+export { readArchiveLocation } from './recovery/archive-location.js';
+export { readArchivedWrites, type SurvivorIdentity } from './recovery/read-archive.js';
 export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';
 export { Monitoring } from './run/monitoring.js';

@@ -213,7 +213,7 @@ export function composeSharded(
     notes: [...(quota.notes ?? []), maintenance.note, ...common.notes],
     checkStored: (stored) => folders.removeOthersThan(stored),
     failed: folders.damaged,
-    saveShards: (signal) => save({ signal, timeout: SHARD_TIMEOUT }),
+    saveShards: (signal, options) => save({ ...options, signal, timeout: SHARD_TIMEOUT }),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
     clientMemory,

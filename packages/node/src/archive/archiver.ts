@@ -10,7 +10,7 @@ import { LogUpload } from './log-upload.js';
 import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
 import type { Origin } from './origin.js';
-import { type ArchivedEnd, archivedEnd, historyOf, storesOf } from './own-history.js';
+import { historyOf } from './own-history.js';
 import { SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
@@ -86,14 +86,6 @@ export class Archiver {
 
   get #group(): RaftGroup | undefined {
     return this.#host?.groups.get(this.#options.group as RaftGroup['id']);
-  }
-
-  /** See `archivedEnd`. It needs no leader. Undefined also if this node does not run the group. */
-  async end(signal: AbortSignal): Promise<ArchivedEnd | undefined> {
-    const [host, group] = [this.#host, this.#group];
-    if (host === undefined || group === undefined) return undefined;
-    const own = { cluster: host.clusterId, term: group.log.lastTerm, stores: storesOf(group.configuration) };
-    return await archivedEnd(this.#options.archive, own, signal);
   }
 
   /** It first stores the last entries, unless that takes long. */
@@ -200,9 +192,9 @@ function sourceOf(group: RaftGroup, app: AppParts): Omit<BackupSource, 'replaySt
 function withoutAppData(source: BackupSource, log: Log): BackupSource {
   return {
     ...source,
-    async *save(signal) {
+    async *save(signal, options) {
       try {
-        yield* source.save(signal);
+        yield* source.save(signal, options);
       } catch (err) {
         if (!signal.aborted) log.warn({ err }, 'the state cannot be saved for a backup');
         throw new ArchiveProblem('gets no backup, because the state cannot be saved: read the log', { cause: err });

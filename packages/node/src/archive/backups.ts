@@ -1,8 +1,9 @@
-import type { SnapshotPart } from '@lolraft/raft-core';
+import type { ResourceHeader, SnapshotPart } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
+import { putPositions } from './positions.js';
 import { isDamage } from './segment.js';
 import { listVerified, markKey, markVerified } from './verified.js';
 
@@ -17,8 +18,11 @@ const DAY = 86_400_000;
 const RESTART_BACKOFF = { free: 5, min: 5_000, max: 7_200_000 } as const;
 
 export interface BackupSource {
-  /** A backup of the present state. */
-  save(signal: AbortSignal): AsyncIterable<SnapshotPart>;
+  /** A backup of the present state. Only one of shards calls `onSaved`. */
+  save(
+    signal: AbortSignal,
+    options?: { readonly onSaved?: (headers: readonly ResourceHeader[]) => void },
+  ): AsyncIterable<SnapshotPart>;
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
   /** See `ReplayStart.index`. */
@@ -115,7 +119,8 @@ export class Backups {
   async #take(): Promise<Backup> {
     const { archive, history, signal } = this.#deps;
     const version = this.#source.version();
-    const parts = this.#source.save(signal)[Symbol.asyncIterator]();
+    const shards: ResourceHeader[] = [];
+    const parts = this.#source.save(signal, { onSaved: (headers) => shards.push(...headers) })[Symbol.asyncIterator]();
     try {
       const first = await parts.next();
       const { index, size } =
@@ -123,6 +128,8 @@ export class Backups {
       const backup = newBackup({ history, index, date: Date.now(), size, version });
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
+        // Before the backup exists, so that none lacks them.
+        if (shards.length > 0) await putPositions(archive, backup, shards, signal);
       }
       await archive.put(backup.name, throttled(bytes(), signal), signal);
       return backup;

@@ -1,6 +1,7 @@
 import type { ArchiveDeps } from './deps.js';
 import { deleteAll, mergeSegments } from './merge.js';
-import { type Backup, listBackups, listSegments, type Segment } from './parts.js';
+import { type Backup, listBackups, listSegments, type Segment, SHARDS } from './parts.js';
+import { prunePositions } from './positions.js';
 import { retainedBackups } from './retention.js';
 import { listVerified, markKey } from './verified.js';
 
@@ -64,6 +65,7 @@ export class Pruning {
     for (const backup of backups.toReversed())
       if (!kept.has(markKey(backup))) await archive.delete(backup.name, signal);
     for (const [key, { name }] of marks) if (!kept.has(key)) await archive.delete(name, signal);
+    if (verified.version === SHARDS) await prunePositions(archive, verified, retained, signal);
     this.#oldest = (retained.at(-1) as Backup).index;
   }
 }

@@ -5,6 +5,7 @@ import type {
   MaybePromise,
   MountedService,
   RaftHost,
+  ResourceHeader,
   SnapshotPart,
   StoredState,
 } from '@lolraft/raft-core';
@@ -42,7 +43,12 @@ export interface AppParts {
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
   /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */
-  readonly saveShards?: ((signal: AbortSignal) => AsyncIterable<SnapshotPart>) | undefined;
+  readonly saveShards?:
+    | ((
+        signal: AbortSignal,
+        options?: { readonly onSaved?: (headers: readonly ResourceHeader[]) => void },
+      ) => AsyncIterable<SnapshotPart>)
+    | undefined;
   /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
   placement?(): Placement;
   /**

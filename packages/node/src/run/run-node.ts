@@ -21,10 +21,12 @@ import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, findMembership, logWaiting, type Membership } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
-import { groupRecoveryService } from '@lolraft/raft-client/internal';
+import { archiveService, groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
 import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
+import { recordArchiveLocation } from '../recovery/archive-location.js';
+import { identityOf, readArchivedWrites } from '../recovery/read-archive.js';
 import { dialCheck } from '../security/dial-check.js';
 import { expiryReport } from '../security/expiry-report.js';
 import type { NodeSecurity } from '../security/node-security.js';
@@ -160,6 +162,9 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
           ...(app.services?.(starting) ?? []),
           monitoring.countMetrics(starting, [...expiry.metrics, ...archiveMetrics, ...(app.metrics?.() ?? [])]),
           placed ? identityService(starting) : groupRecoveryService(starting),
+          archiveService(async (timeout) =>
+            archive === undefined ? null : await readArchivedWrites(archive, identityOf(starting, group), timeout),
+          ),
         ];
       },
     });
@@ -167,6 +172,8 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const origin = await files.origin(isRestored);
     const detach = await composition.attach(host);
     await files.clear();
+    if (archive && schedule && backup.dataDirectory !== undefined)
+      await recordArchiveLocation(backup.dataDirectory, schedule.to, archive, log);
     archiver?.start(host, origin);
     monitoring.attach(host, app, { transport: clients, credential });
     logWaiting(host, membership, cluster, autoRenew === true, log);

@@ -24,6 +24,8 @@ export interface ReadShardsOptions {
   readonly onProgress?: ((done: number, shards: number) => void) | undefined;
   /** Called if a snapshot comes from a replica that differs from the others of its group. */
   readonly onDivergence?: ((message: string) => void) | undefined;
+  /** @internal Called after the last shard, with the headers of the snapshots that count. */
+  readonly onSaved?: ((headers: readonly ResourceHeader[]) => void) | undefined;
 }
 
 /** The snapshot of a group, for one of its shards. */
@@ -38,7 +40,7 @@ export interface ShardSnapshot {
 export type Visit = (shard: ShardSnapshot) => Promise<void>;
 type CallOptions = Pick<ReadShardsOptions, 'timeout' | 'signal' | 'onDivergence'>;
 
-export const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true };
+export const READ_SHARDS_OPTIONS = { timeout: true, signal: true, onProgress: true, onDivergence: true, onSaved: true };
 
 /**
  * Reads a new snapshot of each shard, in the order of keys. The group that serves the next key takes a snapshot, and
@@ -53,7 +55,7 @@ export async function readShards(
   allOptions: ReadShardsOptions,
 ): Promise<ResourceHeader[]> {
   warnOfUnknownOptions('readShards', allOptions, READ_SHARDS_OPTIONS);
-  const { onProgress, ...options } = allOptions;
+  const { onProgress, onSaved, ...options } = allOptions;
   const headers: ResourceHeader[] = [];
   for (let next: Key | undefined = ''; next !== undefined; ) {
     const key: Key = next;
@@ -72,6 +74,7 @@ export async function readShards(
       throw nameShard(error, map, key);
     }
   }
+  onSaved?.(headers);
   return headers;
 }
 

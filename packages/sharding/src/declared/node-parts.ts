@@ -2,7 +2,7 @@ import type { Background, DeclaredApp } from '@lolraft/app';
 import type { LocalReport } from '@lolraft/app/internal';
 import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
-import { SHARD_TIMEOUT } from '../backup/read-shards.js';
+import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';
 import { saveBackup } from '../backup/save-backup.js';
 import { ShardClient } from '../client/shard-client.js';
 import { FailureReporter } from '../host/failure-reporter.js';
@@ -30,7 +30,10 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Turns a backup into the snapshot of the first group. */
   readonly convertBackup: (backup: RestoreSource) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
-    readonly saveShards: (signal: AbortSignal) => AsyncIterable<SnapshotPart>;
+    readonly saveShards: (
+      signal: AbortSignal,
+      options?: Pick<ReadShardsOptions, 'onSaved'>,
+    ) => AsyncIterable<SnapshotPart>;
     readonly attach: (host: RaftHost) => Promise<() => Promise<void>>;
   };
   /** Whether the node has read the map of shards since its start. */
@@ -76,9 +79,9 @@ export function nodeParts<A extends DeclaredApp>(
       const transport = usesTls ? tlsOnly(clients) : clients;
       return {
         ...shardComposition(runtime, 'text'),
-        async *saveShards(signal) {
+        async *saveShards(signal, { onSaved } = {}) {
           await using shards = new ShardClient({ transport, credential, endpoints: runtime.endpoints });
-          yield* saveBackup(shards, { signal, timeout: SHARD_TIMEOUT });
+          yield* saveBackup(shards, { signal, timeout: SHARD_TIMEOUT, onSaved });
         },
         async attach(host) {
           await runtime.begin(host, { clients: transport, credential });

@@ -33,7 +33,7 @@ describe('the archive of a store with shards', () => {
         dates.push(Date.now());
       }
     }
-    expect(readdirSync(folder.path)).not.to.include('log');
+    expect(readdirSync(folder.path)).to.include('positions').and.not.include('log');
 
     async function restored(flag: string): Promise<unknown[]> {
       await using fleet = await Fleet.bootstrap(['m1'], [`--restore=${folder.path}`, flag]);

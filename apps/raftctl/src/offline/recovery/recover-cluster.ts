@@ -18,6 +18,8 @@ interface RecoverFlags {
   readonly snapshots?: string;
   readonly newSnapshots?: string;
   readonly damaged?: true;
+  readonly archive?: string;
+  readonly dropArchived?: true;
   readonly yesIKnow?: true;
 }
 
@@ -66,8 +68,10 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
   const snapshots = await snapshotFolder(directory, options.snapshots);
   try {
     const openSnapshots = (at: string): FsSnapshots => new FsSnapshots(newSnapshots ?? path.join(at, 'snapshots'));
+    const warn = (text: string): void => call.terminal.note(`!! ${text}`);
+    const archive = { location: options.archive, dropArchived: options.dropArchived, warn };
     const recovered = await recover(
-      { from: directory, isDamaged: options.damaged === true, into, snapshots, openSnapshots },
+      { from: directory, isDamaged: options.damaged === true, archive, into, snapshots, openSnapshots },
       members,
     );
     const { shards } = recovered;

@@ -15,7 +15,7 @@ group has a majority, or if --group leaves out a shard that has a survivor but n
 restored backup, and no entry from a leader, is no survivor: restore again.
 
 With continuous backup, both forms refuse if the archive has writes that the survivors lack: restore it, or add
---drop-archived. If the archive cannot be read within 20 seconds, or --timeout, they say so and go on.
+--drop-archived. If the archive cannot be read within 20 seconds (with --host: or --timeout), they say so and go on.
 
 With a directory:
 Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets

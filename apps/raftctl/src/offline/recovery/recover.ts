@@ -3,6 +3,7 @@ import { lstat, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
+import { writeOrigin } from '@lolraft/node/internal';
 import {
   BUILD_VERSIONS,
   checkVersion,
@@ -47,6 +48,7 @@ import { forkEntries, type RecoveredShards, survivingShards } from './recovered-
 import { type ShownGroup, shownGroup } from '../replicas.js';
 import { checkStateFiles, copyStateFiles } from './state-files.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
+import { type ArchiveOptions, checkArchive, identityOf } from './survivor-archive.js';
 
 /** A member of the recovered cluster. All but the survivor start as learners, since they have no data. */
 export interface RecoveredMember {
@@ -59,6 +61,8 @@ export interface RecoveryPaths {
   readonly from: string;
   /** Accept a damaged directory, and keep everything before the first damaged entry. Default: false. */
   readonly isDamaged?: boolean;
+  /** If set, the survivor is first compared with its archive. */
+  readonly archive?: ArchiveOptions;
   /** The data directory to create. */
   readonly into: string;
   /** The survivor's snapshot store, if known. */
@@ -122,6 +126,8 @@ export async function recover(
     const warnings = await checkStateFiles(paths, replicas, survivor.missing);
     for (const { group, configuration } of replicas)
       recoveredConfiguration(configuration, memberIn(group), named, undefined);
+    const former = identityOf(formerCluster, replicas, shards !== undefined);
+    if (paths.archive !== undefined) await checkArchive(paths.from, former, replicas, paths.archive);
     await mkdir(path.dirname(into), { recursive: true });
     const cluster = clusterId(randomBytes(16).toString('hex'));
     const target = await format.open(draft);
@@ -158,6 +164,9 @@ export async function recover(
       }
       await target.close();
       if (replicas.some(({ snapshot }) => isCheckpoint(snapshot))) await copyStateFiles(paths.from, draft);
+      // Without a replica of the directory of shards, the parent may be of any era.
+      const { term = Number.MAX_SAFE_INTEGER, stores } = former;
+      await writeOrigin(draft, { cluster: formerCluster, term, stores });
       await rename(draft, into);
       await syncDirectory(path.dirname(into));
       const problems = [...survivor.problems, ...warnings];

@@ -1,0 +1,60 @@
+import { openBucket } from '@lolraft/cli/backup';
+import {
+  openArchive,
+  readArchivedWrites,
+  readArchiveLocation,
+  storesOf,
+  type SurvivorIdentity,
+} from '@lolraft/node/internal';
+import { ARCHIVE_TIMEOUT, type ArchiveReading, checkArchivedWrites } from '@lolraft/raft-client/internal';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import { DIRECTORY } from '@lolraft/sharding';
+import { shownGroup } from '../replicas.js';
+import type { SurvivingGroup } from './survivor.js';
+
+export interface ArchiveOptions {
+  /** Default: the archive that the directory names. */
+  readonly location: string | undefined;
+  readonly dropArchived: boolean | undefined;
+  readonly warn: (text: string) => void;
+}
+
+export function identityOf(cluster: string, replicas: readonly SurvivingGroup[], hasShards: boolean): SurvivorIdentity {
+  const group = hasShards ? DIRECTORY : (replicas[0]?.group ?? DEFAULT_GROUP);
+  const term = replicas.find((each) => shownGroup(each.group).group === group)?.lastTerm;
+  return {
+    cluster,
+    group,
+    term,
+    stores: [...new Set(replicas.flatMap(({ configuration }) => storesOf(configuration)))],
+  };
+}
+
+/** @throws {AppError} if the archive has writes that the directory lacks, unless `dropArchived` is set. */
+export async function checkArchive(
+  directory: string,
+  identity: SurvivorIdentity,
+  replicas: readonly SurvivingGroup[],
+  options: ArchiveOptions,
+): Promise<void> {
+  const archived = await read(directory, identity, options);
+  const survivors = replicas.map((each) => ({ ...each, group: shownGroup(each.group).group }));
+  const positions = archived !== null && 'positions' in archived ? archived.positions : undefined;
+  const servesEmpty = positions?.some(({ group }) => !survivors.some((each) => each.group === group));
+  for (const text of checkArchivedWrites(archived, { survivors, servesEmpty, dropArchived: options.dropArchived }))
+    options.warn(text);
+}
+
+async function read(directory: string, identity: SurvivorIdentity, options: ArchiveOptions): Promise<ArchiveReading> {
+  try {
+    const { location = await readArchiveLocation(directory) } = options;
+    if (location === undefined) return { failure: `${directory} names none. If the cluster had one, give --archive` };
+    using opened = await openArchive(location, openBucket);
+    return await readArchivedWrites(opened.archive, identity, ARCHIVE_TIMEOUT);
+  } catch (error) {
+    // A mistyped flag can be corrected. A damaged directory must still be recovered.
+    if (options.location !== undefined) throw error;
+    return { failure: errorMessage(error) };
+  }
+}

@@ -1,0 +1,87 @@
+import type { ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
+import { type Archive, openResource, type RaftHost } from '@lolraft/raft-core';
+import { eraOf, errorMessage, raceAbort } from '@lolraft/raft-core/internal';
+import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
+import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
+import { readPositions } from '../archive/positions.js';
+import { readSegments } from '../archive/segment.js';
+
+/** If the last segment is damaged, a restore still reaches those before it. */
+const TRIED_SEGMENTS = 4;
+
+export interface SurvivorIdentity extends Omit<LogIdentity, 'term'> {
+  /** The only group, or the directory of shards. */
+  readonly group: string;
+  /** Undefined for a host of shards without a replica of the directory. */
+  readonly term: number | undefined;
+}
+
+export function identityOf(host: RaftHost, group: string): SurvivorIdentity {
+  const groups = [...host.groups.values()];
+  const stores = [host.storeId, ...groups.flatMap(({ configuration }) => storesOf(configuration))];
+  const term = groups.find(({ id, isBlank }) => id === group && !isBlank)?.log.lastTerm;
+  return { cluster: host.clusterId, group, term, stores };
+}
+
+/** The newest writes of a survivor's cluster. It needs no leader. An error or a timeout is a result too. */
+export async function readArchivedWrites(
+  archive: Archive,
+  survivor: SurvivorIdentity,
+  timeout: number,
+): Promise<ArchiveReading> {
+  const stop = new AbortController();
+  const timer = setTimeout(() => stop.abort(), timeout);
+  try {
+    const found = await raceAbort(newestWrites(archive, survivor, stop.signal), stop.signal);
+    return found ?? { failure: `${archive.location} has no backup of this cluster, or is not mounted` };
+  } catch (error) {
+    const why = stop.signal.aborted ? ` within ${timeout} ms` : `: ${errorMessage(error)}`;
+    return { failure: `${archive.location} cannot be read${why}` };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+async function newestWrites(
+  archive: Archive,
+  survivor: SurvivorIdentity,
+  signal: AbortSignal,
+): Promise<ArchivedWrites | undefined> {
+  const backup = await newestBackup(archive, survivor, signal);
+  if (backup === undefined) return undefined;
+  const { history } = backup;
+  const source = { location: archive.location, history, date: backup.date };
+  if (backup.version === SHARDS) return { ...source, positions: await readPositions(archive, backup, signal) };
+  const { group } = survivor;
+  const later = (await lastSegments(archive, history, TRIED_SEGMENTS, signal)).filter(
+    ({ index }) => index > backup.index,
+  );
+  let damage: Error | undefined;
+  for await (const [{ index, date }, read] of readSegments(archive, later.reverse(), signal))
+    if (read instanceof Error) damage = read;
+    else return { ...source, date, positions: [{ group, index, term: read.at(-1)?.batch.term(index) ?? 0 }] };
+  if (damage !== undefined) throw damage;
+  const { header, close } = await openResource(archive.get(backup.name, signal));
+  await close();
+  return { ...source, positions: [{ group, index: header.index, term: header.term }] };
+}
+
+/**
+ * Other eras count too. The survivor may have missed a recovery, and a recovered directory takes no backup while a
+ * shard is still lost. Only members of the directory mark a history, so another host may know none of them.
+ */
+async function newestBackup(
+  archive: Archive,
+  survivor: SurvivorIdentity,
+  signal: AbortSignal,
+): Promise<Backup | undefined> {
+  const { term } = survivor;
+  const marked = await listMarked(archive, { ...survivor, term: Number.MAX_SAFE_INTEGER }, signal);
+  const own = marked.filter(({ hasMember }) => hasMember);
+  const mayBeOwn = marked.filter(({ era }) => term === undefined || era < eraOf(term));
+  for (const { id } of [...mayBeOwn, ...own].reverse()) {
+    const [backup] = await listBackups(archive, id, signal);
+    if (backup !== undefined) return backup;
+  }
+  return undefined;
+}
