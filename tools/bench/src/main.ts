@@ -2,6 +2,7 @@ import { diskWarning, UsageError } from '@lolraft/tool-process-kit';
 import { failureText } from './errors.js';
 import { etcdVersion } from './etcd/etcd-cluster.js';
 import { appRows } from './modes/app-rows.js';
+import { archiveDays } from './modes/archive-days.js';
 import { benchmark } from './modes/benchmark.js';
 import { core } from './modes/core.js';
 import { failover } from './modes/failover.js';
@@ -46,6 +47,7 @@ async function main(): Promise<void> {
     if (warning !== undefined) logProgress(`warning: ${warning}`);
     if (options.groups !== undefined) await groups(options, options.groups);
     else if (options.appRows !== undefined) await appRows(options, options.appRows);
+    else if (options.archiveDays !== undefined) await archiveDays(options, options.archiveDays);
     else if (options.start !== undefined) await start(options, options.start);
     else if (options.handover !== undefined) await handover(options, options.handover);
     else if (options.failover !== undefined) await failover(options, options.failover);

@@ -70,6 +70,10 @@ export interface BenchOptions {
   readonly longTurns: number | undefined;
   /** Whether the cluster has continuous backup, to a folder. */
   readonly archive?: boolean;
+  /** More options of `start`, for an app. */
+  readonly startOptions?: object;
+  /** If set, measures an archive after this many days of steady writes. */
+  readonly archiveDays: number | undefined;
   /** If set, measures this many runs of each short command. */
   readonly start: number | undefined;
   /** If set, measures the kvs state machine alone, in this process, with this many keys. */
@@ -116,7 +120,7 @@ export const USAGE = `npm run bench -- [options]
   --duration SECONDS         length of the measurement (10); with --writes 3, with --goals 0.7
   --warmup SECONDS           load before it, with at least 64 outstanding (2; --app, --module, --writes, --goals: 15)
   --clients N                connections of the client (kvs 1, etcd 8)
-  --rounds N                 repetitions; targets alternate within each (2); with --goals 9
+  --rounds N                 repetitions; targets alternate within each (2); with --goals or --archive-days 9
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
@@ -136,6 +140,7 @@ export const USAGE = `npm run bench -- [options]
   --groups N                 raft-core with N groups on three nodes: start, memory, idle load, writes, a killed node
   --repair SHARDS            five nodes of kvs with SHARDS shards: time from a node's death to full replication
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
+  --archive-days DAYS        continuous backup after DAYS of steady writes: objects, requests, blocks, write rate
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --goals PARTS              ratios: all, or a list of ${GOALS_PARTS.join(', ')}
@@ -177,6 +182,7 @@ const OPTIONS = {
   groups: { type: 'string' },
   repair: { type: 'string' },
   split: { type: 'string' },
+  'archive-days': { type: 'string' },
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
   goals: { type: 'string' },
@@ -205,6 +211,7 @@ function partsOf<T extends string>(option: string, text: string, parts: readonly
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
+  'archive-days': ['concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   goals: ['against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   writes: ['sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
@@ -234,11 +241,13 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   if ((values.flame?.length ?? 0) > MAX_FLAME_FILES)
     throw new UsageError(`--flame takes at most ${MAX_FLAME_FILES} files`);
   const hasModule = values.module !== undefined;
-  const isApp = values.app === true || hasModule;
+  const days = values['archive-days'];
+  const isApp = values.app === true || hasModule || days !== undefined;
   const writes = values.writes === undefined ? undefined : partsOf('--writes', values.writes, WRITES_PARTS);
   const goals = values.goals === undefined ? undefined : partsOf('--goals', values.goals, GOALS_PARTS);
   if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
-  const [duration, rounds] = goals === undefined ? [writes === undefined ? 10 : 3, 2] : [0.7, 9];
+  const [duration, rounds] =
+    goals === undefined ? [writes === undefined ? 10 : 3, days === undefined ? 2 : 9] : [0.7, 9];
   if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size or sqlite-restore');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
@@ -252,7 +261,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     targets: targetsOf(values.target ?? (hasModule ? 'kvs' : 'both')).map((name) =>
       isApp && name === 'kvs' ? 'app' : name,
     ),
-    concurrency: (values.concurrency ?? (hasModule ? '64' : isApp ? '64,256' : '1,16,64,256'))
+    concurrency: (values.concurrency ?? (hasModule || days !== undefined ? '64' : isApp ? '64,256' : '1,16,64,256'))
       .split(',')
       .map((text) => numberIn('--concurrency', text, { min: 1, max: 100_000, whole: true })),
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
@@ -313,6 +322,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
         : numberIn('--repair', values.repair, { min: 2, max: 1_000, whole: true }),
     split:
       values.split === undefined ? undefined : numberIn('--split', values.split, { min: 1, max: 1_000, whole: true }),
+    archiveDays: days === undefined ? undefined : numberIn('--archive-days', days, { min: 1, max: 365, whole: true }),
     goClient: values['go-client'] === true,
     overview: values.overview === true,
     writes,

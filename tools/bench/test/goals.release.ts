@@ -35,6 +35,13 @@ describe('--goals', function () {
     expect(bench('--goals', 'archive')).to.match(/^\| kvs, concurrency 256( \| [\d.,]+){3} \|$/m);
   });
 
+  it('finds that an aged archive is merged, and that idle nodes only list it', () => {
+    const output = bench('--archive-days', '1');
+    expect(output).to.match(/^\| objects in the archive \| \d{2,3} \|/m);
+    expect(output).to.match(/^\| requests to restore the worst point \| [1-4]\d\d \|/m);
+    expect(output).to.match(/^\| idle \| 0 \| 0 \| [\d,]+ \| 0 \|$/m);
+  });
+
   it('compares SQLite with PostgreSQL', function () {
     if (findPostgres() === undefined) this.skip();
     expect(bench('--goals', 'postgres')).to.match(/^\| app on SQLite, concurrency 64( \| [\d.,]+){3} \|$/m);

@@ -16,7 +16,7 @@ export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
   /** The path of a user's module. Undefined means the benchmark's own app. */
   readonly module?: string | undefined;
   readonly sqliteBundle?: boolean;
-  /** More options of `start` for the app in SQLite. Each start of a node reads them. */
+  /** More options of `start`. Each start of a node reads them. */
   readonly startOptions?: object;
 }
 
@@ -46,6 +46,7 @@ export async function startApp(
       own,
       addresses,
       ...(target === 'sqlite' ? [SQLITE_BINDING, JSON.stringify(startOptions)] : []),
+      ...(target === 'app' ? [JSON.stringify(startOptions)] : []),
     ];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
