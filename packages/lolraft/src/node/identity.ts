@@ -173,9 +173,10 @@ export class ClusterIdentity implements ClusterRule {
     const added = await this.#addedMajority(id, stored);
     if (added !== undefined) {
       this.#options.log(
-        `${this.#stores.name} has the data of this cluster, and the option members adds no node to it. This node runs ` +
-          `on, so that the new ones start no empty cluster. To keep the data, give all nodes clusterId: '${id}', ` +
-          `start the new ones with empty folders, and run: ${addCommands(added)}. To begin anew, give all new folders`,
+        `${this.#stores.name} has the data of this cluster, and the option members adds no node to it. This node ` +
+          `runs on, so that the new ones start no empty cluster. To keep the data, give all nodes ` +
+          `clusterId: '${id}', start the new ones with empty folders, and run: ${addCommands(added)}. ` +
+          'To begin anew, give all nodes new folders',
       );
       return this.#existing(id);
     }

@@ -41,12 +41,15 @@ export async function* saveBackup(shards: ShardClient, options: ReadShardsOption
 }
 
 /** Turns the calls of `readShards` into an iteration, with backpressure. */
-async function* piecesOf(shards: ShardClient, options: ReadShardsOptions): AsyncGenerator<Piece, void> {
+async function* piecesOf(shards: ShardClient, { onSaved, ...options }: ReadShardsOptions): AsyncGenerator<Piece, void> {
   const { readable, writable } = new TransformStream<Piece, Piece>();
   const writer = writable.getWriter();
   const end = new AbortController();
+  // By first key, because a shard whose transfer has failed comes again.
+  const headers = new Map<string, ResourceHeader>();
   const write = async (shard: ShardSnapshot): Promise<void> => {
     for await (const bytes of encodeShard(shard)) await writer.write({ header: shard.header, bytes });
+    headers.set(shard.range.from, shard.header);
   };
   const linked = { ...options, signal: AbortSignal.any([options.signal, end.signal]) };
   const reading = captureShards(shards, write, linked)
@@ -55,6 +58,7 @@ async function* piecesOf(shards: ShardClient, options: ReadShardsOptions): Async
     .catch((error: unknown) => writer.abort(error));
   try {
     yield* readable;
+    onSaved?.([...headers.values()]);
   } finally {
     end.abort();
     await reading;

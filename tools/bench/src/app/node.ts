@@ -1,5 +1,5 @@
-// One node of an app, with the defaults of `start`. Arguments: the id, the folder, the members and more options as JSON,
-// and optionally the folder of a user's compiled module.
+// One node of an app, with the defaults of `start`. Arguments: the id, the folder, the members and more options as
+// JSON, and optionally the folder of a user's compiled module.
 import { loadModule } from '../module/load.js';
 
 const [id = '', folder = '', members = '', more = '{}', compiled] = process.argv.slice(2);
