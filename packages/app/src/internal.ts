@@ -13,7 +13,7 @@ export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
 export { decodeMessage, encodeMessage, type Entry, isMessage, type Request, textOf } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
-export { type Contents, readSnapshot } from './machine/snapshot.js';
+export { type Contents, readSnapshot, versionOfSnapshot } from './machine/snapshot.js';
 export { TaskDraft } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
 export { hasSchema, isSameVersion } from './manifest.js';

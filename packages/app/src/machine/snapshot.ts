@@ -190,3 +190,10 @@ export async function readSnapshot(
   };
   return { meta, state, tasks, classSnapshot };
 }
+
+/** The version of the app that is in force in a snapshot. It reads to the end, so an error of the source shows. */
+export async function versionOfSnapshot(pieces: AsyncIterable<Uint8Array>): Promise<number | undefined> {
+  let meta: Meta | undefined;
+  for await (const bytes of splitLines(pieces)) meta ??= decodeMessage<Header>(bytes).header;
+  return meta?.manifest?.version;
+}

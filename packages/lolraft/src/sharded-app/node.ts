@@ -1,9 +1,10 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import { refuseLead } from '@lolraft/app/internal';
+import { refuseLead, versionOfSnapshot } from '@lolraft/app/internal';
 import { type Membership, NodeSecurity, openBackup } from '@lolraft/node/internal';
 import {
   type ClientTransport,
   InvalidArgumentError,
+  openResource,
   type Mounting,
   type RaftHost,
   type RestoreSource,
@@ -15,12 +16,11 @@ import { appNotes } from '../declared-app/notes.js';
 import { snapshotsOnClose } from '../node/last-snapshot.js';
 import { hasPortZero } from '../node/network.js';
 import { ownClientOptions } from '../node/node-client.js';
-import type { CheckedOptions, NodeOptions } from '../node/options.js';
+import { type CheckedOptions, isManual, type NodeOptions } from '../node/options.js';
 import { type AppKind, startHost } from '../node/start-host.js';
 import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
 import { readStartOptions } from '../node/read-options.js';
-import { isManual } from '../node/options.js';
 
 /** See `NodeParts` of `@lolraft/sharding`. */
 interface NodeParts extends LocalApp {
@@ -137,15 +137,17 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
   const { credential } = options;
   /** As it was saved: the runtime converts it itself. */
   let saved: RestoreSource | undefined;
+  let backupVersion: number | undefined;
   return {
     group: DIRECTORY,
     appName: app.name,
+    versions: () => ({ state: backupVersion, code: app.version }),
     openApp: undefined,
     async openBackup(file) {
       saved = await openBackup(file, () => undefined);
       const converted = parts.convertBackup(saved);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
-      for await (const _ of converted());
+      backupVersion = await versionOfSnapshot((await openResource(converted())).state);
       // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
       if (!isManual(options) && Object.keys(options.members).length === 1)
         throw new InvalidArgumentError(

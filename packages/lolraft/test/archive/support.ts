@@ -82,7 +82,9 @@ export class ArchivedCluster extends LocalCluster<Notes> {
   /** Checks that a node logs `text`, and does not start. */
   async waits(text: string, options: Parameters<ArchivedCluster['start']>[1] = {}): Promise<void> {
     const stop = new AbortController();
-    const log = (line: string): void => void (line.includes(text) && setImmediate(() => stop.abort()));
+    const log = (line: string): void => {
+      if (line.includes(text)) setImmediate(() => stop.abort());
+    };
     await rejects(this.start('n1', { ...options, log, signal: stop.signal }), { code: 'ABORTED' });
   }
 

@@ -107,7 +107,7 @@ export class BootstrapCheck {
   async initialize(node: WaitingControl): Promise<void> {
     const { archive, files, isAutomatic, log } = this.#options;
     let logged: string | undefined;
-    for (let attempts = 1; !node.signal.aborted; attempts++) {
+    for (let attempts = 1; ; attempts++) {
       let restoringSince: number | undefined;
       let why = `the archive ${archive.location} has no backup of it. For a new cluster, run "raftctl init"`;
       try {
@@ -121,7 +121,8 @@ export class BootstrapCheck {
       } catch (error) {
         why = errorMessage(error);
       }
-      if (why !== logged && !node.signal.aborted) log.warn({ why }, 'this node waits to create its cluster');
+      if (node.signal.aborted) return;
+      if (why !== logged) log.warn({ why }, 'this node waits to create its cluster');
       logged = why;
       const pause = RESTORE_PAUSE_FACTOR * (performance.now() - (restoringSince ?? Infinity));
       await sleep(Math.max(pause, backoff(RETRY, attempts, Math.random)), node.signal);

@@ -51,13 +51,14 @@ export class LogUpload {
    * @param knownEnd `end` of the present term, at a leader.
    */
   async flush(knownEnd: number | undefined): Promise<void> {
-    this.end = knownEnd;
-    if (knownEnd !== undefined) return await this.upload();
-    const { segments, backup, end = Infinity } = await this.#list();
-    if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return;
-    if (await this.#differs(segments, backup)) return;
-    this.end = end;
+    this.end = knownEnd ?? (await this.#continuableEnd());
     await this.upload();
+  }
+
+  async #continuableEnd(): Promise<number | undefined> {
+    const { segments, backup, end = Infinity } = await this.#list();
+    if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return undefined;
+    return (await this.#differs(segments, backup)) ? undefined : end;
   }
 
   /** The newest objects, and the index after which the log continues. */

@@ -123,10 +123,11 @@ async function readHeader(reader: ChunkReader, name: string, slicer: TimeSlicer)
   if (!header.startsWith(HEADER_START)) throw new UnknownEntryError(`${name} has an unknown format: run a newer build`);
   const marks = header.slice(HEADER_START.length, -']}'.length);
   const dates: DateMark[] = [];
-  for (let from = 0; from < marks.length; await slicer.yieldIfDue()) {
+  for (let from = 0; from < marks.length; ) {
     const to = marks.indexOf(']', from + PIECE_BYTES) + 1 || marks.length;
     dates.push(...(JSON.parse(`[${marks.slice(from, to)}]`) as DateMark[]));
     from = to + 1;
+    await slicer.yieldIfDue();
   }
   return [dates, bytes.subarray(end + 1)];
 }

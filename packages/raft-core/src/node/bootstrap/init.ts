@@ -308,7 +308,7 @@ class InitWaiter {
     return {
       signal,
       checkMembers: async () => {
-        await this.#findOr(() => this.#collect());
+        if (!this.#end.signal.aborted) await this.#findOr(() => this.#collect());
         if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       },
       init: () => this.#init(),
