@@ -65,9 +65,15 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
-      name: 'simulator-apps',
-      what: 'declared apps through deploys, faults and repairs',
-      command: ['node', 'tools/app-sim/dist/src/main.js', '--seeds', `1..${count(20_000)}`],
+      name: 'simulator-nodes',
+      what: 'whole nodes through faults, deploys, recoveries and restores',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--seeds', `1..${count(2_000)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
+      name: 'simulator-locks',
+      what: 'more seeds of the lock service in the simulation of whole nodes',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'locks', '--seeds', `1..${count(5_000)}`],
       resultLines: /passed,|FAILED/,
     },
     {
@@ -250,10 +256,10 @@ function steps(scale) {
     },
     {
       name: 'locks',
-      what: '10,000 sessions with 50,000 waiters, and many seeds of the lock service in the simulator',
-      command: npm('apps/lock', '--grep', 'cost of the lock service|service in the simulator', '--timeout', '3600000'),
-      env: { LOL_COST_SESSIONS: count(10_000), LOL_QUIET_MS: count(60_000), LOL_LOCK_SEEDS: count(5_000) },
-      resultLines: /sessions|waiters|keep-alives|\d+ seeds|passed,|FAILED/,
+      what: '10,000 sessions with 50,000 waiters',
+      command: npm('apps/lock', '--grep', 'cost of the lock service', '--timeout', '3600000'),
+      env: { LOL_COST_SESSIONS: count(10_000), LOL_QUIET_MS: count(60_000) },
+      resultLines: /sessions|waiters|keep-alives|passed,|FAILED/,
     },
     {
       name: 'platforms',

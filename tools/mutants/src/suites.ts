@@ -67,6 +67,7 @@ const CORE: readonly Stage[] = [
   { project: 'packages/raft-testkit', except: /^sim\/(seeds|determinism)\b/ },
   { project: 'tools/integration', only: /^memory\b/ },
 ];
+const LOCKS: Stage = { project: 'tools/node-sim', only: /^locks\b/ };
 const KIT: Stage = { project: 'packages/transport-kit' };
 const WS: Stage = { project: 'packages/transport-ws', except: /^broken-variants\b/ };
 /** The conformance suite runs last: it is slowest, and mostly finds faults in code that the transports share. */
@@ -78,7 +79,7 @@ const GRPC: readonly Stage[] = [
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
-    { project: 'tools/integration', only: /^sent-backup\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
+    { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
     { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },
     ...CORE,
   ],
@@ -98,8 +99,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       only: /^(reconcile\/(group-step|scheduler)|host\/local-replicas|directory)\b/,
       sources: /\/(reconcile|planner|directory)\/|\/(host-note|local-replicas)/,
     },
-    { project: 'packages/sharding', except: /^sim\b/ },
-    { project: 'packages/sharding', only: /^sim\b/ },
+    { project: 'packages/sharding' },
+    { project: 'tools/node-sim', only: /^moves\b/ },
   ],
   'packages/proto-kit': [{ project: 'packages/proto-kit' }],
   'packages/raft-wire': [{ project: 'packages/raft-wire', except: /^docs\b/ }, WS],
@@ -124,7 +125,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/sharding', only: /^declared\b/, sources: /\/shards\// },
     { project: 'packages/app-sqlite', only: /^dropped-promises/, sources: /\/(runner|dropped-promises)/ },
     { project: 'packages/app' },
-    { project: 'tools/app-sim', only: /^live-queries\b/, sources: /\/(live\/|client\/|read-set)/ },
+    { project: 'tools/integration', only: /^live-queries\b/, sources: /\/(live\/|client\/|read-set)/ },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
@@ -173,11 +174,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'apps/lock': [
     { project: 'apps/lock', only: /^cli\/run-holding\b/, sources: /\/cli\// },
-    { project: 'apps/lock', only: /^(machine|service|sim)\b/, except: /^service\/(real-transports|cost)\b/ },
+    { project: 'apps/lock', only: /^(machine|service)\b/, except: /^service\/(real-transports|cost)\b/ },
+    LOCKS,
   ],
 };
-
-const LOCKS: Stage = { project: 'apps/lock', only: /^sim\b/ };
 
 /** Only the lock service's simulator tests, to measure what they detect compared with the directed tests. */
 export const LOCK_STAGES: Readonly<Record<string, readonly Stage[]>> = {
@@ -208,7 +208,7 @@ function testsIn(workspace: Workspace, { project, except, only }: Stage): string
 }
 
 /** Randomized tests run last: they kill many mutants, but say little about the cause. */
-const RANDOM = /^(consensus\/explore|kill|fuzz|machine\/(model|sim|cost)|sim\/sessions)\b/;
+const RANDOM = /^(consensus\/explore|kill|fuzz|machine\/(model|sim|cost))\b/;
 
 /** Tests named after the file that was changed first, then those in the same folder. */
 function distance(mutant: Mutant, test: string): number {

@@ -17,7 +17,7 @@ import { Compiler } from './compiler.js';
 import { applyEdit, projectOf, type Mutant } from './mutant.js';
 
 /** Projects outside packages/ that test the packages in combination. */
-const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/app-sim', 'tools/integration'];
+const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/node-sim', 'tools/integration'];
 /** The tools that tests import. */
 const TEST_KITS = [
   'tools/cluster-kit',

@@ -1,14 +1,19 @@
 import {
   AbortedError,
+  type AnyRequest,
   AppError,
   type CallContext,
   type CallOptions,
   type ClientConnection,
   type Clock,
   ClosedError,
+  copyBytes,
   copyRequest,
   DeadlineExceededError,
   InternalError,
+  type InvokeDuplexRequest,
+  type InvokeItem,
+  MethodNotFoundError,
   mayHaveEffect,
   type Outcome,
   RaftError,
@@ -16,6 +21,7 @@ import {
   type ServiceResponse,
   type StreamItem,
   type StreamRequest,
+  type TransportHandlers,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { copyResponse, MemoryStream } from '@lolraft/memory-kit/internal';
@@ -23,6 +29,9 @@ import { onAbort } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { ServingTransport } from './serving-transport.js';
+
+/** Begins a stream at the node. */
+type Serve<T> = (handlers: TransportHandlers, served: ServedCall) => AsyncIterable<T>;
 
 interface Side {
   readonly process: SimProcess;
@@ -158,9 +167,54 @@ export class SimClientConnection implements ClientConnection {
   }
 
   stream(request: StreamRequest, options: CallOptions = {}): AsyncIterable<StreamItem> {
+    const copy = copyRequest(request);
+    return this.#responses(request, options, (handlers, served) => handlers.onStream(copy, served));
+  }
+
+  /** `duplex` of the port, for a subclass. Each message is a round trip. */
+  protected openDuplex(
+    request: InvokeDuplexRequest,
+    messages: AsyncIterable<Uint8Array>,
+    options: CallOptions = {},
+  ): AsyncIterable<InvokeItem> {
+    const source = messages[Symbol.asyncIterator]();
+    const failed = new AbortController();
+    let failure: Error | undefined;
+    const fail = (error: unknown): void => {
+      failure = error instanceof Error ? error : new Error(String(error));
+      failed.abort();
+    };
+    const next = (): Promise<IteratorResult<Uint8Array>> =>
+      new Promise((resolve) => {
+        this.#send(
+          'client',
+          () => void source.next().then((result) => this.#send('node', () => resolve(result)), fail),
+        );
+      });
+    const signal = AbortSignal.any([failed.signal, options.signal ?? failed.signal]);
+    const responses = this.#responses(request, { ...options, signal }, (handlers, served) => {
+      if (handlers.onDuplex === undefined) throw new MethodNotFoundError(request.service, request.method);
+      const onFault = (error: unknown): Error => this.#failure(error, served);
+      const input = new MemoryStream<Uint8Array>({ onOver: () => undefined, onFault, copy: copyBytes });
+      input.open(() => ({ [Symbol.asyncIterator]: () => ({ next }) }));
+      onAbort(served.signal, () => input.fail(new AbortedError('unknown')));
+      return handlers.onDuplex(copyRequest(request), input, served);
+    });
+    return (async function* (): AsyncGenerator<InvokeItem> {
+      try {
+        yield* responses;
+      } catch (error) {
+        throw failure ?? error;
+      } finally {
+        source.return?.().catch(fail);
+      }
+    })();
+  }
+
+  #responses<T>(request: AnyRequest, options: CallOptions, serve: Serve<T>): AsyncIterable<T> {
     return {
       [Symbol.asyncIterator]: () => {
-        const stream: MemoryStream<StreamItem> = new MemoryStream({
+        const stream: MemoryStream<T> = new MemoryStream({
           onOver: () => call?.finish(),
           onFault: (error) => this.#failure(error, undefined),
           copy: (item) => structuredClone(item),
@@ -168,21 +222,21 @@ export class SimClientConnection implements ClientConnection {
         const call = this.#begin(request, options, (error) => {
           stream.fail(error);
         });
-        if (call !== undefined) stream.open(() => this.#source(copyRequest(request), call, options));
+        if (call !== undefined) stream.open(() => this.#source(serve, call, options));
         return stream;
       },
     };
   }
 
   /** A proxy for the node's end of a stream. Each `next` is a round trip. */
-  #source(request: StreamRequest, call: ClientCall, options: CallOptions): AsyncIterable<StreamItem> {
+  #source<T>(serve: Serve<T>, call: ClientCall, options: CallOptions): AsyncIterable<T> {
     let served: ServedCall | undefined;
-    let source: AsyncIterator<StreamItem> | undefined;
-    const open = (): AsyncIterator<StreamItem> | undefined => {
+    let source: AsyncIterator<T> | undefined;
+    const open = (): AsyncIterator<T> | undefined => {
       const { handlers } = this.#path.node.serving;
       if (source !== undefined || handlers === undefined) return source;
       served = this.#serve(call, options);
-      source = handlers.onStream(request, served)[Symbol.asyncIterator]();
+      source = serve(handlers, served)[Symbol.asyncIterator]();
       return source;
     };
     return {
@@ -193,7 +247,7 @@ export class SimClientConnection implements ClientConnection {
               if (this.#path.node.process.alive) this.#send('client', run);
             };
             this.#send('node', () => {
-              const pull = async (): Promise<IteratorResult<StreamItem> | undefined> => open()?.next();
+              const pull = async (): Promise<IteratorResult<T> | undefined> => open()?.next();
               pull().then(
                 (result) => {
                   if (result === undefined) return;
@@ -224,11 +278,7 @@ export class SimClientConnection implements ClientConnection {
   }
 
   /** Returns undefined if the call fails immediately. */
-  #begin(
-    request: ServiceRequest | StreamRequest,
-    options: CallOptions,
-    onFailure: (error: RaftError) => void,
-  ): ClientCall | undefined {
+  #begin(request: AnyRequest, options: CallOptions, onFailure: (error: RaftError) => void): ClientCall | undefined {
     const { signal, timeout } = options;
     if (this.#ended !== undefined) onFailure(this.#ended('not_applied'));
     else if (signal?.aborted === true) onFailure(new AbortedError('not_applied', signal.reason));
@@ -302,7 +352,7 @@ class ClientCall {
 
   constructor(
     clock: Clock,
-    request: ServiceRequest | StreamRequest,
+    request: AnyRequest,
     { signal, timeout }: CallOptions,
     deps: { onOver(): void; onFailure(error: RaftError): void },
   ) {

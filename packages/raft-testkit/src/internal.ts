@@ -1,0 +1,8 @@
+// Only for the simulation of whole nodes. These exports are not stable.
+export { eventLoop } from './sim/kernel/event-loop.js';
+export { SimProcess } from './sim/kernel/process.js';
+export { clockOf } from './sim/kernel/sim-clock.js';
+export { ServingTransport } from './sim/network/serving-transport.js';
+export { SimClientConnection } from './sim/network/sim-client-connection.js';
+export { SimSnapshotStorage } from './sim/storage/sim-snapshots.js';
+export { SimStorage } from './sim/storage/sim-storage.js';

@@ -1,0 +1,298 @@
+import type { Composition } from '@lolraft/cli/serve';
+import type { Lock } from '@lolraft/lock-client';
+import {
+  type AppliedCommand,
+  type CallContext,
+  CLUSTER_VERSION_MAX,
+  type Clock,
+  DEFAULT_GROUP,
+  type MountedService,
+  type RaftApp,
+  RaftError,
+  type RaftGroup,
+  type RaftHost,
+  systemClock,
+  type WriteOptions,
+} from '@lolraft/raft-core';
+import type { SimRandom } from '@lolraft/raft-testkit';
+import {
+  decodeCommand,
+  decodeResult,
+  encodeQuery,
+  LOCK,
+  LockApp,
+  type LockEvent,
+  LockFeed,
+  type LockGroup,
+  LockService,
+  type SessionId,
+} from '@lolraft/lock';
+import { Cluster, type NodeSettings, type RunningNode } from '../world/cluster.js';
+import { serveApp } from '../world/launch.js';
+import type { Machine } from '../world/machine.js';
+import type { World } from '../world/world.js';
+import { FencedRegister } from './fenced-register.js';
+import { KeepAliveInjector } from './keep-alive-injector.js';
+import { FaultInjector, type FaultTarget } from './fault-injector.js';
+import { LockHistory } from './lock-history.js';
+import { LockLog } from './lock-log.js';
+import { drawClock, drawScenario, type LockScenario } from './scenario.js';
+import { User } from './user.js';
+
+const BARRIER = encodeQuery({ type: 'object', namespace: 'default', name: 'nothing', limit: 1 });
+/** Holders often pause for longer than their TTL. */
+const PAUSING = { stops: 0.2, holdMax: 3, ttls: [300], users: 5, names: ['a'], duration: 6_000 };
+
+/**
+ * The lock service on simulated nodes, with real clients on simulated processes, drifting clocks, faults and invariant
+ * checks. A seed determines the entire run.
+ */
+class LockRun implements FaultTarget {
+  readonly scenario: LockScenario;
+  readonly cluster: Cluster;
+  readonly log: LockLog;
+  readonly history: LockHistory;
+  readonly users: User[] = [];
+  readonly ghost: KeepAliveInjector;
+  /** By node: the app of its latest process. */
+  readonly #apps = new Map<string, LockApp>();
+  readonly #registers = new Map<string, FencedRegister>();
+  readonly #faults: FaultInjector;
+  readonly #random: SimRandom;
+  #replaced = 0;
+  isOver = false;
+
+  constructor(world: World, change: Partial<LockScenario>) {
+    const { random, kernel } = world;
+    this.#random = random;
+    const scenario = { ...drawScenario(random), hasCheckpoints: random.chance(0.5), ...change };
+    const { nodes: size, network, turnMax } = scenario;
+    this.scenario = scenario;
+    world.latency = scenario.clientDelayMax;
+    this.cluster = new Cluster(world, { name: 'locks', size, bootstrap: 'auto', network }, (settings) =>
+      this.#launch(settings),
+    );
+    this.log = new LockLog(kernel);
+    this.history = new LockHistory(kernel);
+    this.log.watcher = {
+      granted: (name) => {
+        for (const user of this.users) user.recheck(name);
+      },
+      expired: (session) => {
+        for (const user of this.users) user.doubts(session);
+      },
+    };
+    for (const machine of this.cluster.machines) machine.timing = { ...drawClock(random, scenario, 'node'), turnMax };
+    this.cluster.boot();
+    for (let i = 0; i < scenario.users; i++) this.#addUser(i);
+    this.ghost = new KeepAliveInjector(this);
+    this.#faults = new FaultInjector(this);
+  }
+
+  get #kernel() {
+    return this.cluster.world.kernel;
+  }
+
+  // ---- nodes ----
+
+  /** As `lock serve`, but with the scenario's intervals, and with the writes of expiries under its control. */
+  #launch(settings: NodeSettings): Promise<RunningNode> {
+    const { machine } = settings.process;
+    const { consensus, compaction } = this.scenario;
+    const feed = new LockFeed();
+    const app = this.#makeApp(machine, feed);
+    const composition: Composition = {
+      group: () => ({ app, ...(compaction && { compaction }) }),
+      barrier: (group, options) => group.read(BARRIER, options),
+      services: (host) => this.#makeServices(machine, host, feed),
+    };
+    return serveApp({ ...LOCK, compose: async () => composition }, settings, consensus);
+  }
+
+  #makeApp(node: Machine, feed: LockFeed): RaftApp {
+    let events: readonly LockEvent[] = [];
+    const app = new LockApp({
+      onEvents: (index, emitted) => {
+        events = emitted;
+        feed.listener(index, emitted);
+      },
+      slices: () => ({ areDue: () => false, pause: () => Promise.resolve() }),
+    });
+    this.#apps.set(node.id, app);
+    const apply = (at: AppliedCommand): Uint8Array => {
+      events = [];
+      const [response = new Uint8Array()] = app.apply([at]);
+      this.log.applied(node.id, at, decodeCommand(at.payload), decodeResult(response), events);
+      return response;
+    };
+    return {
+      apply: (commands) => commands.map(apply),
+      query: (request) => app.query(request),
+      install: (snapshot) => app.install(snapshot),
+      snapshot: () => app.snapshot(),
+      validate: (payload, terms) => app.validate(payload, terms),
+      prepareHandover: () => app.prepareHandover(),
+    };
+  }
+
+  #makeServices(node: Machine, host: RaftHost, feed: LockFeed): readonly MountedService[] {
+    const app = this.#apps.get(node.id) as LockApp;
+    const clock = systemClock();
+    host.events.on('snapshotInstalled', () => {
+      this.cluster.world.count('installs');
+      this.#faults.installed(node);
+    });
+    if (this.scenario.hasCheckpoints) raiseVersion(host.group(DEFAULT_GROUP), clock);
+    const group = this.#watched(node, host.group(DEFAULT_GROUP));
+    const options = { sessions: this.scenario.keeper };
+    return [new LockService({ app, feed, group, events: host.events, clock }, options).mounted];
+  }
+
+  /** Notifies the fault injector of expiries before they are written. */
+  #watched(node: Machine, group: LockGroup): LockGroup {
+    const write = (payload: Uint8Array, options?: WriteOptions, origin?: CallContext) => {
+      const command = decodeCommand(payload);
+      if (command.type !== 'expireSessions') return group.write(payload, options, origin);
+      const sessions = command.sessions.map(({ session }) => session);
+      this.#faults.expires(node, sessions);
+      return this.#later(() => group.write(payload, options, origin));
+    };
+    return {
+      id: group.id,
+      get consensusState() {
+        return group.consensusState;
+      },
+      get failure() {
+        return group.failure;
+      },
+      read: (payload, options) => group.read(payload, options),
+      write: write as LockGroup['write'],
+    };
+  }
+
+  /** Anything may happen between a decision and its append, including a leader change. */
+  async #later<T>(run: () => Promise<T>): Promise<T> {
+    const delay = this.scenario.lateExpiry * this.#random.between(0.3, 1);
+    if (delay > 0) await this.cluster.world.sleep(delay);
+    return run();
+  }
+
+  // ---- clients ----
+
+  #addUser(slot: number): void {
+    const user = new User(this, `u${slot + 1}.${this.#replaced}`);
+    this.users[slot] = user;
+    user.begin();
+  }
+
+  replaceUser(slot: number): void {
+    this.users[slot]?.kill();
+    this.#replaced++;
+    this.#addUser(slot);
+  }
+
+  register(name: string): FencedRegister {
+    let register = this.#registers.get(name);
+    if (register === undefined) {
+      register = new FencedRegister(name, this.#kernel, this.scenario.isFenced);
+      this.#registers.set(name, register);
+    }
+    return register;
+  }
+
+  // ---- checks ----
+
+  /** The promised lifetime is measured by the fastest possible clock. */
+  promised(session: SessionId, sentAt: number, reportedTtl: number | undefined): void {
+    this.cluster.world.count('promises');
+    const ttl = reportedTtl ?? this.log.session(session)?.terms.ttlMs ?? 0;
+    if (!this.scenario.isWild) this.log.promises(session, sentAt + ttl / (1 + this.scenario.drift));
+    this.#faults.promised(session, ttl);
+  }
+
+  checkHeld(name: string, lock: Lock, user: string): boolean {
+    if (!lock.isHeld) return false;
+    const { token } = lock;
+    this.cluster.world.count('looks');
+    const { holder } = this.log.mutex(name);
+    if (!this.scenario.isWild && holder?.token !== token)
+      this.#kernel.violate(
+        'mutual exclusion',
+        `${user} considers ${name} held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
+      );
+    return true;
+  }
+
+  outlived(user: string, session: SessionId): void {
+    if (!this.scenario.isWild)
+      this.#kernel.violate('never early', `${user} considers ${session} alive, but it has expired`);
+  }
+
+  // ---- running ----
+
+  /**
+   * Runs load and faults, then checks that the cluster recovers, serves every client and ends up empty.
+   * @throws if an invariant fails.
+   */
+  async run(): Promise<void> {
+    const { cluster, scenario } = this;
+    const { world } = cluster;
+    await world.sleep(scenario.duration);
+    this.#faults.stop();
+    this.isOver = true;
+    const allServed = (): boolean => this.users.every(({ isDone }) => isDone);
+    await world.until('all waiters are served', allServed, 20_000);
+    for (const user of this.users) user.takeEach();
+    await world.until('everybody is served once more', allServed, 20_000);
+    for (const user of this.users) user.close();
+    await world.until('all clients are closed', allServed, 20_000);
+    const empty = new LockApp().digest();
+    await world.until(
+      'nothing is left on any node',
+      () => cluster.ids.every((id) => this.#apps.get(id)?.digest() === empty),
+      5_000 + 5 * Math.max(...scenario.ttls),
+    );
+    if (!scenario.isWild) this.history.check();
+    this.#count();
+  }
+
+  #count(): void {
+    const { grants, expired, spared, checkpoints } = this.log;
+    const { size: operations, undecided } = this.history;
+    const terms = this.cluster.findLeader()?.host.group(DEFAULT_GROUP).consensusState.term ?? 0;
+    const refused = [...this.#registers.values()].reduce((sum, register) => sum + register.refused, 0);
+    for (const [what, times] of Object.entries({
+      grants,
+      expired,
+      spared,
+      checkpoints,
+      operations,
+      undecided,
+      terms,
+      refused,
+    }))
+      this.cluster.world.count(what, times);
+  }
+}
+
+/** With `--fault unfenced`, the protected resource accepts old tokens, so a seed is expected to fail. */
+export function simulateLocks(world: World): Promise<void> {
+  if (world.options.choices['fault'] === 'unfenced') return new LockRun(world, { ...PAUSING, isFenced: false }).run();
+  return new LockRun(
+    world,
+    world.choose('fault', ['any', 'any', 'any', 'any', 'pauses']) === 'any' ? {} : PAUSING,
+  ).run();
+}
+
+/** Tries until the version is raised: only a leader that all members are connected with can do it. */
+function raiseVersion(group: RaftGroup, clock: Clock): void {
+  clock.setTimer(100, () => {
+    const { role, configuration } = group.consensusState;
+    if (configuration.clusterVersion >= CLUSTER_VERSION_MAX || group.failure !== undefined) return;
+    if (role === 'leader')
+      group.raiseClusterVersion(CLUSTER_VERSION_MAX).catch((error: unknown) => {
+        if (!(error instanceof RaftError)) throw error;
+      });
+    raiseVersion(group, clock);
+  });
+}

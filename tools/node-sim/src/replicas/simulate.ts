@@ -1,0 +1,112 @@
+import { waitFor } from '@lolraft/raft-core';
+import { ACTIONS, flipBit, heal, restart, retryRejected } from './actions.js';
+import { ELECTION_TIMEOUT, hasStopped, type Node, rowsOf, statusOf } from './cluster.js';
+import { Violation, type World } from '../world/world.js';
+import { checkArchive, checkDisputedArchive } from './archive.js';
+import { Run } from './run.js';
+
+const STEPS = 10;
+
+/** A declared app goes through deploys, faults and repairs, while its replicas may differ. */
+export async function simulateReplicas(world: World): Promise<void> {
+  const run = new Run(world);
+  await run.cluster.startAll();
+  await run.until(
+    'all nodes are connected',
+    () => run.cluster.findLeader()?.group.consensusState.peerBuilds.size === run.cluster.ids.length - 1,
+  );
+  // The first timer raises the cluster version, which needs all members.
+  run.book(3000);
+  await waitFor(run.clock, ELECTION_TIMEOUT / 4);
+  await disturb(run, world.chooseActions(Object.keys(ACTIONS)));
+  await checkDisputedArchive(run);
+  await recover(run);
+  await checkArchive(run);
+}
+
+async function disturb(run: Run, names: readonly string[]): Promise<void> {
+  const { random, clock } = run;
+  for (let step = 0; step < STEPS; step++) {
+    if (run.cluster.running.length === 0 || random.int(3) === 0) await heal(run);
+    run.book();
+    // The short pauses end around a mark or a report.
+    await waitFor(clock, random.int(random.pick([30, 130, 2 * ELECTION_TIMEOUT])));
+    await run.check();
+    const name = random.pick(names);
+    const node = (random.int(4) === 0 && run.cluster.findLeader()) || random.pick(run.cluster.running);
+    if (run.fault === 'bit flips' && random.int(4) === 0) flipBit(run, random.pick(run.cluster.running));
+    run.log(`== ${name} ${node.id}`);
+    await ACTIONS[name]?.(run, node);
+  }
+}
+
+/** Ends all faults, and deploys correct code. The cluster must then become healthy, by one `keep` at most. */
+async function recover(run: Run): Promise<void> {
+  const { cluster } = run;
+  await heal(run);
+  run.release = { ...run.release, mistake: undefined };
+  for (const node of cluster.running) {
+    const { version, mistake } = node.build;
+    if (mistake !== undefined || version < run.release.version) await restart(run, node, run.release);
+  }
+  await run.endCalls();
+  run.clocks.correct();
+  run.handlers.nextError = undefined;
+  const correctedAt = run.clocks.trueDate;
+  await settle(run);
+  if (run.members.some((each) => statusOf(each).divergence !== undefined)) await keepOne(run);
+  await run.until('the upgrade, the timers and the effects end', async () => {
+    const leader = cluster.findLeader();
+    const { version, timers, effects, failures } = leader?.process.peek(() => leader.replica.requests.status()) ?? {};
+    if ((failures ?? 0) > 0) await retryRejected(run);
+    return version === run.release.version && timers === 0 && effects === 0 && failures === 0 && isCaughtUp(run);
+  });
+  const isCronOnTime = ({ handlers, clocks } = run): boolean =>
+    handlers.cronDate >= correctedAt && handlers.cronDate <= clocks.trueDate;
+  if (run.isBusy) await run.until('the cron job runs on time', () => isCronOnTime() && isCaughtUp(run), 100);
+  await run.check();
+  for (const node of run.members) {
+    const rows = rowsOf(node);
+    if (statusOf(node).divergence !== undefined || rows.join() !== rowsOf(run.members[0] as Node).join())
+      throw new Violation(`not repaired: ${node.id}`);
+    for (const [id, , , fired] of rows)
+      if ((run.timed.has(id) && (fired !== 1 || !run.handlers.keys.has(id))) || !run.handlers.hasDelivered(id))
+        throw new Violation(`lost task: booking ${id}`);
+  }
+  // The limit is shorter than the interval of audits, which would hide a missed change.
+  await run.until('each watch has the latest result', () => run.areWatchesCurrent, 20);
+}
+
+function isCaughtUp({ cluster, members }: Run): boolean {
+  const last = cluster.findLeader()?.group.consensusState.log.lastIndex;
+  return (
+    last !== undefined &&
+    members.every((node) => node.group.consensusState[hasStopped(node) ? 'commitIndex' : 'appliedIndex'] === last)
+  );
+}
+
+const isVoter = ({ id, group }: Node): boolean =>
+  group.consensusState.configuration.voters.some((each) => each.id === id);
+
+/** Waits until a voter that matches the log leads, if there is one, and until a last write is compared. */
+async function settle(run: Run): Promise<void> {
+  const serves = (): boolean =>
+    isCaughtUp(run) && (!hasStopped(run.cluster.findLeader() as Node) || run.members.filter(isVoter).every(hasStopped));
+  await run.until('a matching voter leads', serves);
+  run.book();
+  await run.endCalls();
+  await waitFor(run.clock, 2 * ELECTION_TIMEOUT);
+  await run.until('a matching voter leads', serves);
+}
+
+async function keepOne(run: Run): Promise<void> {
+  const kept = run.random.pick(run.members.filter(isVoter));
+  const before = rowsOf(kept);
+  const isInRepair = statusOf(kept).divergence?.message.includes('until it has the snapshot') === true;
+  await run.keep(kept);
+  await waitFor(run.clock, ELECTION_TIMEOUT / 2);
+  await run.until('all nodes get the kept state', () => isCaughtUp(run) && !run.members.some(hasStopped));
+  const prices = new Map(rowsOf(kept).map(([id, price]) => [id, price]));
+  if (!isInRepair && before.some(([id, price]) => prices.get(id) !== price))
+    throw new Violation(`lost state: ${kept.id} was kept`);
+}

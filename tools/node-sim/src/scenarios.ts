@@ -1,0 +1,17 @@
+import { simulateBootstrap } from './bootstrap/simulate.js';
+import { simulateLocks } from './locks/simulate.js';
+import { simulateMoves } from './moves/simulate.js';
+import { simulateOperations } from './operations/simulate.js';
+import { simulateWeeks } from './operations/weeks.js';
+import { simulateReplicas } from './replicas/simulate.js';
+import type { World } from './world/world.js';
+
+/** `share` is the relative number of seeds. */
+export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(world: World): Promise<void> }>> = {
+  operations: { share: 18, run: simulateOperations },
+  weeks: { share: 1, run: simulateWeeks },
+  replicas: { share: 10, run: simulateReplicas },
+  locks: { share: 6, run: simulateLocks },
+  moves: { share: 1, run: simulateMoves },
+  bootstrap: { share: 4, run: simulateBootstrap },
+};

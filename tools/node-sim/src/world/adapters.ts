@@ -1,0 +1,92 @@
+// The bundle puts these in the place of the adapters with the same names. Each belongs to the process that creates it.
+import { mkdirSync } from 'node:fs';
+import {
+  AbortedError,
+  type ClientConnection,
+  type ClientTransport,
+  type LocalIdentity,
+  type RaftStorage,
+  type SnapshotStore,
+  type TransportHandlers,
+  UnavailableError,
+  waitFor,
+} from '@lolraft/raft-core';
+import { ServingTransport, SimClientConnection, SimStorage } from '@lolraft/raft-testkit/internal';
+import { runtime } from '../runtime/current.js';
+import type { Process } from '../runtime/process.js';
+import { BucketArchive } from './bucket.js';
+import type { NodeProcess } from './machine.js';
+import type { WorldProcess } from './world.js';
+
+/** Milliseconds after which a dial or a connection fails on a link that is cut. */
+const SILENCE = 1_000;
+
+type ConnectOptions = { readonly signal?: AbortSignal };
+
+export async function openStorage(): Promise<RaftStorage> {
+  const process = runtime() as NodeProcess;
+  mkdirSync(process.machine.folder, { recursive: true });
+  return new SimStorage(process.kernel, process.machine.stores.disk, process);
+}
+
+/** Called with `new`. */
+export function FsSnapshots(): SnapshotStore {
+  const process = runtime() as NodeProcess;
+  return process.machine.stores.snapshots.open(process);
+}
+
+export class S3Archive extends BucketArchive {
+  constructor() {
+    const process = runtime() as WorldProcess;
+    super(process.world.bucket, process, process.owner);
+  }
+}
+
+class Connection extends SimClientConnection {
+  readonly duplex: NonNullable<ClientConnection['duplex']> = this.openDuplex.bind(this);
+}
+
+const sideOf = (process: Process) => ({ process, clock: process.clock, input: process.input.bind(process) });
+
+export class WsClientTransport implements ClientTransport {
+  async connect(address: string, { signal }: ConnectOptions = {}): Promise<ClientConnection> {
+    const process = runtime() as WorldProcess;
+    const { world, kernel, cuts, cleanups } = process;
+    const delay = (): number => world.random.between(0.1, world.latency);
+    await waitFor(process.clock, cuts.has(address) ? SILENCE : 2 * delay(), signal);
+    if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+    const listener = world.listeners.get(address);
+    if (listener?.serving.handlers === undefined || cuts.has(address))
+      throw new UnavailableError(`no response at ${address}`, 'not_applied');
+    const node = { ...sideOf(listener.process), serving: listener.serving };
+    const isCut = (): boolean => cuts.has(address);
+    const drop = (): void => connection.drop();
+    const connection = new Connection(
+      { kernel, address, client: sideOf(process), node, isCut, delay, silence: SILENCE, onMessage: () => undefined },
+      () => cleanups.delete(drop),
+    );
+    cleanups.add(drop);
+    return connection;
+  }
+}
+
+export class WsTransport extends ServingTransport {
+  constructor() {
+    const process = runtime() as NodeProcess;
+    const { network, index, address } = process.machine;
+    super(network, process, index, address);
+    process.cleanups.add(() => this.detach());
+  }
+
+  override start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
+    const process = runtime() as NodeProcess;
+    const { listeners } = process.world;
+    this.isAddressInUse = listeners.get(this.address)?.serving.handlers !== undefined;
+    listeners.set(this.address, { process, serving: this });
+    return super.start(identity, handlers);
+  }
+
+  connectLocally(options?: ConnectOptions): Promise<ClientConnection> {
+    return new WsClientTransport().connect(this.address, options);
+  }
+}

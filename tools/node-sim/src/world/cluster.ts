@@ -1,0 +1,167 @@
+import { DEFAULT_GROUP, nodeId, type RaftHost } from '@lolraft/raft-core';
+import { type NetworkSettings, QUIET_NETWORK, SimNetwork } from '@lolraft/raft-testkit';
+import { KilledError } from '../runtime/process.js';
+import { Machine, NodeProcess } from './machine.js';
+import type { World } from './world.js';
+
+export const MAX_NODES = 5;
+
+/** The options that all members share. Times are in milliseconds. */
+export interface ClusterSettings {
+  readonly name: string;
+  /** The number of initial members. */
+  readonly size: number;
+  readonly bootstrap: 'auto' | 'manual';
+  /** Part of the addresses. With the same one, the automatic bootstrap derives the same id. Default: a new one. */
+  readonly domain?: string | undefined;
+  readonly network?: Partial<NetworkSettings> | undefined;
+  readonly clusterId?: string | undefined;
+  readonly drill?: boolean | undefined;
+  readonly backup?:
+    | {
+        readonly every: number;
+        readonly keep?: number;
+        readonly logInterval?: number;
+        readonly retention?: string;
+        readonly prune?: boolean;
+        readonly restoreIfEmpty?: boolean;
+      }
+    | undefined;
+  /** A file, or a point in the archive. */
+  readonly restore?: string | RestorePoint | undefined;
+}
+
+export interface RestorePoint {
+  readonly cluster?: string;
+  readonly at?: string;
+  readonly acceptDifferences?: boolean;
+  readonly migrate?: boolean;
+}
+
+export interface NodeSettings extends ClusterSettings {
+  readonly process: NodeProcess;
+  readonly members: Readonly<Record<string, string>>;
+  readonly join: boolean;
+  readonly log: (line: string) => void;
+}
+
+export interface RunningNode {
+  readonly host: RaftHost;
+  close(): Promise<void>;
+}
+
+/** Starts the product in the process of a node. */
+export type Launch<N extends RunningNode = RunningNode> = (settings: NodeSettings) => Promise<N>;
+
+/** The machines of one cluster, and their network. A restore makes a new one. */
+export class Cluster<N extends RunningNode = RunningNode> {
+  readonly world: World;
+  /** Unique in the seed, unlike the name. */
+  readonly label: string;
+  readonly network: SimNetwork;
+  readonly machines: readonly Machine[];
+  /** The initial members. */
+  readonly ids: readonly string[];
+  /** The nodes whose start has ended. */
+  readonly nodes = new Map<string, N>();
+  /** The nodes that start with the option `join`. */
+  readonly joining = new Set<string>();
+  /** For the next starts. */
+  settings: ClusterSettings;
+  readonly #launch: Launch<N>;
+
+  constructor(world: World, settings: ClusterSettings, launch: Launch<N>) {
+    const ids = Array.from({ length: MAX_NODES }, (_, index) => nodeId(`n${index + 1}`));
+    const owner = `c${++world.clusters}`;
+    const { domain = owner } = settings;
+    this.world = world;
+    this.label = owner;
+    this.settings = settings;
+    this.#launch = launch;
+    this.network = new SimNetwork(world.kernel, ids, { ...QUIET_NETWORK, ...settings.network });
+    this.machines = ids.map((_, index) => new Machine(world, this.network, index, { owner, domain }));
+    this.ids = ids.slice(0, settings.size);
+    world.log(`${owner} is ${JSON.stringify(settings)}`);
+  }
+
+  get endpoints(): string[] {
+    return this.ids.map((id) => this.machine(id).address);
+  }
+
+  get running(): N[] {
+    return [...this.nodes.values()];
+  }
+
+  machine(id: string): Machine {
+    return this.machines.find((each) => each.id === id) as Machine;
+  }
+
+  /** Without shards: the node that leads the highest term. */
+  findLeader(): N | undefined {
+    const termOf = ({ host }: N): number => {
+      const group = host.groups.get(DEFAULT_GROUP);
+      return group?.consensusState.role === 'leader' && group.failure === undefined ? group.consensusState.term : 0;
+    };
+    return this.running.filter((node) => termOf(node) > 0).sort((a, b) => termOf(b) - termOf(a))[0];
+  }
+
+  /** Resolves once the node runs, or was killed. @throws what its start throws. */
+  async start(id: string): Promise<void> {
+    const machine = this.machine(id);
+    if (machine.process !== undefined) return;
+    const process = new NodeProcess(machine);
+    const members = Object.fromEntries(this.ids.map((each) => [each, this.machine(each).address]));
+    const log = (line: string): void => this.world.log(`${this.label}.${id}: ${line}`);
+    process.cleanups.add(() => {
+      this.nodes.delete(id);
+      log('the process ends');
+    });
+    try {
+      await process.run(async () => {
+        log('the process starts');
+        this.nodes.set(id, await this.#launch({ ...this.settings, process, members, join: this.joining.has(id), log }));
+      });
+    } catch (error) {
+      process.kill();
+      if (!(error instanceof KilledError)) throw error;
+    }
+  }
+
+  /** Starts those that do not run. It does not wait, because they may wait for a cluster. */
+  boot(ids = this.ids): void {
+    for (const id of ids) this.world.spawn(this.start(id));
+  }
+
+  /** A graceful stop. */
+  async stop(id: string): Promise<void> {
+    await this.machine(id).process?.run(() => this.nodes.get(id)?.close());
+    this.crash(id);
+  }
+
+  crash(id: string): void {
+    this.machine(id).process?.kill();
+  }
+
+  /** Loses all machines with their disks. */
+  destroy(): void {
+    for (const machine of this.machines) machine.wipe();
+  }
+
+  /** Cuts a node off from the others. Clients and the archive still reach it. */
+  isolate(id: string): void {
+    const own = this.machine(id);
+    for (const other of this.machines.filter((each) => each !== own))
+      for (const [from, to] of [
+        [own, other],
+        [other, own],
+      ] as const) {
+        this.network.cut(from.index, to.index);
+        from.cuts.add(to.address);
+      }
+  }
+
+  heal(): void {
+    this.network.healAll();
+    for (const { cuts } of this.machines) cuts.clear();
+  }
+}

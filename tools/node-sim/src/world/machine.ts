@@ -1,0 +1,73 @@
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import { MemorySnapshotBucket, QUICK_DISK, QUICK_SNAPSHOTS, SimDisk, type SimNetwork } from '@lolraft/raft-testkit';
+import { SimSnapshotStorage } from '@lolraft/raft-testkit/internal';
+import { EXACT_TIMING } from '../runtime/process.js';
+import { type World, WorldProcess } from './world.js';
+
+/** What outlasts the processes of one node. */
+export class Machine {
+  readonly world: World;
+  readonly network: SimNetwork;
+  /** Who stores its objects in the archive. */
+  readonly owner: string;
+  /** Its position in the network. */
+  readonly index: number;
+  readonly id: string;
+  readonly address: string;
+  readonly folder: string;
+  /** The addresses that it cannot reach. */
+  readonly cuts = new Set<string>();
+  stores: { readonly disk: SimDisk; readonly snapshots: SimSnapshotStorage };
+  /** Milliseconds by which its date is ahead. */
+  skew = 0;
+  /** Of its next processes. */
+  timing = EXACT_TIMING;
+  process: NodeProcess | undefined;
+
+  constructor(world: World, network: SimNetwork, index: number, { owner, domain }: Record<'owner' | 'domain', string>) {
+    this.world = world;
+    this.network = network;
+    this.owner = owner;
+    this.index = index;
+    this.id = `n${index + 1}`;
+    this.address = `ws://${this.id}.${domain}.invalid:7001`;
+    this.folder = path.join(world.folder, owner, this.id);
+    this.stores = this.#emptyStores();
+  }
+
+  /** Kills the process, and loses all data. */
+  wipe(): void {
+    this.process?.kill();
+    this.stores = this.#emptyStores();
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  #emptyStores(): Machine['stores'] {
+    const { kernel } = this.world;
+    return {
+      disk: new SimDisk(kernel, this.index, QUICK_DISK),
+      snapshots: new SimSnapshotStorage(kernel, new MemorySnapshotBucket(), QUICK_SNAPSHOTS),
+    };
+  }
+}
+
+/** One run of a node. Its end is a power loss, which may lose the writes in flight. */
+export class NodeProcess extends WorldProcess {
+  readonly machine: Machine;
+
+  constructor(machine: Machine) {
+    super(machine.world, machine);
+    this.machine = machine;
+    machine.process = this;
+    this.cleanups.add(() => {
+      machine.process = undefined;
+      machine.stores.disk.powerLoss();
+      machine.stores.snapshots.powerLoss();
+    });
+  }
+
+  override date(): number {
+    return super.date() + this.machine.skew;
+  }
+}

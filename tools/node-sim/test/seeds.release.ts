@@ -1,0 +1,23 @@
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { expectToPass, simulate } from './support/command.js';
+
+describe('more seeds of the simulation of whole nodes', function () {
+  this.timeout(900_000);
+
+  it('pass, and have the same trace alone', () => {
+    const traceOf = (output: string): string => /^seed 20 .*: trace (\w+)/m.exec(output)![1]!;
+    const output = simulate('--seeds 1..20');
+    expect(output).to.include('20 passed, 0 failed');
+    expect(traceOf(simulate('--seeds 20'))).to.equal(traceOf(output));
+  });
+
+  it('move ranges, cancel moves, and place groups', () => {
+    expectToPass('--scenario moves --seeds 3..12', { moves: 10, cancelled: 1, placements: 1, crashes: 1 });
+  });
+
+  it('reject writes of holders that have paused for too long, and lose updates without fencing', () => {
+    expectToPass('--scenario locks --fault pauses --seeds 1..12', { refused: 1 });
+    expect(simulate('--scenario locks --fault unfenced --seeds 1..20')).to.include('additions: one was lost');
+  });
+});
