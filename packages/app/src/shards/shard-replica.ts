@@ -222,7 +222,7 @@ export class ShardReplica {
     } else this.#add(piece);
   }
 
-  /** After a restore: the keys at which the group must be split, so that each part can reach the version of its keys. */
+  /** After a restore: where the group must be split, so that each part can reach the version of its keys. */
   neededSplits(): string[] {
     return versionBoundaries(this.#machine);
   }

@@ -122,7 +122,11 @@ describe('a backup of shards that pay each other', function () {
     cluster.gate = new Promise((resolve) => (open = resolve));
     await cluster.pay();
     await cluster.advance();
-    await expectTotal(await cluster.save('h1', () => Promise.all([open(), cluster.advance()])));
+    const backup = await cluster.save('h1', () => {
+      open();
+      return cluster.advance();
+    });
+    await expectTotal(backup);
   });
 
   const gaps: Record<string, (cluster: Bank) => Promise<unknown>> = {
