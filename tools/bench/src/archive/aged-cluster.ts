@@ -39,12 +39,12 @@ export async function emptyBackup(): Promise<Buffer> {
   return await buffer(to.get((await firstBackup(to)).name));
 }
 
-/** The requests of three nodes in one hour with steady writes, and in one without. */
+/** The requests of three nodes in one hour of each load. */
 export async function hourlyRequests({
   aged,
   restore,
   retention,
-}: AgedSetup): Promise<Record<'busy' | 'idle', Requests>> {
+}: AgedSetup): Promise<Record<'busy' | 'idle with a session' | 'idle', Requests>> {
   const members = Object.fromEntries((await freePorts(3)).map((port, i) => [`n${i + 1}`, `ws://127.0.0.1:${port}`]));
   const to = new CountingArchive();
   const clock = systemClock();
@@ -71,9 +71,11 @@ export async function hourlyRequests({
       if (problem !== undefined) throw new BenchError('LOAD_FAILED', `a node has a problem: ${problem}`);
       return requests;
     };
-    await write(SETTLE);
+    await wait(SETTLE);
     await aged.copyTo(to, (await firstBackup(to)).history);
-    return { busy: await count(write), idle: await count(wait) };
+    // From its first write on, a client keeps a session alive, with entries in the log.
+    const idle = await count(wait);
+    return { busy: await count(write), 'idle with a session': await count(wait), idle };
   });
 }
 
