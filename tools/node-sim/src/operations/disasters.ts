@@ -7,7 +7,7 @@ import { FAULTS } from './faults.js';
 import type { Action, Production } from './production.js';
 
 /** Without the manual bootstrap, an empty member must not begin a cluster. */
-function loseDisk({ cluster }: Production, id: string): void {
+export function loseDisk({ cluster }: Production, id: string): void {
   cluster.machine(id).wipe();
   if (cluster.settings.bootstrap === 'auto') cluster.joining.add(id);
 }
@@ -178,7 +178,7 @@ export const DISASTERS = {
       'production reports the fork',
       async () => (await statusOf(cluster))?.problems.some(({ kind }) => kind === 'archive') === true,
     );
-    for (const name of bucket.names(`backups/${String(bucket.historyOf(copy.label))}/`)) bucket.objects.delete(name);
+    bucket.moveAway(String(bucket.historyOf(copy.label)));
   },
 } satisfies Record<string, Action>;
 

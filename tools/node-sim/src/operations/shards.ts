@@ -1,5 +1,6 @@
 import { SPLIT_KEYS } from '../services/service.js';
 import { raftctl } from '../world/raftctl.js';
+import { loseDisk } from './disasters.js';
 import type { Action } from './production.js';
 
 /** Many are refused, because the shards are not as the command expects. */
@@ -19,6 +20,18 @@ function reshard(command: string): Action {
 export const SHARD_ACTIONS = {
   split: reshard('split'),
   merge: reshard('merge'),
+
+  /** A host loses its disk while a split creates a group. */
+  async lossInSplit(production, id) {
+    const { world, cluster } = production;
+    await production.awaitHealth();
+    const split = reshard('split')(production, id);
+    await world.sleep(world.random.between(0, 400));
+    loseDisk(production, id);
+    cluster.boot();
+    await split;
+    await production.awaitHealth();
+  },
 
   /** Restores a backup that was taken while many effects ran between the shards. */
   async busyBackup(production) {

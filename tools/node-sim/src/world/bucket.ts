@@ -20,6 +20,8 @@ export class Bucket {
   /** In the order of their creation. */
   readonly objects = new Map<string, StoredObject>();
   fault: (typeof BUCKET_FAULTS)[number] | undefined;
+  /** Whether a fault has ever failed a request. */
+  hasFailed = false;
   deletes = 0;
   backups = 0;
   readonly random: SimRandom;
@@ -39,6 +41,11 @@ export class Bucket {
 
   names(folder: string): string[] {
     return [...this.objects.keys()].filter((name) => name.startsWith(folder));
+  }
+
+  moveAway(history: string): void {
+    this.log(`backups/${history} is moved away`);
+    for (const name of this.names(`backups/${history}/`)) this.objects.delete(name);
   }
 
   /** The history to which a cluster has last added a backup. */
@@ -114,6 +121,7 @@ export class BucketArchive implements Archive {
     const isRefused =
       (fault === 'refused reads' && request === 'get') || (fault === 'refused deletes' && request === 'delete');
     const isLost = fault === 'lost responses' && random.chance(0.3);
+    this.#bucket.hasFailed ||= isRefused || isLost || fault === 'outage';
     return new Promise((resolve, reject) => {
       const stopListening = onAbort(signal, () => reject(new AbortedError('unknown', signal?.reason)));
       if (signal?.aborted === true) return;

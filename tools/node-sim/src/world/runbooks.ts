@@ -45,6 +45,9 @@ export async function followAdvice(target: Target): Promise<void> {
       );
     // A write whose client has given up may be applied only now.
     if (status?.healthy !== true) time = world.now;
+    // Members that were replaced during a fault cannot prove a history to be theirs. Without a fault, it is a false alarm.
+    const other = /move backups\/(\S+) out/.exec(status?.problems.map(({ text }) => text).join() ?? '')?.[1];
+    if (other !== undefined && world.bucket.hasFailed) world.bucket.moveAway(other);
     const command = status?.problems.find((problem) => problem.command?.startsWith('raftctl '))?.command;
     if (round % 3 === 0 && typeof command === 'string') await raftctl(target, ...command.split(' ').slice(1));
     if (round % 3 === 2 && status?.healthy === true && status.problems.length > 0) await world.skip(NOTICE_TIME);
