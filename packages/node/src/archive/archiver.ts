@@ -158,7 +158,7 @@ export class Archiver {
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
     startLeaderWork(deps, {
-      source: withoutAppData({ ...sourceOf(group, app), replayStart: () => replayStart.index }, log),
+      source: withoutAppData({ ...sourceOf(group, app), replayStart }, log),
       upload,
       async barrier() {
         await app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT });

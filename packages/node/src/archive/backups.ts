@@ -4,6 +4,7 @@ import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js'
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
 import { putPositions } from './positions.js';
+import type { ReplayStart } from './replay-start.js';
 import { isDamage } from './segment.js';
 import { listVerified, markKey, markVerified } from './verified.js';
 
@@ -25,8 +26,7 @@ export interface BackupSource {
   ): AsyncIterable<SnapshotPart>;
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
-  /** See `ReplayStart.index`. */
-  replayStart(): number;
+  readonly replayStart: Pick<ReplayStart, 'index' | 'keptAt'>;
 }
 
 /** Takes the backups that are due, and reads them back, during one term of the leader. */
@@ -73,7 +73,8 @@ export class Backups {
     const age = Math.abs(Date.now() - newest.date);
     return (
       age >= this.#deps.schedule.every ||
-      (newest.index < this.#source.replayStart() && age >= this.#restartPause()) ||
+      newest.index < this.#source.replayStart.keptAt ||
+      (newest.index < this.#source.replayStart.index && age >= this.#restartPause()) ||
       this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size)
     );
   }

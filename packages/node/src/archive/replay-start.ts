@@ -8,6 +8,8 @@ import { checkAt } from '@lolraft/raft-core/internal';
 export class ReplayStart {
   /** A restore with this code needs a backup with at least this index. */
   index: number;
+  /** The index of the last `keep`. No code restores the kept state from an earlier backup. */
+  keptAt = 0;
   #applied: number;
 
   constructor(lastStored: number, applied: number) {
@@ -20,7 +22,8 @@ export class ReplayStart {
     if (firstIndex !== this.#applied + 1) this.index = Math.max(this.index, firstIndex - 1);
     this.#applied = lastIndex;
     for (let index = firstIndex; index <= lastIndex; index++)
-      if (checkAt(batch, index)?.type === 'keep') this.index = Math.max(this.index, index);
+      if (checkAt(batch, index)?.type === 'keep') this.keptAt = index;
+    this.index = Math.max(this.index, this.keptAt);
   }
 
   /** Call it at a leader that has caught up. The end of the stored log may have been truncated since the start. */

@@ -12,7 +12,7 @@ import { type Node, ROWS, rowsOf } from './cluster.js';
 import type { Run } from './run.js';
 
 /** Restores the archive with the present release. Undefined if that has needed the operator's consent. */
-async function archivedRows(run: Run): Promise<Row[] | undefined> {
+async function archivedRows(run: Run, isDisputed = false): Promise<Row[] | undefined> {
   const launch: Launch = async (settings) => {
     const app = appOf({ ...run.release, dropsPrevious: false }, run.inSqlite, {
       noise: () => run.random.int(1e9),
@@ -29,7 +29,9 @@ async function archivedRows(run: Run): Promise<Row[] | undefined> {
   await using client = new RaftClient({ transport: new WsClientTransport(), endpoints: cluster.endpoints });
   const { value } = await client.read(ROWS);
   cluster.destroy();
-  return hasConsent ? undefined : (decodeResult(value) as Row[]);
+  // No code can give disputed results again, so a warning that lists them is all that a restore can do.
+  const hasWarned = isDisputed && cluster.lines.some((line) => line.includes('the restored state has other results'));
+  return hasConsent || hasWarned ? undefined : (decodeResult(value) as Row[]);
 }
 
 /** In a dispute, a restore must not silently give a booking a price that no replica has. */
@@ -38,7 +40,7 @@ export async function checkDisputedArchive(run: Run): Promise<void> {
   if (cluster.ledger.disputedAt === undefined || !run.isHealthy || run.hasRestored) return;
   await run.endCalls();
   await world.sleep(5_000);
-  for (const [id, price] of (await archivedRows(run)) ?? [])
+  for (const [id, price] of (await archivedRows(run, true)) ?? [])
     if (!run.prices.has(price))
       throw new Violation(`changed write: the restore has invented the price of booking ${id}`);
 }

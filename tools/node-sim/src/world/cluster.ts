@@ -66,6 +66,8 @@ export class Cluster<N extends RunningNode = RunningNode> {
   readonly nodes = new Map<string, N>();
   /** The nodes that start with the option `join`. */
   readonly joining = new Set<string>();
+  /** What its nodes have logged, and what `raftctl init` has noted. */
+  readonly lines: string[] = [];
   /** For the next starts. */
   settings: ClusterSettings;
   readonly #launch: Launch<N>;
@@ -111,7 +113,10 @@ export class Cluster<N extends RunningNode = RunningNode> {
     if (machine.process !== undefined) return;
     const process = new NodeProcess(machine);
     const members = Object.fromEntries(this.ids.map((each) => [each, this.machine(each).address]));
-    const log = (line: string): void => this.world.log(`${this.label}.${id}: ${line}`);
+    const log = (line: string): void => {
+      this.lines.push(line);
+      this.world.log(`${this.label}.${id}: ${line}`);
+    };
     process.cleanups.add(() => {
       this.nodes.delete(id);
       log('the process ends');

@@ -8,6 +8,8 @@ import { MINUTE, Violation, type World } from './world.js';
 
 /** Longer than any notice lasts, and than any pause before a retry. */
 const NOTICE_TIME = 16 * MINUTE;
+/** The other rounds pass in real steps, because a skip itself makes the backups of shards overdue. */
+const SKIP_ROUNDS: readonly number[] = [2, 5, 8];
 
 export async function create(cluster: Cluster): Promise<void> {
   cluster.boot();
@@ -39,7 +41,7 @@ export async function followAdvice(target: Target): Promise<void> {
     const { now } = world;
     const status = await statusOf(target);
     if (status?.problems.length === 0 && archivedUntil(status, now) > time) return;
-    if (round === 25)
+    if (round === 40)
       throw new Violation(
         `lasting problem: ${status?.problems[0]?.text ?? `the backup is ${JSON.stringify(status?.backup)}`}`,
       );
@@ -50,7 +52,8 @@ export async function followAdvice(target: Target): Promise<void> {
     if (other !== undefined && world.bucket.hasFailed) world.bucket.moveAway(other);
     const command = status?.problems.find((problem) => problem.command?.startsWith('raftctl '))?.command;
     if (round % 3 === 0 && typeof command === 'string') await raftctl(target, ...command.split(' ').slice(1));
-    if (round % 3 === 2 && status?.healthy === true && status.problems.length > 0) await world.skip(NOTICE_TIME);
+    if (SKIP_ROUNDS.includes(round) && status?.healthy === true && status.problems.length > 0)
+      await world.skip(NOTICE_TIME);
   }
 }
 
@@ -136,6 +139,7 @@ async function tryRestore(cluster: Cluster, method: RestoreMethod, point: Restor
       'init',
       ...(method === 'init' ? ['--from', ARCHIVE_URL, ...flagsOf(point)] : []),
     );
+    cluster.lines.push(notes);
     if (!ok) return await Promise.race([started.then((failure) => failure ?? notes), world.sleep(1).then(() => notes)]);
     cluster.settings = { ...settings, restore: undefined };
   }

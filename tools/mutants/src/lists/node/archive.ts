@@ -89,8 +89,8 @@ export const ARCHIVE: readonly Mutant[] = [
     'a-restart-brings-no-backup',
     RULE,
     'backups',
-    'newest.index < this.#source.replayStart()',
-    'newest.index < -this.#source.replayStart()',
+    'newest.index < this.#source.replayStart.index',
+    'newest.index < -this.#source.replayStart.index',
   ),
   one('a-crash-loop-floods-the-archive', RULE, 'backups', 'length < free ? 0', 'length < 100 * free ? 0'),
 ];
