@@ -12,6 +12,14 @@ describe('more seeds of the simulation of whole nodes', function () {
     expect(traceOf(simulate('--seeds 20'))).to.equal(traceOf(output));
   });
 
+  it('renew a replica whose disk is lost while its group is created', () => {
+    expectToPass('--scenario operations --service kvs-shards --actions lossInSplit --seeds 1..6');
+  });
+
+  it('restore the kept state, although restarts have brought many backups', () => {
+    expectToPass('--scenario replicas --service sqlite --fault random --seeds 156');
+  });
+
   it('move ranges, cancel moves, and place groups', () => {
     expectToPass('--scenario moves --seeds 3..12', { moves: 10, cancelled: 1, placements: 1, crashes: 1 });
   });

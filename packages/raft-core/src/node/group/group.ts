@@ -383,11 +383,17 @@ export class RaftGroup {
   }
 
   /**
-   * @internal Whether this replica has got nothing from a leader, and so has acknowledged nothing. It may have the
+   * @internal Whether this replica has acknowledged no entry of a leader as a member. It may have the
    * backup to bootstrap from. That is the base of the other members' logs too, because the cluster id depends on it.
    */
   get isBlank(): boolean {
-    const { log, snapshot } = this.consensusState;
+    const { log, snapshot, commitIndex, configurations, identity } = this.consensusState;
+    const { index, configuration } = configurations.current;
+    // A first leader sends entries before it can refuse a store. No quorum counts one that the record does not name.
+    if (commitIndex === 0 && index === 1 && this.failure?.code === 'STORE_REFUSED') {
+      const bound = configuration.voters.find(({ id }) => id === identity.node)?.store;
+      if (bound !== undefined && bound !== identity.store) return true;
+    }
     return log.lastIndex === 0 || (log.lastIndex === snapshot.index && !this.hasBootstrapRecord);
   }
 
