@@ -20,7 +20,7 @@ export { listHistories } from './archive/choose-history.js';
 export { type History, historyText } from './archive/histories.js';
 export { readLog } from './archive/log-reader.js';
 export { writeOrigin } from './archive/origin.js';
-export { archivedEnd, storesOf } from './archive/own-history.js';
+export { storesOf } from './archive/own-history.js';
 export { requestFor, withRequest } from './backup/restore-request.js';
 export { DatedBatch, isDamage, putSegment, readSegments } from './archive/segment.js';
 export { UPLOADS_PER_MERGE } from './archive/merge.js';

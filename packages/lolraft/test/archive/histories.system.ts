@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { renameSync, rmSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { listHistories } from '@lolraft/node/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -44,6 +44,7 @@ describe('the histories of an archive', function () {
     renameSync(cluster.path('archive', 'backups', child), cluster.path('moved'));
     await until(() => problemOf(node) === '', 'the end of the report');
     expect(await cluster.restored()).to.deep.equal(await node.queries.all());
+    expect(cluster.output).to.include('has no backup, so its writes are not restored');
   });
 
   it('records the parent of a drill that becomes a cluster, and demands a choice at a fork', async () => {
@@ -92,9 +93,10 @@ describe('an empty node with an archive', function () {
 
   it('starts with a warning if that cannot be read, but waits with restoreIfEmpty', async () => {
     await using cluster = new ArchivedCluster();
+    await cluster.waits('mount it', { backup: { ...cluster.backup, restoreIfEmpty: true } });
+    mkdirSync(cluster.archive.location);
     cluster.archive.refuses = () => true;
     await cluster.waits('list is denied', { backup: { ...cluster.backup, restoreIfEmpty: true } });
-    await cluster.waits('cannot be read', { backup: { to: cluster.path('no-mount', 'a'), restoreIfEmpty: true } });
     expect(await (await cluster.start()).queries.all()).to.deep.equal([]);
     expect(cluster.output).to.include('starts without knowing');
   });

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { listHistories } from '@lolraft/node/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -12,6 +12,7 @@ describe('backup.restoreIfEmpty', function () {
 
   it('creates a cluster, restores it after each total loss, and never over the data of a member', async () => {
     await using cluster = await new ArchivedCluster().useMembers(...IDS);
+    mkdirSync(cluster.archive.location);
     const start = (id: string) => cluster.start(id, { backup: { ...cluster.backup, restoreIfEmpty: true } });
     for (let losses = 0; losses < 3; losses++) {
       await cluster.loseDisks();
@@ -34,5 +35,7 @@ describe('backup.restoreIfEmpty', function () {
     await until(() => node.health().ready, 'its renewal');
     expect(await node.queries.all()).to.have.length(4);
     expect((await listHistories(cluster.archive)).map(({ isEnd }) => isEnd)).to.deep.equal([false, false, true]);
+    await cluster.loseDisks();
+    await cluster.waits('n2, n3 are not in members', { backup, members: { n1: cluster.members['n1']! } });
   });
 });

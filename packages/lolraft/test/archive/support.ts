@@ -1,6 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { rmSync } from 'node:fs';
-import { archivedEnd, listBackups, storesOf, type Segment, segmentsAfter } from '@lolraft/node/internal';
+import { listBackups, readArchivedWrites, storesOf, type Segment, segmentsAfter } from '@lolraft/node/internal';
 import { type Archive, DEFAULT_GROUP, SnapshotStoreError, type OptionsInput } from '@lolraft/raft-core';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePort, LocalCluster, until } from '@lolraft/tool-process-kit';
@@ -120,8 +120,8 @@ export class ArchivedCluster extends LocalCluster<Notes> {
     const { appliedIndex, clusterId: cluster, term } = node.raft.status();
     const end = await until(async () => {
       const stores = storesOf(node.raft.host.group(DEFAULT_GROUP).configuration);
-      const found = await archivedEnd(this.archive, { cluster, term, stores });
-      return found !== undefined && found.index >= appliedIndex ? found : undefined;
+      const found = await readArchivedWrites(this.archive, { cluster, term, stores, group: DEFAULT_GROUP }, 30_000);
+      return found !== null && 'history' in found && found.positions![0]!.index >= appliedIndex ? found : undefined;
     }, `entry ${appliedIndex} is archived`);
     return end.history;
   }

@@ -7,6 +7,17 @@ import { freeMembers } from '../support/cluster.js';
 import { sharded as app } from './support/bank.js';
 
 describe('the archive of a sharded app', () => {
+  it('gets a backup after a restart', async () => {
+    await using nodes = new LocalCluster();
+    const to = new FsArchive(nodes.path('archive'));
+    nodes.members = await freeMembers(['n1']);
+    for (const count of [1, 2]) {
+      await using _ = await start({ ...nodes.options('n1'), app, backup: { to } });
+      await until(async () => (await listBackups(to)).length >= count, 'a backup');
+    }
+    expect(await listBackups(to)).to.have.length(2);
+  });
+
   it('gets backups of all shards on a schedule, and restores the latest one', async () => {
     await using nodes = new LocalCluster();
     const to = new FsArchive(nodes.path('archive'));

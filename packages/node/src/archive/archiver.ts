@@ -11,7 +11,7 @@ import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
 import type { Origin } from './origin.js';
 import { historyOf } from './own-history.js';
-import { SHARDS } from './parts.js';
+import { type Backup, SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
@@ -54,6 +54,7 @@ export class Archiver {
   readonly report: ArchiveReport;
   readonly #options: ArchiverOptions;
   readonly #tail = new LogTail();
+  readonly #startedAt = performance.now();
   #member: MemberWork | undefined;
   #term: TermWork | undefined;
   #replayStart = new ReplayStart(0, 0);
@@ -157,8 +158,11 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
+    // Shards have no log, but the code of a restart may lack the version of their last backup.
+    const mayNeedOtherCode = ({ index, date }: Backup): boolean =>
+      upload === undefined ? date < Date.now() - (performance.now() - this.#startedAt) : index < replayStart.index;
     startLeaderWork(deps, {
-      source: withoutAppData({ ...sourceOf(group, app), replayStart }, log),
+      source: withoutAppData({ ...sourceOf(group, app), mayNeedOtherCode, keptAt: () => replayStart.keptAt }, log),
       upload,
       async barrier() {
         await app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT });
@@ -175,7 +179,7 @@ export class Archiver {
   }
 }
 
-function sourceOf(group: RaftGroup, app: AppParts): Omit<BackupSource, 'replayStart'> {
+function sourceOf(group: RaftGroup, app: AppParts): Pick<BackupSource, 'save' | 'version'> {
   const { saveShards } = app;
   if (saveShards !== undefined) return { save: saveShards, version: () => SHARDS };
   const { comparison } = app.group(group.id).app;

@@ -4,7 +4,6 @@ import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js'
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
 import { putPositions } from './positions.js';
-import type { ReplayStart } from './replay-start.js';
 import { isDamage } from './segment.js';
 import { listVerified, markKey, markVerified } from './verified.js';
 
@@ -26,7 +25,10 @@ export interface BackupSource {
   ): AsyncIterable<SnapshotPart>;
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
-  readonly replayStart: Pick<ReplayStart, 'index' | 'keptAt'>;
+  /** Whether a restore from this backup may need other code than that of this process. */
+  mayNeedOtherCode(backup: Backup): boolean;
+  /** See `ReplayStart.keptAt`. */
+  keptAt(): number;
 }
 
 /** Takes the backups that are due, and reads them back, during one term of the leader. */
@@ -73,8 +75,8 @@ export class Backups {
     const age = Math.abs(Date.now() - newest.date);
     return (
       age >= this.#deps.schedule.every ||
-      newest.index < this.#source.replayStart.keptAt ||
-      (newest.index < this.#source.replayStart.index && age >= this.#restartPause()) ||
+      newest.index < this.#source.keptAt() ||
+      (this.#source.mayNeedOtherCode(newest) && age >= this.#restartPause()) ||
       this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size)
     );
   }
@@ -114,7 +116,7 @@ export class Backups {
     if (this.#log !== undefined) this.#log.hasGap = false;
     this.#isBroken = true;
     this.#gapAt = performance.now();
-    report.set('gap', 'has a gap in its log, up to a new backup: see "raftctl archive ls"');
+    report.set('gap', `has a gap in its log, up to a new backup: see "raftctl archive ls ${archive.location}"`);
   }
 
   async #take(): Promise<Backup> {

@@ -7,6 +7,7 @@ import {
   type MemberOption,
   membersOf,
   openResource,
+  RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { backoff, errorMessage, raceAbort, type WaitingControl } from '@lolraft/raft-core/internal';
@@ -18,6 +19,8 @@ import { historyText, type ListedHistory, listRecords } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import type { Backup } from './parts.js';
 import { isDamage } from './segment.js';
+import { errorCode } from '@lolraft/storage-kit';
+import type { RestorePoint } from './restore-point.js';
 
 /** Milliseconds after which the archive counts as unreadable, unless the node waits for it. */
 const TIMEOUT = 15_000;
@@ -33,6 +36,7 @@ export interface BootstrapCheckOptions {
   readonly restoreIfEmpty: boolean;
   /** Whether the node creates an empty cluster by itself if there is no backup. */
   readonly isAutomatic: boolean;
+  readonly isDrill: boolean;
   readonly files: RestoreFiles;
   readonly log: Log;
   readonly signal: AbortSignal;
@@ -41,6 +45,7 @@ export interface BootstrapCheckOptions {
 export class BootstrapCheck {
   readonly restoreIfEmpty: boolean;
   readonly #options: BootstrapCheckOptions;
+  #hasWarned = false;
 
   constructor(options: BootstrapCheckOptions) {
     this.restoreIfEmpty = options.restoreIfEmpty;
@@ -76,9 +81,8 @@ export class BootstrapCheck {
   }
 
   async #findOwn(signal: AbortSignal): Promise<ListedHistory | undefined> {
-    const { archive, label } = this.#options;
-    // A mount that is missing looks like an empty archive.
-    if (archive instanceof FsArchive) await access(path.dirname(archive.location));
+    const { archive, label, log } = this.#options;
+    if (archive instanceof FsArchive) await this.#checkMounted(archive.location);
     const dateOf = ({ backups }: ListedHistory): number => backups[0]?.date ?? 0;
     const all = (await listRecords(archive, signal)).filter(({ backups }) => backups.length > 0);
     const named = all.sort((a, b) => dateOf(b) - dateOf(a)).find(({ record }) => isSameCluster(record, label));
@@ -87,7 +91,25 @@ export class BootstrapCheck {
     for (const history of unnamed) if (await this.#mayHaveMember(history.backups[0] as Backup, signal)) return history;
     if (this.restoreIfEmpty && unnamed[0] !== undefined)
       throw new IdentityMismatchError(this.#advice(`has a backup of a cluster of unknown name, ${unnamed[0].id}`));
+    if (all[0] !== undefined && !this.#hasWarned)
+      log.warn(
+        {},
+        `the archive ${archive.location} has no backup of "${label.name}", but one of ${historyText(all[0])}`,
+      );
+    this.#hasWarned = true;
     return undefined;
+  }
+
+  /** A mount that is missing looks like a new archive. */
+  async #checkMounted(location: string): Promise<void> {
+    const folder = this.restoreIfEmpty ? location : path.dirname(location);
+    await access(folder).catch((error: unknown) => {
+      if (errorCode(error) !== 'ENOENT') throw error;
+      throw new UnavailableError(
+        `there is no folder ${folder}: mount it, or create it for a new cluster`,
+        'not_applied',
+      );
+    });
   }
 
   /** Older builds record no name, so the addresses of the members identify their clusters. */
@@ -103,28 +125,41 @@ export class BootstrapCheck {
     }
   }
 
+  /** Only `members` are known to be empty. The cluster may have grown beyond them, or be another one of this name. */
+  #checkVoters({ history, voters }: RestorePoint): void {
+    const { members, isDrill } = this.#options;
+    const others = voters.filter((voter) => !members.some(({ id }) => id === voter));
+    if (others.length > 0 && !isDrill)
+      throw new IdentityMismatchError(
+        this.#advice(`has the cluster ${history}, whose nodes ${others.join(', ')} are not in members`),
+      );
+  }
+
   /** Does what an operator would do with `raftctl init`, at one waiting member. It retries until the wait ends. */
   async initialize(node: WaitingControl): Promise<void> {
     const { archive, files, isAutomatic, log } = this.#options;
     let logged: string | undefined;
     for (let attempts = 1; ; attempts++) {
       let restoringSince: number | undefined;
+      let isTransient = false;
       let why = `the archive ${archive.location} has no backup of it. For a new cluster, run "raftctl init"`;
       try {
         // While a member runs, the archive may still get entries.
         await node.checkMembers();
         if ((await this.refusal()) !== undefined) {
-          const bytes = await files.find(archive, {}).finally(() => files.pause());
           restoringSince = performance.now();
-          for (const text of await node.restore(bytes)) files.warn(text);
+          const point = await files.find(archive, {}).finally(() => files.pause());
+          this.#checkVoters(point);
+          for (const text of await node.restore(files.read(point, {}))) files.warn(text);
         } else if (isAutomatic) await node.init();
       } catch (error) {
         why = errorMessage(error);
+        isTransient = error instanceof RaftError && error.retryable;
       }
       if (node.signal.aborted) return;
       if (why !== logged) log.warn({ why }, 'this node waits to create its cluster');
       logged = why;
-      const pause = RESTORE_PAUSE_FACTOR * (performance.now() - (restoringSince ?? Infinity));
+      const pause = isTransient ? 0 : RESTORE_PAUSE_FACTOR * (performance.now() - (restoringSince ?? Infinity));
       await sleep(Math.max(pause, backoff(RETRY, attempts, Math.random)), node.signal);
     }
   }

@@ -73,15 +73,16 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   const fitting = new Set(
     ends.flatMap((end) => {
       const begun = among(chainOf(end)).filter(hasBegun);
-      // A recovery uses the indexes of its parent again.
-      const withIndex = limits.index < Infinity && end.id !== cluster ? begun.filter(covers) : [];
-      return withIndex.length > 0 ? withIndex : (begun[0] ?? end);
+      // A recovery uses the indexes of its parent again, and a slow clock its dates.
+      const reaching = end.id === cluster ? [] : begun.filter(covers);
+      return limits.index < Infinity && reaching.length > 0 ? reaching : [begun[0] ?? end, ...reaching];
     }),
   );
   const [only] = fitting;
   if (only !== undefined && fitting.size === 1 && hasBegun(only)) return only;
   throw new InvalidArgumentError(
-    `${archive.location} has several clusters, so choose one with --cluster, or restore.cluster: ` +
+    `${archive.location} has several clusters, so choose one with --cluster of "raftctl init --from", ` +
+ 'or with restore.cluster: ' +
       endsText(all.filter((each) => (fitting.size > 1 ? fitting.has(each) : candidates.includes(each)))),
   );
 }

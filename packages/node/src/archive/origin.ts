@@ -1,5 +1,5 @@
 // A restored cluster may reach its archive much later, so the node that restored it keeps the parent in a file.
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { errorCode } from '@lolraft/storage-kit';
 import type { Log } from '../log/log.js';
@@ -15,9 +15,11 @@ export interface Origin extends LogIdentity {
   readonly date: number;
 }
 
-export async function writeOrigin(dataDirectory: string, origin: Omit<Origin, 'date'>): Promise<void> {
-  const json = JSON.stringify({ date: Date.now(), ...origin });
-  await writeFile(path.join(dataDirectory, FILE), `${json}\n`, { flush: true, mode: 0o600 });
+/** Without `origin`, it deletes the file of an earlier attempt to restore. */
+export async function writeOrigin(dataDirectory: string, origin: Omit<Origin, 'date'> | undefined): Promise<void> {
+  const file = path.join(dataDirectory, FILE);
+  if (origin === undefined) await rm(file, { force: true });
+  else await writeFile(file, `${JSON.stringify({ date: Date.now(), ...origin })}\n`, { flush: true, mode: 0o600 });
 }
 
 /** Without an origin, a later restore only demands a choice. So a bad file does not stop the node. */

@@ -5,7 +5,7 @@
  */
 import { type Archive, type Configuration, membersOf } from '@lolraft/raft-core';
 import { eraOf } from '@lolraft/raft-core/internal';
-import { endOf, lastSegments, listBackups, listByHistory, type Point } from './parts.js';
+import { listByHistory } from './parts.js';
 
 /** What a replica or a backup shows of its history. */
 export interface LogIdentity {
@@ -43,23 +43,4 @@ export async function listMarked(archive: Archive, own: LogIdentity, signal?: Ab
     return { id, era: Number(era), generation: Number(generation), stores, hasMember };
   });
   return marked.sort((a, b) => a.era - b.era || a.generation - b.generation);
-}
-
-export interface ArchivedEnd extends Point {
-  readonly history: string;
-}
-
-/** The newest entry in the history of a replica. With shards it is the newest backup. Undefined without a backup. */
-export async function archivedEnd(
-  archive: Archive,
-  own: LogIdentity,
-  signal?: AbortSignal,
-): Promise<ArchivedEnd | undefined> {
-  const marked = await listMarked(archive, own, signal);
-  const history = marked.findLast(({ era, hasMember }) => era === eraOf(own.term) && hasMember)?.id;
-  if (history === undefined) return undefined;
-  const [backup] = await listBackups(archive, history, signal);
-  if (backup === undefined) return undefined;
-  const { index, date } = endOf(backup, (await lastSegments(archive, history, 1, signal))[0]);
-  return { history, index, date };
 }

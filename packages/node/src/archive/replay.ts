@@ -119,6 +119,8 @@ export async function replayBundle(
 function compare(results: ResultDigest, batch: EntryBatch, index: number, report: (found: Difference) => void): void {
   const check = checkAt(batch, index);
   const round = check && results.pass(check, index);
+  // The state that the operator has kept need not follow from the log.
+  if (check?.type === 'keep') report({ from: index, to: index, isDisputed: true });
   if (check?.type !== 'report' || round === undefined) return;
   const differing = check.digests.filter((each) =>
     round.digests.some((own) => areComparable(each, own) && each.value !== own.value),

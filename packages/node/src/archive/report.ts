@@ -118,6 +118,8 @@ export class ArchiveReport {
 
   #describe(text: string): string {
     const newest = this.newestEntry ?? this.newestBackup;
+    // After the name of another history, the age would seem to be that one's.
+    if (text === this.#problems.get('fork')?.text) return `the archive ${this.#location} ${text}`;
     const age = newest && `. Its newest entry is ${durationText(Math.max(0, Date.now() - newest.date))} old`;
     return `the archive ${this.#location} ${text}${age ?? ''}`;
   }

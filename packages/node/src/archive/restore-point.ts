@@ -1,11 +1,19 @@
-import { type Archive, CorruptionError, type EntryBatch, EntryKind, InvalidArgumentError } from '@lolraft/raft-core';
-import { sizeText } from '@lolraft/raft-core/internal';
+import {
+  type Archive,
+  type Configuration,
+  decodeConfiguration,
+  CorruptionError,
+  type EntryBatch,
+  EntryKind,
+  InvalidArgumentError,
+} from '@lolraft/raft-core';
+import { hostOfReplica, sizeText } from '@lolraft/raft-core/internal';
 import { counted } from '../backup/counted.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import { chooseHistory, isWithin } from './choose-history.js';
-import { historyText } from './histories.js';
+import { hasData, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
 import {
@@ -35,6 +43,8 @@ export interface RestorePoint {
   /** Such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
   readonly history: string;
+  /** The nodes that voted at that point. With shards, those of the first shard. */
+  readonly voters: readonly string[];
   /** The approximate bytes of `read`. */
   readonly size: number;
   /** A backup, or a bundle if entries follow it. A restore accepts either. */
@@ -57,6 +67,8 @@ export async function findRestorePoint(
   const { id, end, record } = history;
   if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
+  for (const child of history.children.filter((each) => !hasData(each)))
+    options.warn(`${historyText(child)} has continued this history, but has no backup, so its writes are not restored`);
   const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
@@ -69,7 +81,13 @@ export async function findRestorePoint(
     options,
   );
   const segments = await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal);
-  const { point, isReached, damage, later = [] } = await scan(archive, segments, backup, limits, options);
+  const {
+    point,
+    configuration,
+    isReached,
+    damage,
+    later = [],
+  } = await scan(archive, segments, backup, limits, options);
   // A backup's date is later than that of its last entry, so only shards compare it.
   const dates = hasShards ? history.backups : [...segments, later].flat();
   checkOrder(archive.location, dates, [...history.backups, ...segments], limits.date);
@@ -90,7 +108,8 @@ export async function findRestorePoint(
   };
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
-  return { description: `${what} of the cluster ${historyText(history)}`, history: id, size, read };
+  const voters = configuration.voters.map((voter) => hostOfReplica(voter.id));
+  return { description: `${what} of the cluster ${historyText(history)}`, history: id, voters, size, read };
 }
 
 /** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */
@@ -109,7 +128,11 @@ function checkOrder(location: string, dates: readonly Point[], parts: readonly P
 }
 
 /** An older backup leads to the same state, by a longer replay. The result has its true size. */
-async function intactBackup(archive: Archive, backups: readonly Backup[], options: SearchOptions): Promise<Backup> {
+async function intactBackup(
+  archive: Archive,
+  backups: readonly Backup[],
+  options: SearchOptions,
+): Promise<Backup & Configured> {
   const { onProgress, warn, signal } = options;
   for (const backup of backups) {
     let size = 0;
@@ -118,8 +141,8 @@ async function intactBackup(archive: Archive, backups: readonly Backup[], option
       onProgress(`verifying the backup: ${sizeText(size)} of ${sizeText(backup.size || size)}`);
     });
     try {
-      await verifyBackupBytes(bytes);
-      return { ...backup, size };
+      const { configuration } = await verifyBackupBytes(bytes);
+      return { ...backup, size, configuration };
     } catch (error) {
       if (!isDamage(error)) throw error;
       warn(`${backup.name} is damaged, so an older backup is needed: ${error.message}`);
@@ -128,7 +151,11 @@ async function intactBackup(archive: Archive, backups: readonly Backup[], option
   throw new CorruptionError(`${archive.location} has no intact backup up to that point: see "raftctl archive verify"`);
 }
 
-interface Scan {
+interface Configured {
+  readonly configuration: Configuration;
+}
+
+interface Scan extends Configured {
   readonly point: Point;
   readonly isReached: boolean;
   /** The next command, if its date has ended the scan. */
@@ -141,23 +168,26 @@ interface Scan {
 async function scan(
   archive: Archive,
   segments: readonly Segment[],
-  { index, date }: Point,
+  backup: Point & Configured,
   limits: Point,
   { dateOf, onProgress, signal }: SearchOptions,
 ): Promise<Scan> {
+  const { index, date } = backup;
   const point = { index, date };
+  let { configuration } = backup;
   for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
-    if (!(read instanceof DatedBatch)) return { point, isReached: false, damage: read.damage };
+    if (!(read instanceof DatedBatch)) return { point, configuration, isReached: false, damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
     const { batch } = read;
     for (let next = batch.firstIndex; next <= batch.lastIndex; point.index = next++) {
+      if (batch.kind(next) === EntryKind.Configuration) configuration = decodeConfiguration(batch.payload(next));
       const isCommand = batch.kind(next) === EntryKind.Command;
       const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
       if (entryDate <= limits.date) point.date = entryDate;
-      else if (isCommand) return { point, isReached: true, later: { index: next, date: entryDate } };
+      else if (isCommand) return { point, configuration, isReached: true, later: { index: next, date: entryDate } };
     }
   }
-  return { point, isReached: point.index >= limits.index };
+  return { point, configuration, isReached: point.index >= limits.index };
 }
 
 async function* entriesOf(

@@ -12,14 +12,14 @@ import {
 import { durationText, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
-import { checkRestore, type RestoreOptions } from '../archive/options.js';
+import { checkRestore, type RestoreOptions, type RestoreTarget } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
-import { findRestorePoint, type SearchOptions } from '../archive/restore-point.js';
+import { findRestorePoint, type RestorePoint, type SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
 import { counted } from './counted.js';
 import { step } from './restore-source.js';
 import { createReadStream } from 'node:fs';
-import { type Origin, readOrigin, writeOrigin } from '../archive/origin.js';
+import type { Origin } from '../archive/origin.js';
 import { storesOf } from '../archive/own-history.js';
 import { requestFor, type RestoreRequest, withoutRequest, withRequest } from './restore-request.js';
 
@@ -71,14 +71,18 @@ export class RestoreFiles {
     using opened = await openArchive(target.from, this.#options.openBucket);
     const isLatest = (target.at ?? target.before) === undefined;
     const advice = isLatest ? '. If that cluster still runs, give all members one date, or their states differ' : '';
-    return await this.store(await this.find(opened.archive, target, advice), this.warn);
+    return await this.store(this.read(await this.find(opened.archive, target), target, advice), this.warn);
   }
 
-  /** Returns the bytes for `store`. @param advice ends the log line. @throws as `findRestorePoint`. */
-  async find(archive: Archive, target: Omit<RestoreOptions, 'from'>, advice = ''): Promise<AsyncIterable<Uint8Array>> {
+  /** @throws as `findRestorePoint`. */
+  find(archive: Archive, target: RestoreTarget): Promise<RestorePoint> {
     const { dateOf, label } = this.#options;
     const search = { dateOf, label, onProgress: this.progress, warn: this.warn, signal: this.#signal };
-    const point = await findRestorePoint(archive, target, search);
+    return findRestorePoint(archive, target, search);
+  }
+
+  /** The bytes for `store`. @param advice ends the log line. */
+  read(point: RestorePoint, target: Omit<RestoreOptions, 'from'>, advice = ''): AsyncIterable<Uint8Array> {
     notice(this.#log, {}, `restoring ${point.description}${advice}`);
     return withRequest(requestFor(point.history, target), point.read());
   }
@@ -124,25 +128,12 @@ export class RestoreFiles {
     warn(text);
   }
 
-  /**
-   * The backup with which this node has created its cluster. Call it before `clear`.
-   * @param isRestored whether that has happened in this start.
-   */
-  async origin(isRestored: boolean): Promise<Origin | undefined> {
-    const { dataDirectory } = this.#options;
-    if (!isRestored) return dataDirectory === undefined ? undefined : await readOrigin(dataDirectory, this.#log);
+  /** The cluster that the last backup comes from. */
+  async origin(): Promise<Origin | undefined> {
     const header = this.#file === undefined ? undefined : await headerOf(this.#file);
     if (header === undefined) return undefined;
     const { cluster, term, configuration } = header;
-    const origin = {
-      cluster,
-      term,
-      stores: storesOf(configuration),
-      history: this.#request?.history,
-      date: Date.now(),
-    };
-    if (dataDirectory !== undefined) await writeOrigin(dataDirectory, origin);
-    return origin;
+    return { cluster, term, stores: storesOf(configuration), history: this.#request?.history, date: Date.now() };
   }
 
   readonly warn = (text: string): void => this.#log.warn({}, text);
@@ -170,14 +161,14 @@ export class RestoreFiles {
   }
 }
 
-/** Undefined for a file that was imported, such as one of SQLite or etcd. */
+/** Undefined for a file that was imported, such as one of etcd. The start reports a file that cannot be read. */
 async function headerOf(file: string): Promise<ResourceHeader | undefined> {
   try {
     const { header, close } = await openResource(createReadStream(file));
     await close();
     return header;
   } catch (error) {
-    if (error instanceof CorruptionError) return undefined;
+    if (error instanceof CorruptionError || (error instanceof Error && 'syscall' in error)) return undefined;
     throw error;
   }
 }

@@ -8,6 +8,7 @@ import {
   RaftError,
   RESTORE_GAP,
   type MaybePromise,
+  type ResourceHeader,
   type RestoreSource,
   StorageFullError,
   type StoredSnapshot,
@@ -68,7 +69,7 @@ export async function verifyBackup(file: string, checkState: StateCheck): Promis
 }
 
 /** Reads a backup completely, which checks its checksums. @throws {CorruptionError} */
-export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<Omit<StoredSnapshot, 'read'>> {
+export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<ResourceHeader> {
   const { header, state } = await openResource(source);
   for await (const _ of state);
   return header;

@@ -34,6 +34,7 @@ import type { AppParts, Composition } from './composition.js';
 import { drainHost } from './drain.js';
 import type { Monitoring } from './monitoring.js';
 import { BootstrapCheck } from '../archive/bootstrap-check.js';
+import { type Origin, readOrigin, writeOrigin } from '../archive/origin.js';
 
 export interface RunOptions {
   readonly id: string;
@@ -125,11 +126,12 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         members: cluster.members,
         restoreIfEmpty: initializesItself(schedule, backup.file),
         isAutomatic: options.bootstrap !== 'manual',
+        isDrill: options.isDrill === true,
         files,
         log,
         signal,
       });
-    const { membership, restore, isRestored } = await findStart(options, stored, files, check);
+    const { membership, restore, origin } = await findStart(options, stored, files, check);
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
@@ -169,7 +171,6 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       },
     });
     if (security.tls !== undefined) monitoring.notes.push(dialCheck(host, composition.host.transport));
-    const origin = await files.origin(isRestored);
     const detach = await composition.attach(host);
     await files.clear();
     if (archive && schedule && backup.dataDirectory !== undefined)
@@ -201,8 +202,8 @@ function isManual({ bootstrap, archive, backup }: RunOptions): boolean {
 interface Start {
   readonly membership: Membership;
   readonly restore: RestoreSource | undefined;
-  /** Whether the cluster begins with `restore` now. */
-  readonly isRestored: boolean;
+  /** If this node has created the cluster from a backup, now or earlier. */
+  readonly origin: Origin | undefined;
 }
 
 /** Finds the cluster in which the node starts, and the backup with which that begins. It may wait for both. */
@@ -214,6 +215,8 @@ async function findStart(
 ): Promise<Start> {
   const { id, cluster, storage, snapshots, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
+  if (options.archive?.restoreIfEmpty === true && backup.file !== undefined)
+    log.warn({}, 'restoreIfEmpty has no effect while restore is set: remove restore, or a later loss repeats it');
   const configured = await cluster.resolve(stored, signal);
   const given = await backup.open(stored, files.fetch.bind(files));
   files.pause();
@@ -230,7 +233,12 @@ async function findStart(
       {},
       `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
     );
-  return { membership, restore, isRestored: restore !== undefined && isEmpty && !joins };
+  let origin = restore !== undefined && isEmpty && !joins ? await files.origin() : undefined;
+  if (backup.dataDirectory !== undefined) {
+    if (isEmpty) await writeOrigin(backup.dataDirectory, origin);
+    else origin = await readOrigin(backup.dataDirectory, log);
+  }
+  return { membership, restore, origin };
 }
 
 /** With shards, the reconciler requests the renewals, so that a host does not fetch all its groups at once. */

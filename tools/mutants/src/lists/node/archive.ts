@@ -85,12 +85,6 @@ export const ARCHIVE: readonly Mutant[] = [
     'if (named !== undefined) return named;',
     'if (named !== undefined) return undefined;',
   ),
-  one(
-    'a-restart-brings-no-backup',
-    RULE,
-    'backups',
-    'newest.index < this.#source.replayStart.index',
-    'newest.index < -this.#source.replayStart.index',
-  ),
+  one('a-restart-brings-no-backup', RULE, 'backups', 'this.#source.mayNeedOtherCode(newest)', 'newest.index < 0'),
   one('a-crash-loop-floods-the-archive', RULE, 'backups', 'length < free ? 0', 'length < 100 * free ? 0'),
 ];
