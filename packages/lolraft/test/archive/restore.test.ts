@@ -167,6 +167,11 @@ describe('a restore from an archive', function () {
     const node = await cluster.start('n1', { restore: { from: cluster.archive, before: before + 1 }, backup });
     await cluster.add(node, 'b');
     await cluster.archived(node);
+    const at = new Date();
+    const isPruned = async () =>
+      (await cluster.backups()).filter(({ date }) => date <= +at).length === oldBackups.length;
+    await until(isPruned, 'that date is pruned');
+    await rejects(cluster.restored({ at }), /begins later/);
     const [rows, { clusterId }] = [await node.queries.all(), node.raft.status()];
     await cluster.loseDisks();
     expect(await cluster.backups()).to.include.deep.members(oldBackups);

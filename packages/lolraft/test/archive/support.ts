@@ -138,7 +138,10 @@ export class ArchivedCluster extends LocalCluster<Notes> {
 }
 
 export const problemOf = (node: Notes): string =>
-  node.health().problems.find((text) => text.startsWith('archive')) ?? '';
+  node
+    .health()
+    .problems.filter((text) => /^(archive|history)/.test(text))
+    .join();
 
 export const reports = (node: Notes, text: string): Promise<unknown> =>
   until(

@@ -15,6 +15,7 @@ import { type Backup, SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
+import { setMaxListeners } from 'node:events';
 
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
@@ -155,6 +156,8 @@ export class Archiver {
   #lead({ group, check }: MemberWork, history: string, key: string): TermWork {
     const { app, log } = this.#options;
     const stop = new AbortController();
+    // Each job, and each of its parallel requests, adds a listener.
+    setMaxListeners(0, stop.signal);
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;

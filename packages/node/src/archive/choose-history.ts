@@ -9,7 +9,7 @@ import {
   withEnds,
 } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
-import { type Backup, type Point, pointText } from './parts.js';
+import type { Backup, Point } from './parts.js';
 
 export const isWithin = (point: Point, limits: Point): boolean =>
   point.index <= limits.index && point.date <= limits.date;
@@ -44,7 +44,7 @@ export interface Choice {
 }
 
 /**
- * Follows one chain to its newest end, and then back to the history that has the point.
+ * Follows one chain to its newest end, and then back to the history of that time, which may have been pruned since.
  * @throws {InvalidArgumentError} that lists the ends, if more than one fits. It never guesses.
  */
 export async function chooseHistory(archive: Archive, limits: Point, choice: Choice): Promise<History> {
@@ -56,13 +56,15 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   const among = (list: readonly ListedHistory[]): History[] =>
     list.flatMap(({ id }) => all.filter((each) => each.id === id));
   const candidates = among(wanted);
-  const hasBegun = ({ backups }: History): boolean => backups.some((backup) => isWithin(backup, limits));
+  const hasBegun = ({ backups, record }: History): boolean =>
+    // Its parent is no substitute for a date that was pruned.
+    backups.some((backup) => isWithin(backup, limits)) ||
+    (limits.index === Infinity && (record?.date ?? Infinity) < limits.date);
   const covers = (history: History): boolean =>
     hasBegun(history) && (history.end.index >= limits.index || history.end.date >= limits.date);
-  if (!all.some(hasBegun))
-    throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(startOf(all[0] as History))}`);
+  if (!all.some(hasBegun)) return all[0] as History;
 
-  const [covering, ...others] = candidates.filter(covers);
+  const [covering, ...others] = candidates.filter(candidates.some(covers) ? covers : hasBegun);
   if (covering !== undefined && others.length === 0 && isAloneInItsTime(covering, candidates)) return covering;
 
   const ancestors = new Set(wanted.flatMap((each) => chainOf(each).slice(1)).map(({ id }) => id));
@@ -82,7 +84,7 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   if (only !== undefined && fitting.size === 1 && hasBegun(only)) return only;
   throw new InvalidArgumentError(
     `${archive.location} has several clusters, so choose one with --cluster of "raftctl init --from", ` +
- 'or with restore.cluster: ' +
+      'or with restore.cluster: ' +
       endsText(all.filter((each) => (fitting.size > 1 ? fitting.has(each) : candidates.includes(each)))),
   );
 }

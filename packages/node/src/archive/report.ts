@@ -22,6 +22,13 @@ const BACKUP_DELAY = 3 * 3_600_000;
 
 export type ProblemKind = keyof typeof GRACE;
 
+interface Problem {
+  readonly kind: ProblemKind;
+  readonly text: string;
+  readonly since: number;
+  isLogged: boolean;
+}
+
 const gauge = (name: string, help: string): ValueDescription => ({
   type: 'gauge',
   name,
@@ -30,7 +37,10 @@ const gauge = (name: string, help: string): ValueDescription => ({
   labels: [],
 });
 
-const PROBLEM = gauge('lol_archive_problem', '1 if backups or the log do not reach the archive, or if it has a gap.');
+const PROBLEM = gauge(
+  'lol_archive_problem',
+  '1 if backups or the log do not reach the archive, or if it has a gap or a fork.',
+);
 const ENTRY = gauge(
   'lol_archive_entry_timestamp_seconds',
   'The date of the newest archived entry. At least the leader has it.',
@@ -53,7 +63,7 @@ export class ArchiveReport {
   prunedAt: number | undefined;
   readonly #location: string;
   readonly #log: Log;
-  readonly #problems = new Map<ProblemKind, { text: string; readonly since: number; isLogged: boolean }>();
+  readonly #problems = new Map<ProblemKind, Problem>();
 
   constructor(location: string, log: Log) {
     this.#location = location;
@@ -64,7 +74,7 @@ export class ArchiveReport {
   set(kind: ProblemKind, text?: string): void {
     const known = this.#problems.get(kind);
     if (text !== undefined) {
-      this.#problems.set(kind, { since: performance.now(), isLogged: false, ...known, text });
+      this.#problems.set(kind, { kind, since: performance.now(), isLogged: false, ...known, text });
       this.logNew();
       return;
     }
@@ -104,11 +114,11 @@ export class ArchiveReport {
   logNew(): void {
     for (const problem of this.#lasting.filter(({ isLogged }) => !isLogged)) {
       problem.isLogged = true;
-      this.#log.warn({}, this.#describe(problem.text));
+      this.#log.warn({}, this.#describe(problem));
     }
   }
 
-  get #lasting(): { text: string; isLogged: boolean }[] {
+  get #lasting(): Problem[] {
     const now = performance.now();
     return Object.entries(GRACE).flatMap(([kind, grace]) => {
       const problem = this.#problems.get(kind as ProblemKind);
@@ -116,20 +126,24 @@ export class ArchiveReport {
     });
   }
 
-  #describe(text: string): string {
+  #describe({ kind, text }: Problem): string {
     const newest = this.newestEntry ?? this.newestBackup;
     // After the name of another history, the age would seem to be that one's.
-    if (text === this.#problems.get('fork')?.text) return `the archive ${this.#location} ${text}`;
+    if (kind === 'fork') return `the archive ${this.#location} ${text}`;
     const age = newest && `. Its newest entry is ${durationText(Math.max(0, Date.now() - newest.date))} old`;
     return `the archive ${this.#location} ${text}${age ?? ''}`;
   }
 
-  readonly note: Check = {
-    name: 'archive',
-    kind: 'archive',
-    // Later problems usually follow from the first.
-    problem: () => this.#lasting.map(({ text }) => this.#describe(text))[0],
-  };
+  /** Later problems usually follow from the first. A fork has its own kind, because the backups still work. */
+  readonly notes: readonly Check[] = [
+    { name: 'archive', kind: 'archive', problem: () => this.#first(({ kind }) => kind !== 'fork') },
+    { name: 'history', kind: 'history', problem: () => this.#first(({ kind }) => kind === 'fork') },
+  ];
+
+  #first(fits: (problem: Problem) => boolean): string | undefined {
+    const problem = this.#lasting.find(fits);
+    return problem && this.#describe(problem);
+  }
 
   readonly metrics: MetricSource = {
     metrics: [PROBLEM, ENTRY, BACKUP, PRUNING],

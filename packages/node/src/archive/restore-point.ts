@@ -65,6 +65,10 @@ export async function findRestorePoint(
   const limits = limitsOf(target);
   const history = await chooseHistory(archive, limits, { cluster: target.cluster, label, signal });
   const { id, end, record } = history;
+  if (!history.backups.some((each) => isWithin(each, limits)))
+    throw new InvalidArgumentError(
+      `${archive.location} begins later, at ${pointText(history.backups.at(-1) as Backup)}`,
+    );
   if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   for (const child of history.children.filter((each) => !hasData(each)))

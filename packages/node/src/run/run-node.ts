@@ -142,7 +142,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const archiver =
       archive && schedule && new Archiver({ archive, schedule, group, app, stored, label, hasRandomId, log });
     const archiveMetrics = archiver === undefined ? [] : [archiver.report.metrics];
-    if (archiver !== undefined) monitoring.notes.push(archiver.report.note);
+    if (archiver !== undefined) monitoring.notes.push(...archiver.report.notes);
     if (restore !== undefined) files.progress('storing the backup');
     host = await RaftHost.start({
       id,

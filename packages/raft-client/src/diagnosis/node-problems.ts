@@ -118,7 +118,10 @@ function addRemedy({ id, endpoint = 'ADDRESS' }: SurveyedNode, best: NodeStatus)
 
 function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Remedy {
   if (best === undefined)
-    return byCommand('raftctl init', `if it has lost its data, read ${DAMAGED}. Only for a new cluster, run`);
+    return byCommand(
+      'raftctl init',
+      `if it has lost its data, read ${DAMAGED}, or backup-and-restore.md if all have. Only for a new cluster, run`,
+    );
   if (!isOutside(node.id, best)) return renewalRemedy(node.id, hasLeader, groupFlag(best));
   const { advice, command } = addRemedy(node, best);
   return { advice: `it is not a member: ${advice}`, command };

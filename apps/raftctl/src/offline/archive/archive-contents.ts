@@ -54,11 +54,18 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
     // A part that the leader has pruned or merged meanwhile is no damage.
     const current = damagedIn(listings) === 0 ? listings : await list(opened.archive, options.cluster);
     if (damagedIn(current) === damagedIn(listings)) break;
-    listings = current;
+    listings = current.map((each) => upToFormerEnd(each, listings));
   }
   if (show(call, listings, problems)) return EXIT.ok;
   if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has damage or a gap`);
   return EXIT.failed;
+}
+
+/** Leaves out newer segments, or the verification would never catch up with a busy leader. */
+function upToFormerEnd(current: Listing, former: readonly Listing[]): Listing {
+  const { end } = former.find(({ id }) => id === current.id) ?? current;
+  const last = Math.max(end.index, current.backups[0]?.index ?? 0);
+  return { ...current, end, segments: current.segments.filter(({ first }) => first <= last) };
 }
 
 async function list(archive: Archive, cluster: string | undefined): Promise<Listing[]> {

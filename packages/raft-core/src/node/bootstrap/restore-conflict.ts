@@ -49,7 +49,7 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
     `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
       `To keep that cluster, ${keep}. If it has lost directories, remove nothing. ` +
       `Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
-      'other node that has that cluster, start them with empty data directories, and initialize them',
+      'other node that has that cluster, move their data directories away, start them, and initialize them',
     isBound ? 'RESTORE_CONFLICT' : reason,
     id,
   );
