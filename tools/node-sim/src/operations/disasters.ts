@@ -176,7 +176,7 @@ export const DISASTERS = {
     await world.skip(10 * MINUTE);
     await world.until(
       'production reports the fork',
-      async () => (await statusOf(cluster))?.problems.some(({ kind }) => kind === 'archive') === true,
+      async () => (await statusOf(cluster))?.problems.some(({ kind }) => kind === 'history') === true,
     );
     bucket.moveAway(String(bucket.historyOf(copy.label)));
   },
