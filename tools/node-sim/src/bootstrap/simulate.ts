@@ -64,10 +64,10 @@ class Race {
   readonly creators = new Set<string>();
   crashRate = 0;
 
-  constructor(world: World) {
+  constructor(world: World, hasFixedId: boolean) {
     const { random } = world;
     // With a fixed id, the handshake does not keep two bootstraps apart.
-    const fixedId = random.chance(0.5) ? 'a'.repeat(32) : undefined;
+    const fixedId = hasFixedId ? 'a'.repeat(32) : undefined;
     this.world = world;
     world.latency = random.pick([1, 20]);
     this.cluster = new Cluster(
@@ -76,7 +76,9 @@ class Race {
       (settings) => {
         const { id, stores } = settings.process.machine;
         const onCompose = (isCreator: boolean): void => {
-          stores.disk.onApplied = () => void (isCreator && this.creators.add(id));
+          stores.disk.onApplied = () => {
+            if (isCreator) this.creators.add(id);
+          };
           this.#mayCrash(id);
         };
         stores.disk.settings = { ...stores.disk.settings, writeMax: random.pick([1, 20, 150]) };
@@ -122,7 +124,10 @@ class Race {
 
   /** Restarts crashed members for some milliseconds. */
   async supervise(duration: number): Promise<void> {
-    for (const end = this.world.now + duration; this.world.now < end; await this.world.sleep(100)) this.cluster.boot();
+    for (const end = this.world.now + duration; this.world.now < end; ) {
+      this.cluster.boot();
+      await this.world.sleep(100);
+    }
   }
 }
 
@@ -141,6 +146,14 @@ const FAULTS = {
       await Promise.all(states.map((state) => race.request(random.pick(race.cluster.ids), state)));
       await race.supervise(1_500);
     }
+  },
+
+  /** A member is bound to the cluster of one backup, and crashes before it stores that. Another backup follows. */
+  async interruption(race: Race): Promise<void> {
+    race.cluster.machine('n1').stores.disk.crashAtWrite(1, 'before', () => race.cluster.crash('n1'));
+    await race.request('n1', 'first');
+    await race.supervise(2_000);
+    if ((await race.request('n2', 'second')) !== undefined) await FAULTS.crashes(race);
   },
 
   /** A backup is refused while a plain request is under way. */
@@ -169,10 +182,10 @@ const FAULTS = {
 };
 
 export async function simulateBootstrap(world: World): Promise<void> {
-  const race = new Race(world);
+  const fault = world.choose('fault', ['crashes', 'interruption', 'crashes', 'crashes', 'overtaking', 'stall']);
+  const race = new Race(world, fault !== 'interruption' && world.random.chance(0.5));
   const { cluster, creators, accepted } = race;
   await race.supervise(500);
-  const fault = world.choose('fault', ['crashes', 'crashes', 'crashes', 'crashes', 'overtaking', 'stall']);
   world.count(fault);
   await FAULTS[fault](race);
   await race.supervise(2_000);

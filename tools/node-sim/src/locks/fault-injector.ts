@@ -1,8 +1,8 @@
 import { DEFAULT_GROUP, nodeId, type RaftGroup } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import type { SessionId } from '@lolraft/lock';
-import { runtime } from '../runtime/current.js';
-import type { Process } from '../runtime/process.js';
+import { processAs } from '../runtime/current.js';
+import { Process } from '../runtime/process.js';
 import type { Machine } from '../world/machine.js';
 import { attempt } from '../world/world.js';
 import type { KeepAliveInjector } from './keep-alive-injector.js';
@@ -25,7 +25,7 @@ export class FaultInjector {
   /** Nodes that will be made leader once they have installed a snapshot. */
   readonly #nextLeaders = new Set<Machine>();
   /** That of the scenario, in which all faults begin. */
-  readonly #process = runtime() as Process;
+  readonly #process = processAs(Process);
   #isOver = false;
 
   constructor(world: FaultTarget) {

@@ -177,9 +177,10 @@ export class User {
   async #add(name: string, section: Section): Promise<void> {
     const { lock, token } = section;
     const register = this.#world.register(name);
-    if (!lock.isHeld) return;
+    const isHeld = (): boolean => lock.isHeld;
+    if (!isHeld()) return;
     const value = await this.#roundTrip(() => register.read(token));
-    if (value === undefined || !lock.isHeld) return;
+    if (value === undefined || !isHeld()) return;
     // The worst moment for a pause: only the fencing token protects the register.
     if (this.#random.chance(this.#world.scenario.stops)) await this.#pausePastTtl(section);
     await this.#roundTrip(() => register.write(token, value + 1));

@@ -131,7 +131,10 @@ export async function simulateMoves(world: World): Promise<void> {
   const end = world.now + random.between(3_000, 6_000);
   const repeat = async (interval: number, step: () => Promise<void>): Promise<void> => {
     const steps: Promise<void>[] = [];
-    for (; world.now < end; await world.sleep(random.between(0, 2 * interval))) steps.push(step());
+    while (world.now < end) {
+      steps.push(step());
+      await world.sleep(random.between(0, 2 * interval));
+    }
     await Promise.all(steps);
   };
   const coordinators = Array.from({ length: isQuiet ? 0 : random.pick([1, 1, 2]) }, () => startCoordinator(cluster));

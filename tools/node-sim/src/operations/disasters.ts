@@ -56,7 +56,7 @@ function restoreBy(method: RestoreMethod): Action {
   };
 }
 
-/** Continues from one survivor. It must keep the writes up to `time`. If it refuses for the archive, that is restored. */
+/** Continues from one survivor. It must keep the writes up to `time`. After a refusal, the archive is restored. */
 async function recover(production: Production, survivor: string, time: number, isStale: boolean): Promise<void> {
   const { cluster, world, writes } = production;
   const lost = cluster.ids.filter((id) => id !== survivor);
@@ -67,7 +67,7 @@ async function recover(production: Production, survivor: string, time: number, i
   const words = ['recover', '--host', lost.join(), '--yes-i-know'];
   const { ok, notes } = await raftctl(cluster, ...words);
   if (!ok && !isStale) throw new Violation(`no recovery: ${notes}`);
-  if (!ok) return await restoreProduction(production, 'init');
+  if (!ok) return restoreProduction(production, 'init');
   const contents = await production.read();
   writes.check('the recovered cluster', contents, time);
   writes.continueWith(contents, world.now);

@@ -43,7 +43,7 @@ export const FAULTS = {
   },
 
   /** It lasts into the next actions. */
-  async archiveFault({ world }) {
+  archiveFault: async ({ world }) => {
     const { bucket, random } = world;
     const fault = random.pick(BUCKET_FAULTS);
     world.log(`the archive has ${fault}`);

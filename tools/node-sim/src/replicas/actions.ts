@@ -222,6 +222,7 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     run.backup = backup === undefined ? await briefly(run, node, () => saveBackup(node)) : undefined;
     if (backup === undefined) return;
     run.cluster.destroy();
+    run.world.bucket.mayLackRecords ||= run.world.bucket.historyOf(run.cluster.label) === undefined;
     run.handlers.restored(run.bookings);
     // A restore takes longer than two right clocks differ.
     await waitFor(run.clock, 1_000);

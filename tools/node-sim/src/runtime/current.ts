@@ -16,3 +16,9 @@ export function runtime(): Runtime {
   if (current.process === undefined) throw new Error('this code must run in a simulated process');
   return current.process;
 }
+
+/** The running process, which must be of this class. */
+export function processAs<P extends Runtime>(kind: new (...parameters: never[]) => P): P {
+  if (current.process instanceof kind) return current.process;
+  throw new Error(`this code must run in a ${kind.name}`);
+}

@@ -38,7 +38,7 @@ async function open(file: string, flags = 'r', mode?: number): Promise<object> {
 }
 
 async function writeFile(file: string | { readonly fd: number }, content: Content, { flag = 'w' } = {}): Promise<void> {
-  if (typeof file !== 'string') return await write(file.fd, content);
+  if (typeof file !== 'string') return write(file.fd, content);
   const fd = fs.openSync(file, flag);
   await write(fd, content).finally(() => fs.closeSync(fd));
 }

@@ -1,12 +1,12 @@
 import { type Timer, UnavailableError } from '@lolraft/raft-core';
 import type { ClockSettings, Kernel, SimClock } from '@lolraft/raft-testkit';
 import { clockOf, SimProcess } from '@lolraft/raft-testkit/internal';
-import { current, type Runtime, runtime } from './current.js';
+import { current, processAs, type Runtime } from './current.js';
 
 /** The true date at which each seed begins. */
 export const EPOCH = Date.UTC(2030, 0);
 
-/** Milliseconds until the end of a turn of the event loop. Without them, a loop that polls the clock would never end. */
+/** Milliseconds of a turn of the event loop. Without them, a loop that polls the clock would never end. */
 const TURN = 0.02;
 
 export interface Timing extends ClockSettings {
@@ -67,7 +67,7 @@ export class Process extends SimProcess implements Runtime {
 
   /** Does the work in this process, and settles in that of the caller. @throws {KilledError} */
   run<T>(work: () => T | Promise<T>): Promise<T> {
-    const caller = runtime() as Process;
+    const caller = processAs(Process);
     return new Promise((resolve, reject) => {
       const settle = (end: () => void): void => {
         this.cleanups.delete(killed);

@@ -36,9 +36,7 @@ function load(state: State, name: string): Account {
     'prepare' in state
       ? stored && (JSON.parse((stored as { json: string }).json) as Account)
       : state.accounts.get(name);
-  return (
-    (found as Account | undefined) ?? { name, balance: 0, bids: 0, isBilled: false, orders: [], open: [], credited: [] }
-  );
+  return found ?? { name, balance: 0, bids: 0, isBilled: false, orders: [], open: [], credited: [] };
 }
 
 /** A command that changes one account. */

@@ -12,11 +12,11 @@ import {
   waitFor,
 } from '@lolraft/raft-core';
 import { ServingTransport, SimClientConnection, SimStorage } from '@lolraft/raft-testkit/internal';
-import { runtime } from '../runtime/current.js';
+import { processAs } from '../runtime/current.js';
 import type { Process } from '../runtime/process.js';
 import { BucketArchive } from './bucket.js';
-import type { NodeProcess } from './machine.js';
-import type { WorldProcess } from './world.js';
+import { NodeProcess } from './machine.js';
+import { WorldProcess } from './world.js';
 
 /** Milliseconds after which a dial or a connection fails on a link that is cut. */
 const SILENCE = 1_000;
@@ -24,20 +24,20 @@ const SILENCE = 1_000;
 type ConnectOptions = { readonly signal?: AbortSignal };
 
 export async function openStorage(): Promise<RaftStorage> {
-  const process = runtime() as NodeProcess;
+  const process = processAs(NodeProcess);
   mkdirSync(process.machine.folder, { recursive: true });
   return new SimStorage(process.kernel, process.machine.stores.disk, process);
 }
 
 /** Called with `new`. */
 export function FsSnapshots(): SnapshotStore {
-  const process = runtime() as NodeProcess;
+  const process = processAs(NodeProcess);
   return process.machine.stores.snapshots.open(process);
 }
 
 export class S3Archive extends BucketArchive {
   constructor() {
-    const process = runtime() as WorldProcess;
+    const process = processAs(WorldProcess);
     super(process.world.bucket, process, process.owner);
   }
 }
@@ -50,7 +50,7 @@ const sideOf = (process: Process) => ({ process, clock: process.clock, input: pr
 
 export class WsClientTransport implements ClientTransport {
   async connect(address: string, { signal }: ConnectOptions = {}): Promise<ClientConnection> {
-    const process = runtime() as WorldProcess;
+    const process = processAs(WorldProcess);
     const { world, kernel, cuts, cleanups } = process;
     const delay = (): number => world.random.between(0.1, world.latency);
     await waitFor(process.clock, cuts.has(address) ? SILENCE : 2 * delay(), signal);
@@ -72,14 +72,14 @@ export class WsClientTransport implements ClientTransport {
 
 export class WsTransport extends ServingTransport {
   constructor() {
-    const process = runtime() as NodeProcess;
+    const process = processAs(NodeProcess);
     const { network, index, address } = process.machine;
     super(network, process, index, address);
     process.cleanups.add(() => this.detach());
   }
 
   override start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
-    const process = runtime() as NodeProcess;
+    const process = processAs(NodeProcess);
     const { listeners } = process.world;
     this.isAddressInUse = listeners.get(this.address)?.serving.handlers !== undefined;
     listeners.set(this.address, { process, serving: this });

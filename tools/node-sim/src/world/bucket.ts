@@ -20,8 +20,8 @@ export class Bucket {
   /** In the order of their creation. */
   readonly objects = new Map<string, StoredObject>();
   fault: (typeof BUCKET_FAULTS)[number] | undefined;
-  /** Whether a fault has ever failed a request. */
-  hasFailed = false;
+  /** Whether a fault has failed a request, or a cluster was lost before it could record its history. */
+  mayLackRecords = false;
   deletes = 0;
   backups = 0;
   readonly random: SimRandom;
@@ -121,7 +121,7 @@ export class BucketArchive implements Archive {
     const isRefused =
       (fault === 'refused reads' && request === 'get') || (fault === 'refused deletes' && request === 'delete');
     const isLost = fault === 'lost responses' && random.chance(0.3);
-    this.#bucket.hasFailed ||= isRefused || isLost || fault === 'outage';
+    this.#bucket.mayLackRecords ||= isRefused || isLost || fault === 'outage';
     return new Promise((resolve, reject) => {
       const stopListening = onAbort(signal, () => reject(new AbortedError('unknown', signal?.reason)));
       if (signal?.aborted === true) return;

@@ -47,9 +47,9 @@ export async function followAdvice(target: Target): Promise<void> {
       );
     // A write whose client has given up may be applied only now.
     if (status?.healthy !== true) time = world.now;
-    // Members that were replaced during a fault cannot prove a history to be theirs. Without a fault, it is a false alarm.
+    // With all records, each cluster knows its chain of histories, so this advice would be a false alarm.
     const other = /move backups\/(\S+) out/.exec(status?.problems.map(({ text }) => text).join() ?? '')?.[1];
-    if (other !== undefined && world.bucket.hasFailed) world.bucket.moveAway(other);
+    if (other !== undefined && world.bucket.mayLackRecords) world.bucket.moveAway(other);
     const command = status?.problems.find((problem) => problem.command?.startsWith('raftctl '))?.command;
     if (round % 3 === 0 && typeof command === 'string') await raftctl(target, ...command.split(' ').slice(1));
     if (SKIP_ROUNDS.includes(round) && status?.healthy === true && status.problems.length > 0)
