@@ -47,10 +47,13 @@ describe('the retention of backups', () => {
     expect(run(week, { every: '1h' }, 9 * 24)).to.have.length(8);
   });
 
-  it('deletes no history for extra backups, or for a clock that has jumped ahead', () => {
+  it('deletes no history for extra backups, or for a clock that has jumped', () => {
     expect(run(week, {}, 20, HOUR)).to.include.members(week);
     const month = run([], { retention: '30d' }, 40);
-    expect(run(month, { retention: '30d' }, 1, 365 * DAY)).to.include.members(month.slice(0, -2));
+    const options = { retention: '30d' };
+    expect(run(run(month, options, 1, 365 * DAY), options, 3)).to.include.members(month.slice(0, -5));
+    const corrected = run(run(month, options, 1, -365 * DAY), options, 1, 365 * DAY);
+    expect(run(corrected, options, 10)).to.include.members(month.slice(0, -12));
   });
 
   it('keeps the verified backup with all later ones, and more if it is longer, also with wrong clocks', () => {

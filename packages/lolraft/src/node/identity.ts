@@ -242,7 +242,8 @@ export class ClusterIdentity implements ClusterRule {
     return (
       `${other.address} runs ${what}, so this node stops and does not bootstrap. Delete ${this.#stores.name}, which ` +
       'has no data. To restore a backup, give every first member the same file as restore. To add this node to that ' +
-      'cluster, set join: true and run "raftctl add". For a new cluster, give all nodes the same cluster and members'
+      'cluster, set join: true and run "raftctl add", or "raftctl renew" if it has lost its disk. For a new ' +
+      'cluster, give all nodes the same cluster and members'
     );
   }
 

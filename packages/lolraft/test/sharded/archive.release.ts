@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { start } from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
 import { sharded as app } from './support/bank.js';
+import { cpSync } from 'node:fs';
 
 describe('the archive of a sharded app', () => {
   it('gets a backup after a restart', async () => {
@@ -16,6 +17,24 @@ describe('the archive of a sharded app', () => {
       await until(async () => (await listBackups(to)).length >= count, 'a backup');
     }
     expect(await listBackups(to)).to.have.length(2);
+  });
+
+  it('begins another history on an old copy of the directory', async () => {
+    await using nodes = new LocalCluster();
+    const to = new FsArchive(nodes.path('archive'));
+    nodes.members = await freeMembers(['n1']);
+    const run = async (folder: string, writes: number): Promise<void> => {
+      const backup = { to, every: 100, keep: 1_000 };
+      await using node = await start({ ...nodes.options('n1'), folder: nodes.path(folder), app, backup });
+      for (let i = 0; i < writes; i++) await node.commands.deposit('ann');
+      const goal = (await listBackups(to)).length + 2;
+      await until(async () => (await listBackups(to)).length >= goal, 'two more backups');
+    };
+    await run('n1', 1);
+    cpSync(nodes.path('n1'), nodes.path('copy'), { recursive: true });
+    await run('n1', 30);
+    await run('copy', 0);
+    expect(new Set((await listBackups(to)).map(({ history }) => history)).size).to.equal(2);
   });
 
   it('gets backups of all shards on a schedule, and restores the latest one', async () => {

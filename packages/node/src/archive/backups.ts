@@ -3,7 +3,7 @@ import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
-import { putPositions } from './positions.js';
+import { hasGoneBack, putPositions, readPositions } from './positions.js';
 import { isDamage } from './segment.js';
 import { listVerified, markKey, markVerified } from './verified.js';
 
@@ -39,6 +39,8 @@ export class Backups {
   readonly #source: BackupSource;
   /** Undefined with shards. */
   readonly #log: LogUpload | undefined;
+  /** See `LeaderOptions`. It fires the signal. */
+  readonly #onDivergence: () => void;
   /** The newest first. */
   #backups: readonly Backup[] = [];
   readonly #damaged = new Set<string>();
@@ -49,7 +51,8 @@ export class Backups {
   #logBytes = 0;
   #gapAt = -Infinity;
 
-  constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined) {
+  constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined, onDivergence: () => void) {
+    this.#onDivergence = onDivergence;
     this.#deps = deps;
     this.#source = source;
     this.#log = log;
@@ -122,6 +125,9 @@ export class Backups {
   async #take(): Promise<Backup> {
     const { archive, history, signal } = this.#deps;
     const version = this.#source.version();
+    const [previous] = this.#backups;
+    const earlier = previous?.version === SHARDS ? await readPositions(archive, previous, signal) : undefined;
+    const onDivergence = this.#onDivergence;
     const shards: ResourceHeader[] = [];
     const parts = this.#source.save(signal, { onSaved: (headers) => shards.push(...headers) })[Symbol.asyncIterator]();
     try {
@@ -131,6 +137,8 @@ export class Backups {
       const backup = newBackup({ history, index, date: Date.now(), size, version });
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
+        if (!signal.aborted && hasGoneBack(earlier ?? [], shards)) onDivergence();
+        signal.throwIfAborted();
         // Before the backup exists, so that none lacks them.
         if (shards.length > 0) await putPositions(archive, backup, shards, signal);
       }

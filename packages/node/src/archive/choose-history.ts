@@ -9,7 +9,7 @@ import {
   withEnds,
 } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
-import type { Backup, Point } from './parts.js';
+import { type Backup, MAX_SKEW, type Point } from './parts.js';
 
 export const isWithin = (point: Point, limits: Point): boolean =>
   point.index <= limits.index && point.date <= limits.date;
@@ -72,11 +72,13 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   const isOutdated = (history: History): boolean =>
     isUnnamed(history) && own.some(({ record }) => history.end.date < (record?.date ?? 0));
   const ends = candidates.filter((each) => (each.isEnd || !ancestors.has(each.id)) && !isOutdated(each));
+  const isMisdated = ({ record }: Partial<History> = {}): boolean =>
+    limits.date < Infinity && record?.parent !== undefined && record.date < record.parent.end.date - MAX_SKEW;
   const fitting = new Set(
     ends.flatMap((end) => {
       const begun = among(chainOf(end)).filter(hasBegun);
       // A recovery uses the indexes of its parent again, and a slow clock its dates.
-      const reaching = end.id === cluster ? [] : begun.filter(covers);
+      const reaching = end.id === cluster ? [] : begun.filter((each, i) => covers(each) || isMisdated(begun[i - 1]));
       return limits.index < Infinity && reaching.length > 0 ? reaching : [begun[0] ?? end, ...reaching];
     }),
   );

@@ -28,7 +28,7 @@ export class ForkCheck {
   }
 
   async #problem(): Promise<string | undefined> {
-    const { archive, history, schedule, signal } = this.#deps;
+    const { archive, history, signal } = this.#deps;
     const all = await listRecords(archive, signal);
     const own = all.find(({ id }) => id === history);
     const child = own?.children.find(hasData);
@@ -37,11 +37,8 @@ export class ForkCheck {
         `shows that this cluster was continued elsewhere, as ${historyText(child)}. If that has replaced this ` +
         `cluster, stop this one. If it is a copy, give it another archive, and move backups/${child.id} out of this one`
       );
-    // After a restore, the operator has chosen between the ends. Only the automatic restore needs a single one.
-    const allMatter = own?.parent === undefined || schedule.restoreIfEmpty;
     const related = all.filter(
-      ({ id, record }) =>
-        id !== history && (isSameEra(id, history) || (allMatter && isSameCluster(record, own?.record))),
+      ({ id, record }) => id !== history && (isSameEra(id, history) || isSameCluster(record, own?.record)),
     );
     const ends = (await withEnds(archive, related, signal)).filter(({ isEnd }) => isEnd);
     if (ends.length === 0) return undefined;

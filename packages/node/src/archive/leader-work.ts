@@ -25,7 +25,7 @@ export interface LeaderOptions {
 /** Runs the leader's jobs until the signal fires. Each has its own loop, so that a slow one delays no other. */
 export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void {
   const { source, upload } = options;
-  const backups = new Backups(deps, source, upload);
+  const backups = new Backups(deps, source, upload, options.onDivergence);
   if (upload !== undefined) void uploadLog(deps, upload, options);
   let hasBackup = false;
   void repeat(deps, 'backup', MAX_RETRY, async () => {

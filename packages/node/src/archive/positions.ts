@@ -4,6 +4,7 @@ import type { ArchivedPosition } from '@lolraft/raft-client/internal';
 import { type Archive, SnapshotNotFoundError } from '@lolraft/raft-core';
 import type { Backup } from './parts.js';
 import { markKey } from './verified.js';
+import { eraOf } from '@lolraft/raft-core/internal';
 
 const positionsName = (backup: Backup): string => `positions/${backup.history}/${markKey(backup)}`;
 
@@ -17,7 +18,7 @@ export function putPositions(
   return archive.put(positionsName(backup), [Buffer.from(`${text}\n`)], signal);
 }
 
-/** Undefined for a backup of an older build. */
+/** Undefined for a backup of an older build, and if the object is damaged. */
 export async function readPositions(
   archive: Archive,
   backup: Backup,
@@ -26,9 +27,15 @@ export async function readPositions(
   try {
     return (await json(archive.get(positionsName(backup), signal))) as ArchivedPosition[];
   } catch (error) {
-    if (error instanceof SnapshotNotFoundError) return undefined;
+    if (error instanceof SnapshotNotFoundError || error instanceof SyntaxError) return undefined;
     throw error;
   }
+}
+
+/** Whether the log of a group has gone back without a recovery, as it does on old copies of the data directories. */
+export function hasGoneBack(earlier: readonly ArchivedPosition[], later: readonly ArchivedPosition[]): boolean {
+  const before = new Map(earlier.toReversed().map(({ group, term, index }) => [`${group} ${eraOf(term)}`, index]));
+  return later.some(({ group, term, index }) => index < (before.get(`${group} ${eraOf(term)}`) ?? 0));
 }
 
 /** Those after the verified backup stay, because their backup may be on its way. */

@@ -22,20 +22,32 @@ export function retainedBackups(
   backups: readonly ScheduledBackup[],
   verified: Backup,
   schedule: BackupSchedule,
-  date: number,
+  now: number,
 ): Backup[] {
   const { every, keep, retentionTime: retention, hasRetention } = schedule;
-  // A clock that has jumped ahead has dated only the newest backup.
-  const now = Math.min(date, (backups[1]?.date ?? date) + Math.max(2 * every, MIN_EVERY));
+  const ages = agesOf(backups, every, now);
+  const isOlder = (position: number, period: number): boolean => (ages[position] as number) >= period;
   const minCount = Math.max(keep, backups.findIndex(({ name }) => name === verified.name) + 1);
   const countFor = (period: number): number =>
-    backups.findIndex((backup, position) => position + 1 >= minCount && backup.date <= now - period) + 1 ||
-    backups.length;
+    backups.findIndex((_, position) => position + 1 >= minCount && isOlder(position, period)) + 1 || backups.length;
   const [recent, needed] = [countFor(Math.min(retention, keep * every)), countFor(retention)];
   const slots = backups.map((backup) => `${backup.version} ${Math.floor((THINNED_BACKUPS * backup.date) / retention)}`);
-  return backups.filter(({ date: takenAt, every: then = every }, position) => {
+  return backups.filter(({ every: then = every }, position) => {
     const isFirstOfSlot = position + 1 === needed || slots[position] !== slots[position + 1];
     if (position < recent || (position < needed && (then >= MIN_EVERY || isFirstOfSlot))) return true;
-    return !hasRetention && then > every && takenAt + (keep + 1) * then > now;
+    return !hasRetention && then > every && !isOlder(position, (keep + 1) * then);
+  });
+}
+
+/**
+ * Any date may come from a wrong clock. So an age is also limited by the sum of the intervals between the later
+ * backups, of which each counts as at most two periods.
+ */
+function agesOf(backups: readonly ScheduledBackup[], every: number, now: number): number[] {
+  let sum = 0;
+  return backups.map(({ date, every: then = every }, position) => {
+    const interval = (backups[position - 1]?.date ?? now) - date;
+    sum += Math.max(0, Math.min(interval, Math.max(2 * then, MIN_EVERY)));
+    return Math.min(sum, now - date);
   });
 }

@@ -120,7 +120,8 @@ function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLead
   if (best === undefined)
     return byCommand(
       'raftctl init',
-      `if it has lost its data, read ${DAMAGED}, or backup-and-restore.md if all have. Only for a new cluster, run`,
+      `if it has lost its data, read its log and ${DAMAGED}, or backup-and-restore.md if all have. ` +
+        'Only for a new cluster, run',
     );
   if (!isOutside(node.id, best)) return renewalRemedy(node.id, hasLeader, groupFlag(best));
   const { advice, command } = addRemedy(node, best);
