@@ -54,6 +54,9 @@ describe('the retention of backups', () => {
     expect(run(run(month, options, 1, 365 * DAY), options, 3)).to.include.members(month.slice(0, -5));
     const corrected = run(run(month, options, 1, -365 * DAY), options, 1, 365 * DAY);
     expect(run(corrected, options, 10)).to.include.members(month.slice(0, -12));
+    let alternating = week;
+    for (let i = 0; i < 20; i++) alternating = run(alternating, {}, 1, (i % 2 === 0 ? 365 : -365) * DAY);
+    expect(alternating).to.include.members(week.slice(0, -2));
   });
 
   it('keeps the verified backup with all later ones, and more if it is longer, also with wrong clocks', () => {

@@ -34,8 +34,12 @@ export async function readPositions(
 
 /** Whether the log of a group has gone back without a recovery, as it does on old copies of the data directories. */
 export function hasGoneBack(earlier: readonly ArchivedPosition[], later: readonly ArchivedPosition[]): boolean {
-  const before = new Map(earlier.toReversed().map(({ group, term, index }) => [`${group} ${eraOf(term)}`, index]));
-  return later.some(({ group, term, index }) => index < (before.get(`${group} ${eraOf(term)}`) ?? 0));
+  const keyOf = ({ group, term }: ArchivedPosition): string => `${group} ${eraOf(term)}`;
+  const before = new Map(earlier.map((position) => [keyOf(position), position]));
+  return later.some((position) => {
+    const { term, index } = before.get(keyOf(position)) ?? position;
+    return position.term < term || position.index < index;
+  });
 }
 
 /** Those after the verified backup stay, because their backup may be on its way. */

@@ -41,13 +41,14 @@ export function retainedBackups(
 
 /**
  * Any date may come from a wrong clock. So an age is also limited by the sum of the intervals between the later
- * backups, of which each counts as at most two periods.
+ * backups, of which each counts as at most two periods. A jump back cancels a jump ahead.
  */
 function agesOf(backups: readonly ScheduledBackup[], every: number, now: number): number[] {
   let sum = 0;
   return backups.map(({ date, every: then = every }, position) => {
     const interval = (backups[position - 1]?.date ?? now) - date;
-    sum += Math.max(0, Math.min(interval, Math.max(2 * then, MIN_EVERY)));
+    const limit = Math.max(2 * then, MIN_EVERY);
+    sum += Math.max(-limit, Math.min(interval, limit));
     return Math.min(sum, now - date);
   });
 }

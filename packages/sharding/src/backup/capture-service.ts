@@ -144,8 +144,8 @@ class HostCapture {
     }
     if (!isUnchanged()) return undefined;
     const group = host.group(id);
-    // A restore needs only a position that is not below the state's. A declared app has no use for log time.
-    const { lastIndex: index, term, membership, divergence } = group.status();
+    // The position is committed, and not below the state's. A declared app has no use for log time.
+    const { commitIndex: index, term, membership, divergence } = group.status();
     const header: ResourceHeader = {
       cluster: host.clusterId,
       group: id,
