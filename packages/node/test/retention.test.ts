@@ -45,6 +45,7 @@ describe('the retention of backups', () => {
 
   it('follows a shorter schedule once the older backups have expired', () => {
     expect(run(week, { every: '1h' }, 9 * 24)).to.have.length(8);
+    expect(daysOf(run([], { every: '50s', retention: '1d' }, 2_500))).to.be.within(1, 1.1);
   });
 
   it('deletes no history for extra backups, or for a clock that has jumped', () => {

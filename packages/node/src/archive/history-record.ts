@@ -1,5 +1,4 @@
 // The record of a history (format 1) is one line with a checksum and JSON. Its name ends with its random id.
-import { randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { type Archive, UnknownEntryError } from '@lolraft/raft-core';
 import type { Point } from './parts.js';
@@ -41,17 +40,15 @@ export function isSameCluster(a: ClusterLabel | undefined, b: ClusterLabel | und
   return a?.name !== undefined && a.name === b?.name && (a.app ?? b.app) === (b.app ?? a.app);
 }
 
-/** Returns the new id. */
 export async function putRecord(
   archive: Archive,
   history: string,
+  id: string,
   facts: HistoryFacts,
   signal: AbortSignal,
-): Promise<string> {
-  const id = randomBytes(16).toString('hex');
+): Promise<void> {
   const json = JSON.stringify({ format: FORMAT, ...facts });
   await archive.put(`histories/${history}/${id}`, [Buffer.from(`${crc32(json)} ${json}\n`)], signal);
-  return id;
 }
 
 /** Undefined if it is missing or damaged. The leader then writes another. @throws {UnknownEntryError} */

@@ -110,7 +110,7 @@ export class MemberCheck {
     if (!own.stores.includes(store)) await archive.put(`members/${own.id}/${store}`, [Buffer.from('\n')], signal);
     this.#present = [...own.stores, store];
     if (isLeader || (origin !== undefined && this.records.record === undefined))
-      await this.records.ensure(own, marked.includes(own) ? marked.slice(0, marked.indexOf(own)) : marked);
+      await this.records.ensure(own, marked.includes(own) ? marked.slice(0, marked.indexOf(own)) : marked, stores);
     if (own.id === this.#diverged) return;
     this.history = own.id;
     if (isLeader) this.leaderTerm = term;

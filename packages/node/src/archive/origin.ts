@@ -13,13 +13,21 @@ export interface Origin extends LogIdentity {
   readonly history?: string | undefined;
   /** When the cluster began, in milliseconds since 1970. */
   readonly date: number;
+  /** The same by `performance.now`, if it was in this process. It is not stored. */
+  readonly monotonicTime?: number | undefined;
+}
+
+/** When the cluster began, by the present clock, which may have been corrected since. */
+export function dateOfOrigin({ date, monotonicTime }: Origin): number {
+  return monotonicTime === undefined ? date : Math.round(Date.now() - (performance.now() - monotonicTime));
 }
 
 /** Without `origin`, it deletes the file of an earlier attempt to restore. */
 export async function writeOrigin(dataDirectory: string, origin: Omit<Origin, 'date'> | undefined): Promise<void> {
   const file = path.join(dataDirectory, FILE);
+  const json = JSON.stringify({ date: Date.now(), ...origin, monotonicTime: undefined });
   if (origin === undefined) await rm(file, { force: true });
-  else await writeFile(file, `${JSON.stringify({ date: Date.now(), ...origin })}\n`, { flush: true, mode: 0o600 });
+  else await writeFile(file, `${json}\n`, { flush: true, mode: 0o600 });
 }
 
 /** Without an origin, a later restore only demands a choice. So a bad file does not stop the node. */

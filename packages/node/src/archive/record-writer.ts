@@ -1,7 +1,8 @@
+import { createHash } from 'node:crypto';
 import type { Archive } from '@lolraft/raft-core';
 import { lastWriteOf, listRecords } from './histories.js';
 import { type ClusterLabel, type HistoryRecord, type ParentLink, putRecord } from './history-record.js';
-import type { Origin } from './origin.js';
+import { dateOfOrigin, type Origin } from './origin.js';
 import { listMarked, type MarkedHistory } from './own-history.js';
 import { endOf, lastSegments, listByHistory } from './parts.js';
 
@@ -28,13 +29,15 @@ export class RecordWriter {
     this.#signal = signal;
   }
 
-  /** @param earlier the histories with this cluster's id before `own`, the oldest first. */
-  async ensure(own: MarkedHistory, earlier: readonly MarkedHistory[]): Promise<void> {
+  /**
+   * @param earlier the histories with this cluster's id before `own`, the oldest first.
+   * @param stores the ids of the members' data directories.
+   */
+  async ensure(own: MarkedHistory, earlier: readonly MarkedHistory[], stores: readonly string[]): Promise<void> {
     const [archive, signal] = [this.#archive, this.#signal];
-    if (this.record !== undefined) {
-      const ids = (await listByHistory(archive, `histories/${own.id}/`, signal)).get(own.id) ?? [];
-      if (this.record.ids.every((id) => ids.includes(id))) return;
-    }
+    const ids = (await listByHistory(archive, `histories/${own.id}/`, signal)).get(own.id) ?? [];
+    if (this.record?.ids.every((id) => ids.includes(id)) === true) return;
+    const { label, origin } = this.#options;
     const all = await listRecords(archive, signal);
     const { record, backups = [] } = all.find(({ id }) => id === own.id) ?? {};
     const predecessor = this.#predecessorOf(own, earlier);
@@ -44,11 +47,10 @@ export class RecordWriter {
     if (source !== undefined) {
       const [segment] = await lastSegments(archive, source.id, 1, signal);
       const { index, date } = lastWriteOf(source.backups, endOf(source.backups[0], segment) ?? { index: 0, date: 0 });
-      const began = (predecessor === undefined ? this.#options.origin : backups.at(-1))?.date ?? Infinity;
+      const began = (predecessor === undefined ? origin && dateOfOrigin(origin) : backups.at(-1)?.date) ?? Infinity;
       const end = { index, date: Date.now() - began > LATE_RECORD ? Math.min(date, began) : date };
       parent = { history: source.id, id: source.record?.ids[0], end };
     }
-    const { label } = this.#options;
     const name = record?.name ?? label.name ?? source?.record?.name;
     if (record !== undefined && record.parent === parent && record.name === name) {
       this.record = record;
@@ -61,7 +63,11 @@ export class RecordWriter {
       date: Date.now(),
       isUpgraded: record?.isUpgraded ?? backups.length > 0,
     };
-    this.record = { ...facts, ids: [await putRecord(archive, own.id, facts, signal)] };
+    // The stores are random. Members that write the same facts at once get one id from them, and so one record.
+    const seed = JSON.stringify([own.id, stores, ids, name, parent?.history]);
+    const newId = createHash('sha256').update(seed).digest('hex').slice(0, 32);
+    await putRecord(archive, own.id, newId, facts, signal);
+    this.record = { ...facts, ids: [newId] };
   }
 
   /**

@@ -25,17 +25,16 @@ export function retainedBackups(
   now: number,
 ): Backup[] {
   const { every, keep, retentionTime: retention, hasRetention } = schedule;
-  const ages = agesOf(backups, every, now);
-  const isOlder = (position: number, period: number): boolean => (ages[position] as number) >= period;
+  const ages = agesOf(backups, schedule, now);
   const minCount = Math.max(keep, backups.findIndex(({ name }) => name === verified.name) + 1);
   const countFor = (period: number): number =>
-    backups.findIndex((_, position) => position + 1 >= minCount && isOlder(position, period)) + 1 || backups.length;
+    ages.findIndex((age, position) => position + 1 >= minCount && age >= period) + 1 || backups.length;
   const [recent, needed] = [countFor(Math.min(retention, keep * every)), countFor(retention)];
   const slots = backups.map((backup) => `${backup.version} ${Math.floor((THINNED_BACKUPS * backup.date) / retention)}`);
-  return backups.filter(({ every: then = every }, position) => {
+  return backups.filter(({ date, every: then = every }, position) => {
     const isFirstOfSlot = position + 1 === needed || slots[position] !== slots[position + 1];
     if (position < recent || (position < needed && (then >= MIN_EVERY || isFirstOfSlot))) return true;
-    return !hasRetention && then > every && !isOlder(position, (keep + 1) * then);
+    return !hasRetention && then > every && Math.abs(now - date) < (keep + 1) * then;
   });
 }
 
@@ -43,11 +42,11 @@ export function retainedBackups(
  * Any date may come from a wrong clock. So an age is also limited by the sum of the intervals between the later
  * backups, of which each counts as at most two periods. A jump back cancels a jump ahead.
  */
-function agesOf(backups: readonly ScheduledBackup[], every: number, now: number): number[] {
+function agesOf(backups: readonly ScheduledBackup[], { every, retentionTime }: BackupSchedule, now: number): number[] {
   let sum = 0;
   return backups.map(({ date, every: then = every }, position) => {
     const interval = (backups[position - 1]?.date ?? now) - date;
-    const limit = Math.max(2 * then, MIN_EVERY);
+    const limit = 2 * Math.max(then, MIN_EVERY, retentionTime / THINNED_BACKUPS);
     sum += Math.max(-limit, Math.min(interval, limit));
     return Math.min(sum, now - date);
   });

@@ -133,7 +133,14 @@ export class RestoreFiles {
     const header = this.#file === undefined ? undefined : await headerOf(this.#file);
     if (header === undefined) return undefined;
     const { cluster, term, configuration } = header;
-    return { cluster, term, stores: storesOf(configuration), history: this.#request?.history, date: Date.now() };
+    return {
+      cluster,
+      term,
+      stores: storesOf(configuration),
+      history: this.#request?.history,
+      date: Date.now(),
+      monotonicTime: performance.now(),
+    };
   }
 
   readonly warn = (text: string): void => this.#log.warn({}, text);

@@ -21,7 +21,7 @@ interface Memory {
   /** Grows until the fields are split. */
   seen: Set<number>;
 }
-type Input = Partial<Record<string, number>>;
+export type Input = Partial<Record<string, number>>;
 /** The input of an ordered effect, besides its booking: the bookings that were applied before. */
 export interface Change {
   readonly earlier: readonly number[];
@@ -31,7 +31,7 @@ export interface Change {
 export interface Probes {
   /** Gives the prices of the mistake `random`. */
   noise(): number;
-  fired(booking: number): void;
+  fired(input: Input): void;
 }
 
 /** The effects that share an ordering key, in the order of their emit. */
@@ -110,7 +110,7 @@ export function appOf(build: Build, inSqlite: boolean, probes: Probes): Declared
       },
       expire(state: Memory | Database, input: Input, { emit }: Context): void {
         add(state, [input[field] ?? 0, 0, 0, 1]);
-        probes.fired(bookingOf(input));
+        probes.fired(input);
         emit('mail', input);
       },
       ...(isExtended && version === 1 && { unused: (): void => undefined }),

@@ -1,7 +1,7 @@
 import { type Background, type DeclaredApp, type EffectRun, type PermanentError, RetryAfterError } from '@lolraft/app';
 import { waitFor } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
-import { bookingOf, type Change, ORDERED } from './app.js';
+import { type Input, bookingOf, type Change, ORDERED } from './app.js';
 import type { Clocks, ClocksDeps } from './clocks.js';
 import type { Node } from './cluster.js';
 
@@ -24,6 +24,8 @@ class History {
   sequence = 0;
   /** The attempts that succeed within the drain. */
   readonly attempts: { readonly node: Node; readonly term: number; readonly key: string }[] = [];
+  /** By booking: the key of its mail. */
+  readonly keys = new Map<number, string>();
   /** By key: why an effect must not start again. */
   readonly ended = new Map<string, string>();
   /** By key and attempt: the time for which a handler has asked. */
@@ -32,8 +34,10 @@ class History {
 
 /** The handlers of the effects and of the cron job, and the checks of when they start. */
 export class Handlers {
-  /** By booking: the key of its mail. */
-  readonly keys = new Map<number, string>();
+  /** By booking: the keys of its mail, across restores. */
+  readonly keys = new Map<number, Set<string>>();
+  /** By booking: the inputs with which its timer has emitted the mail. A migration after a restore changes that. */
+  readonly #inputs = new Map<number, Set<string>>();
   readonly stopping = new WeakSet<Node>();
   /** The next ordered effect throws it. */
   nextError: PermanentError | RetryAfterError | undefined;
@@ -80,6 +84,11 @@ export class Handlers {
     this.#dropped.add(`${name} ${bookingOf(input)}`);
   }
 
+  emitted(input: Input): void {
+    const booking = bookingOf(input);
+    this.#inputs.set(booking, new Set(this.#inputs.get(booking)).add(JSON.stringify(input)));
+  }
+
   restored(lastBooking: number): void {
     this.#lost = { booking: lastBooking, sequence: Math.max(0, ...this.#sequences.values()) };
     this.history = new History();
@@ -106,8 +115,12 @@ export class Handlers {
   }
 
   #mail(node: Node, booking: number, attempt: EffectRun): Promise<void> {
-    if ((this.keys.get(booking) ?? attempt.key) !== attempt.key) this.#deps.fail(`two keys: booking ${booking}`);
-    this.keys.set(booking, attempt.key);
+    const keys = new Set(this.keys.get(booking)).add(attempt.key);
+    const hasChanged = (this.history.keys.get(booking) ?? attempt.key) !== attempt.key;
+    if (hasChanged || keys.size > (this.#inputs.get(booking)?.size ?? 1))
+      this.#deps.fail(`two keys: booking ${booking}`);
+    this.keys.set(booking, keys);
+    this.history.keys.set(booking, attempt.key);
     const isLost = this.#deps.random.int(8) === 0;
     return this.#work(node, `mail ${booking}`, attempt, isLost ? new Error('the response is lost') : undefined);
   }

@@ -5,7 +5,7 @@ import { type Clock, nodeId, waitFor } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import { WsClientTransport } from '../world/adapters.js';
 import { attempt, Violation, type World } from '../world/world.js';
-import { appOf, type Build, type Row } from './app.js';
+import { bookingOf, type Input, appOf, type Build, type Row } from './app.js';
 import { Clocks } from './clocks.js';
 import {
   Replicas,
@@ -85,8 +85,9 @@ export class Run implements Surroundings {
     return !this.isBusy || this.members.every((node) => this.#watches.get(node)?.areCurrent === true);
   }
 
-  fired(booking: number): void {
-    this.clocks.fired(booking);
+  fired(input: Input): void {
+    this.clocks.fired(bookingOf(input));
+    this.handlers.emitted(input);
   }
 
   fail(message: string): void {
