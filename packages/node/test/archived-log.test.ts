@@ -43,7 +43,12 @@ class UnorderedArchive implements Archive {
 /** Each entry has its own date. */
 function upload(archive: Archive, first: number, count: number, dateOf = (index: number) => index * MINUTE, size = 8) {
   const dates = Array.from({ length: count }, (_, i): DateMark => [first + i, dateOf(first + i)]);
-  const proposals = dates.map(([index]) => ({ kind: EntryKind.Command, session: 0, sequence: 0, payload: Buffer.alloc(size, `${index} `) }));
+  const proposals = dates.map(([index]) => ({
+    kind: EntryKind.Command,
+    session: 0,
+    sequence: 0,
+    payload: Buffer.alloc(size, `${index} `),
+  }));
   return putSegment(archive, 'h', [{ first, dates, bytes: EntryBatch.pack(first, 1, 0, proposals).bytes }]);
 }
 

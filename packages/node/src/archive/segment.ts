@@ -19,6 +19,7 @@ const READ_AHEAD_BYTES = 32 * 1024 * 1024;
 const PIECE_BYTES = 64 * 1024;
 /** An entry begins with its length. */
 const LENGTH_BYTES = 4;
+const LINE_FEED = 0x0a;
 
 /** The entries up to `index`, after the previous mark, were applied at `date` or before. */
 export type DateMark = [index: number, date: number];
@@ -112,11 +113,12 @@ function* joined(chunks: readonly Uint8Array[]): Generator<Uint8Array, void> {
 
 /** Returns the marks of the first line, and the bytes that were read beyond it. */
 async function readHeader(reader: ChunkReader, name: string, slicer: TimeSlicer): Promise<[DateMark[], Buffer]> {
-  const pieces: Buffer[] = [];
-  for (let last: Buffer | undefined; last === undefined || (last.length > 0 && !last.includes('\n')); )
-    pieces.push((last = Buffer.from(await reader.take(PIECE_BYTES))));
+  const pieces: Uint8Array[] = [];
+  // Most segments are small, so this reserves no memory beyond what has arrived.
+  while (pieces.at(-1)?.includes(LINE_FEED) !== true && (await reader.fill(1)))
+    pieces.push(await reader.take(Math.min(PIECE_BYTES, reader.buffered.length)));
   const bytes = Buffer.concat(pieces);
-  const [start, end] = [bytes.indexOf(' ') + 1, bytes.indexOf('\n')];
+  const [start, end] = [bytes.indexOf(' ') + 1, bytes.indexOf(LINE_FEED)];
   if (end <= start || bytes.toString('latin1', 0, start) !== `${crc32(bytes.subarray(start, end))} `)
     throw new CorruptionError('its first line fails its checksum');
   const header = bytes.toString('latin1', start, end);
@@ -155,7 +157,7 @@ async function readSegment(archive: Archive, segment: Segment, signal?: AbortSig
     for (let rest = start, isLast = false; !isLast; ) {
       const wanted = Math.max(PIECE_BYTES, rest.length);
       const more = await reader.take(wanted);
-      const bytes = Buffer.concat([rest, more]);
+      const bytes = more.length === 0 ? rest : Buffer.concat([rest, more]);
       isLast = more.length < wanted;
       const batch = EntryBatch.decode(next, isLast ? bytes : bytes.subarray(0, completeBytes(bytes)));
       if (batch.count > 0) batches.push(new DatedBatch(batch, dates));

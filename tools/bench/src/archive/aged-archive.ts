@@ -1,9 +1,9 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { type CheckedBackup, findRestorePoint, listBackups } from '@lolraft/node/internal';
 import type { Archive } from '@lolraft/raft-core';
 import { logProgress } from '../modes/output.js';
 import { CountingArchive } from './counting-archive.js';
 import { DAY, HISTORY, HOUR, SteadyWrites } from './steady-writes.js';
+import { type Block, longestBlockDuring } from './longest-block.js';
 
 /** Small, so that a month fits in memory. */
 const LIGHT = { commands: 1, commandBytes: 32 };
@@ -54,11 +54,8 @@ export class AgedArchive {
   }
 
   /** The longest delay of the event loop in milliseconds, during the next backup, pruning and merge of an hour. */
-  async longestBlock(folder: Archive): Promise<number> {
+  async longestBlock(folder: Archive): Promise<Block> {
     await this.copyTo(folder, HISTORY);
-    const delays = monitorEventLoopDelay({ resolution: 1 });
-    delays.enable();
-    await this.#writes.run(folder, { ...HEAVY, milliseconds: 1.1 * HOUR }).finally(() => delays.disable());
-    return delays.max / 1e6;
+    return await longestBlockDuring(() => this.#writes.run(folder, { ...HEAVY, milliseconds: 1.1 * HOUR }));
   }
 }

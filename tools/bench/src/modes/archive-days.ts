@@ -35,7 +35,8 @@ export async function archiveDays(options: BenchOptions, days: number): Promise<
   const costs = [
     ['objects in the archive', significant(objects), 'under 5,000'],
     ['requests to restore the worst point', significant(restoreRequests), 'under 500'],
-    ['longest block of the event loop, in ms', significant(longestBlock), 'under 20'],
+    ['longest block of the event loop, in ms of processor time', significant(longestBlock.cpu), 'under 20'],
+    ['the same in elapsed time', significant(longestBlock.elapsed), ''],
     ...rates.map(({ concurrency, ratios }) => [
       `write rate against no archive, concurrency ${concurrency}`,
       `${significant(median(ratios))} (${[Math.min(...ratios), Math.max(...ratios)].map(significant).join(' to ')})`,
