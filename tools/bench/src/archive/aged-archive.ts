@@ -1,9 +1,9 @@
 import { type CheckedBackup, findRestorePoint, listBackups } from '@lolraft/node/internal';
 import type { Archive } from '@lolraft/raft-core';
+import { gauge } from '@lolraft/raft-testkit/aids';
 import { logProgress } from '../modes/output.js';
 import { CountingArchive } from './counting-archive.js';
 import { DAY, HISTORY, HOUR, SteadyWrites } from './steady-writes.js';
-import { type Block, longestBlockDuring } from './longest-block.js';
 
 /** Small, so that a month fits in memory. */
 const LIGHT = { commands: 1, commandBytes: 32 };
@@ -53,9 +53,9 @@ export class AgedArchive {
     for (const [name, bytes] of this.#archive.objects) await target.put(name.replace(HISTORY, history), [bytes]);
   }
 
-  /** The longest delay of the event loop in milliseconds, during the next backup, pruning and merge of an hour. */
-  async longestBlock(folder: Archive): Promise<Block> {
+  /** See `Gauged.stallMs`: during the next backup, pruning and merge of an hour. */
+  async longestBlock(folder: Archive): Promise<number> {
     await this.copyTo(folder, HISTORY);
-    return await longestBlockDuring(() => this.#writes.run(folder, { ...HEAVY, milliseconds: 1.1 * HOUR }));
+    return (await gauge(() => this.#writes.run(folder, { ...HEAVY, milliseconds: 1.1 * HOUR }))).stallMs;
   }
 }

@@ -35,8 +35,7 @@ export async function archiveDays(options: BenchOptions, days: number): Promise<
   const costs = [
     ['objects in the archive', significant(objects), 'under 5,000'],
     ['requests to restore the worst point', significant(restoreRequests), 'under 500'],
-    ['longest block of the event loop, in ms of processor time', significant(longestBlock.cpu), 'under 20'],
-    ['the same in elapsed time', significant(longestBlock.elapsed), ''],
+    ['longest block of the event loop, in ms of processor time', significant(longestBlock), 'under 20'],
     ...rates.map(({ concurrency, ratios }) => [
       `write rate against no archive, concurrency ${concurrency}`,
       `${significant(median(ratios))} (${[Math.min(...ratios), Math.max(...ratios)].map(significant).join(' to ')})`,
@@ -45,7 +44,7 @@ export async function archiveDays(options: BenchOptions, days: number): Promise<
   ];
   const requests = Object.entries(hourly).map(([load, counts]) => [
     load,
-    ...Object.values(counts).map((count) => significant(24 * days * count)),
+    ...Object.values(counts).map((count) => (count === 0 ? '0' : significant(24 * days * count))),
   ]);
   const tables = [
     markdownTable([`after ${days} days of steady writes`, 'measured', 'goal'], costs),

@@ -1,4 +1,4 @@
-/** The requests of `raftctl init`, for the process of the waiting node itself. Each throws a `RaftError`. */
+/** The requests that create a cluster, for the process of the waiting node itself. Each throws a `RaftError`. */
 export interface WaitingControl {
   /** Fires when the wait ends. */
   readonly signal: AbortSignal;
