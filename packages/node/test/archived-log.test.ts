@@ -83,6 +83,7 @@ describe('the merging of an archived log', () => {
   it('leaves one segment for each past hour, also for a reader that has listed the originals', async () => {
     const archive = await filled(310);
     const [before, originals] = [await contents(archive), await listed(archive)];
+    expect(await lastSegments(archive, 'h', 200)).to.deep.equal(originals.slice(-200));
     await prunerOf(archive)();
     expect((await listed(archive)).slice(0, 6).map(({ index }) => index)).to.eql([59, 119, 179, 239, 299, 301]);
     expect(await contents(archive, originals))

@@ -1,6 +1,6 @@
 import { type CheckedBackup, findRestorePoint, listBackups } from '@lolraft/node/internal';
 import type { Archive } from '@lolraft/raft-core';
-import { gauge } from '@lolraft/raft-testkit/aids';
+import { gauge } from '@lolraft/raft-testkit';
 import { logProgress } from '../modes/output.js';
 import { CountingArchive } from './counting-archive.js';
 import { DAY, HISTORY, HOUR, SteadyWrites } from './steady-writes.js';
