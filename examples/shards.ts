@@ -18,7 +18,7 @@ const sharded = shardApp(stock, { deliver: ({ item }) => item, count: (item) => 
 
 const members = { n1: 'ws://127.0.0.1:7001', n2: 'ws://127.0.0.1:7002', n3: 'ws://127.0.0.1:7003' };
 const nodes = await Promise.all(Object.keys(members).map((id) => start({ id, members, app: sharded })));
-const client = connect(sharded, Object.values(members));
+const client = connect(sharded, Object.values(members), { timeout: '60s' }); // A first call waits for the bootstrap.
 const { admin } = client;
 
 const items = ['apples', 'figs', 'melons', 'pears'];

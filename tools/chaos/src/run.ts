@@ -97,6 +97,18 @@ interface Task {
   run(signal: AbortSignal): Promise<void>;
 }
 
+/** Fires after `seconds`. A short run may never have a leader, so it goes on until a write has succeeded. */
+function endOfFaults(seconds: number, tally: Tally): AbortSignal {
+  const over = new AbortController();
+  const end = performance.now() + seconds * 1_000;
+  const timer = setInterval(() => {
+    if (performance.now() < end + (tally.writes === 0 ? RECOVERY : 0)) return;
+    clearInterval(timer);
+    over.abort();
+  }, 100).unref();
+  return over.signal;
+}
+
 /**
  * Runs load and faults for `seconds`, then heals the cluster and checks it.
  * @throws {HistoryViolation} or another error that names the broken guarantee.
@@ -155,7 +167,7 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
       : several(MOVERS, (i) => new Mover(cluster, store, drawn(3_000 + i), { shards, keys, moved, log: logTimed }));
   const tasks: Task[] = [...clients, ...moving, ...(store === undefined ? [] : [store])];
   try {
-    const over = AbortSignal.timeout(seconds * 1_000);
+    const over = endOfFaults(seconds, tally);
     const counts = (): number[] => counting.map(({ count }) => count);
     const faults = await underFaults(tasks, epochs, over, (signal) =>
       runNemesis(cluster, new Random(seed), counts, signal, logTimed),

@@ -1,6 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { cpSync, mkdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
-import { periodsOf } from '@lolraft/node/internal';
+import { periodsOf, type Segment } from '@lolraft/node/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -154,8 +154,8 @@ describe('continuous backup', function () {
     await using cluster = new ArchivedCluster();
     for (let i = 0; i < 12; i++) {
       const node = await cluster.start();
-      await cluster.add(node, 'a');
       await until(() => /^lol_archive_pruning_timestamp_seconds \d/m.test(node.metrics()), 'all that is due');
+      await cluster.add(node, 'a');
       await cluster.stop('n1');
     }
     expect((await cluster.backups()).length).to.be.within(5, 9);
@@ -184,10 +184,9 @@ describe('continuous backup', function () {
       return seen.size > backups.length + 1;
     }, 'surplus backups are deleted');
     const segments = await cluster.segments(node);
-    expect(
-      segments.filter(({ first }, i) => first > (segments[i - 1]?.index ?? first) + 1),
-      'gaps',
-    ).to.deep.equal([]);
+    // The upload at a shutdown may contain one that was under way.
+    const isAfterGap = ({ first }: Segment) => !segments.some((each) => each.first < first && each.index >= first - 1);
+    expect(segments.filter((each) => each.first > segments[0]!.first && isAfterGap(each))).to.deep.equal([]);
     await cluster.loseDisks();
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
