@@ -10,6 +10,8 @@ import { tokenCommand } from './offline/token-command.js';
 import { appCommand } from './online/app/app-command.js';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
+// It reads archives, so it is not in the small bundle of the online commands.
+import { initCommand } from './online/members/init-command.js';
 
 /** Runs one command line; resolves with its exit code. */
 export async function run(args: readonly string[], context: Context): Promise<number> {
@@ -18,6 +20,7 @@ export async function run(args: readonly string[], context: Context): Promise<nu
     context,
     (calls) => [
       ...onlineCommands(calls),
+      initCommand(calls),
       // Not among the online commands, whose bundle would grow by the code of a declared app.
       appCommand(calls),
       archiveCommand(calls),

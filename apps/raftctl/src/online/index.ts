@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './members/change-commands.js';
-import { initCommand } from './members/init-command.js';
 import { canStopCommand } from './can-stop-command.js';
 import { compactCommand } from './compact-command.js';
 import { keepCommand } from './keep-command.js';
@@ -20,7 +19,6 @@ export function onlineCommands(calls: Calls): Command[] {
     ...statusCommands(calls),
     canStopCommand(calls),
     metricsCommand(calls),
-    initCommand(calls),
     ...changeCommands(calls),
     ...planCommands(calls),
     transferCommand(calls),

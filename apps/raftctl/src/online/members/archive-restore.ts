@@ -1,4 +1,3 @@
-// The imports are static and named, so that the bundle of the online commands has only these parts of the packages.
 import { dateOfEntry } from '@lolraft/app/internal';
 import { wholeNumber } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
