@@ -1,6 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { createHash } from 'node:crypto';
-import { type Archive, EntryBatch, EntryKind, SnapshotNotFoundError } from '@lolraft/raft-core';
+import { type Archive, EntryBatch, EntryKind } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { readLog } from '../src/archive/log-reader.js';
@@ -8,37 +7,9 @@ import { readBackup } from '../src/archive/options.js';
 import { lastSegments, newBackup, type Segment, segmentsAfter } from '../src/archive/parts.js';
 import { Pruning, type PruningOptions } from '../src/archive/pruning.js';
 import { DatedBatch, type DateMark, putSegment } from '../src/archive/segment.js';
+import { UnorderedArchive } from './support/archive.js';
 
 const MINUTE = 60_000;
-const hash = (name: string): string => createHash('md5').update(name).digest('hex');
-
-/** It lists in no useful order. */
-class UnorderedArchive implements Archive {
-  readonly location = 'memory';
-  readonly objects = new Map<string, Buffer>();
-  cutsOff = false;
-
-  async put(...[name, bytes]: Parameters<Archive['put']>): Promise<void> {
-    const chunks: Buffer[] = [];
-    for await (const chunk of bytes) chunks.push(Buffer.from(chunk));
-    if (!this.objects.has(name))
-      this.objects.set(name, Buffer.concat(chunks).subarray(0, this.cutsOff ? -1 : undefined));
-  }
-
-  async *get(name: string) {
-    if (!this.objects.has(name)) throw new SnapshotNotFoundError(name);
-    yield this.objects.get(name)!;
-  }
-
-  async *list(folder: string) {
-    const names = [...this.objects.keys()].filter((name) => name.startsWith(folder));
-    for (const key of names.map((name) => hash(name) + name).sort()) yield key.slice(32);
-  }
-
-  async delete(name: string): Promise<void> {
-    this.objects.delete(name);
-  }
-}
 
 /** Each entry has its own date. */
 function upload(archive: Archive, first: number, count: number, dateOf = (index: number) => index * MINUTE, size = 8) {

@@ -133,7 +133,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
-    { project: 'packages/node', only: /^(archived-log|retention|replay-start)\b/, sources: /\/archive\// },
+    {
+      project: 'packages/node',
+      only: /^(archived-log|archive-rules|retention|replay-start)\b/,
+      sources: /\/archive\//,
+    },
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },

@@ -27,12 +27,14 @@ export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void
   const { source, upload } = options;
   const backups = new Backups(deps, source, upload, options.onDivergence);
   if (upload !== undefined) void uploadLog(deps, upload, options);
+  // Also if no backup succeeds: only pruning frees space in a full archive.
+  void prune(deps, backups, options);
   let hasBackup = false;
   void repeat(deps, 'backup', MAX_RETRY, async () => {
     // While the log cannot be stored, neither can a backup.
     if (upload !== undefined && upload.end === undefined) return POLL_INTERVAL;
     await backups.step();
-    if (!hasBackup) void Promise.all([prune(deps, backups, options), checkForks(deps)]);
+    if (!hasBackup) void checkForks(deps);
     hasBackup = true;
     return POLL_INTERVAL;
   });
@@ -63,9 +65,10 @@ function prune(deps: ArchiveDeps, backups: Backups, { upload, mayRollBack }: Lea
   let pausedUntil = 0;
   return repeat(deps, 'pruning', MAX_RETRY, async () => {
     const { verified } = backups;
-    const due = [verified?.name, mayRollBack(), Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
+    if (verified === undefined) return POLL_INTERVAL;
+    const due = [verified.name, mayRollBack(), Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
     const keepsOriginals = !schedule.prune || mayRollBack();
-    if (verified !== undefined && due !== done && !(keepsOriginals && performance.now() < pausedUntil)) {
+    if (due !== done && !(keepsOriginals && performance.now() < pausedUntil)) {
       const startedAt = performance.now();
       await pruning.run(verified);
       done = due;

@@ -47,6 +47,8 @@ export const ARCHIVE: readonly Mutant[] = [
     'areComparable(each, own) && each.value !== own.value',
     'areComparable(each, own) && each.value !== each.value',
   ),
+  one('no-backup-follows-keep', RULE, 'backups', 'newest.index < this.#source.keptAt() ||', ''),
+  one('a-shard-with-a-lower-term-continues-the-archive', RULE, 'positions', 'position.term < term || ', ''),
   one('originals-are-deleted-for-a-damaged-merge', RULE, 'merge', 'if (readBack instanceof Error) throw readBack;', ''),
   one(
     'originals-are-deleted-before-the-version-is-raised',
