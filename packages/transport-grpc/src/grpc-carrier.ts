@@ -36,7 +36,7 @@ export class GrpcCarrier implements Carrier {
   ) {
     this.#settings = settings;
     this.#closeTimeout = timings.closeTimeout;
-    this.#channel = dialOptions(limits.maxFrameBytes, settings);
+    this.#channel = dialOptions(limits.maxFrameBytes, { ...settings, windowBytes: settings.peerWindowBytes });
     this.#tls = dialTls(tls);
   }
 

@@ -9,7 +9,10 @@ export interface GrpcOptions {
   readonly maxStreams?: number;
   /** Compression for the streams that this side opens. The app can compress its payloads instead. Default: none. */
   readonly compression?: 'gzip' | 'deflate';
-  /** The flow control window of a stream, in bytes. Default: 1 MiB. */
+  /**
+   * The HTTP/2 window for what this side receives, in bytes. Default: 4 MiB between a client and a node. Between nodes,
+   * only `consensus.maxInflightBytes` limits what is in flight.
+   */
   readonly windowBytes?: number;
   /** Whether the node serves grpc.reflection.v1 to all clients. Default: true. */
   readonly reflection?: boolean;
@@ -18,15 +21,22 @@ export interface GrpcOptions {
 export interface GrpcSettings {
   readonly maxStreams: number;
   readonly windowBytes: number;
+  readonly peerWindowBytes: number;
   readonly compression: 'gzip' | 'deflate' | undefined;
   readonly reflection: boolean;
 }
 
+/** The initial window of HTTP/2. */
+export const MIN_WINDOW = 65_535;
 const MAX_WINDOW = 2 ** 31 - 1;
+/** The default of `consensus.maxInflightBytes`. */
+const CLIENT_WINDOW = 4 * 1024 * 1024;
+/** Never the limit, although nghttp2 renews a window only at half. It costs no memory: peers are always read. */
+const PEER_WINDOW = 2 ** 30;
 
 /** @throws {InvalidArgumentError} */
 export function resolveSettings(options: GrpcOptions): GrpcSettings {
-  const { maxStreams = 256, windowBytes = 1024 * 1024, compression, reflection = true } = options;
+  const { maxStreams = 256, windowBytes = CLIENT_WINDOW, compression, reflection = true } = options;
   const check = (name: string, value: number, min: number, max: number): void => {
     if (!Number.isInteger(value) || value < min || value > max)
       throw new InvalidArgumentError(
@@ -34,18 +44,17 @@ export function resolveSettings(options: GrpcOptions): GrpcSettings {
       );
   };
   check('maxStreams', maxStreams, 1, 2 ** 31 - 1);
-  check('windowBytes', windowBytes, 65_535, MAX_WINDOW);
-  return { maxStreams, windowBytes, compression, reflection };
+  check('windowBytes', windowBytes, MIN_WINDOW, MAX_WINDOW);
+  return { maxStreams, windowBytes, peerWindowBytes: options.windowBytes ?? PEER_WINDOW, compression, reflection };
 }
 
 /** The allowance for a message's envelope. */
 const MESSAGE_OVERHEAD_BYTES = 64 * 1024;
 
-function common(maxMessageBytes: number, windowBytes: number): ChannelOptions {
+function common(maxMessageBytes: number): ChannelOptions {
   return {
     'grpc.max_receive_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
     'grpc.max_send_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
-    'grpc-node.flow_control_window': windowBytes,
     'grpc.enable_channelz': 0,
   };
 }
@@ -54,10 +63,10 @@ function common(maxMessageBytes: number, windowBytes: number): ChannelOptions {
 export function nodeOptions(
   { maxMessageBytes }: TransportLimits,
   { clientKeepAlive }: TransportTimings,
-  { windowBytes, maxStreams }: GrpcSettings,
+  { maxStreams }: GrpcSettings,
 ): ChannelOptions {
   return {
-    ...common(maxMessageBytes, windowBytes),
+    ...common(maxMessageBytes),
     'grpc.max_concurrent_streams': maxStreams,
     'grpc.keepalive_time_ms': clientKeepAlive.interval,
     'grpc.keepalive_timeout_ms': clientKeepAlive.timeout,
@@ -67,7 +76,9 @@ export function nodeOptions(
 /** The options of a channel with a single connection and no retries. To reconnect, create a new channel. */
 export function dialOptions(maxMessageBytes: number, { windowBytes, compression }: GrpcSettings): ChannelOptions {
   return {
-    ...common(Math.max(maxMessageBytes, LINK_MESSAGE_BYTES), windowBytes),
+    ...common(Math.max(maxMessageBytes, LINK_MESSAGE_BYTES)),
+    // Only the client of grpc-js reads this. `ReceiveWindow` does the same for the server.
+    'grpc-node.flow_control_window': windowBytes,
     'grpc.use_local_subchannel_pool': 1,
     'grpc.enable_retries': 0,
     'grpc.enable_http_proxy': 0,

@@ -1,10 +1,10 @@
 import { ServerInterceptingCall, type ServerInterceptingCallInterface, type ServerInterceptor } from '@grpc/grpc-js';
-import { invariant, OverloadedError } from '@lolraft/raft-core';
+import { OverloadedError } from '@lolraft/raft-core';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { constants, type ServerHttp2Stream } from 'node:http2';
-import { Duplex } from 'node:stream';
 import { CONNECT } from '../methods.js';
 import { failureOf } from '../status.js';
+import { type CallInternals, internalsOf } from './call-internals.js';
 import { MessageBoundaries, PREFIX_BYTES } from './message-boundaries.js';
 import { Mutex } from './mutex.js';
 
@@ -79,19 +79,6 @@ export class ArrivingRequests {
     const now = this.#deps.now();
     for (const { inputs } of this.#connections.values()) for (const input of inputs) input.checkDeadline(now);
   }
-}
-
-/** Private members of a call of grpc-js. */
-interface CallInternals {
-  readonly stream: ServerHttp2Stream;
-  /** @param message With its prefix. */
-  decompressMessage: (message: Buffer, encoding: string) => Buffer | Promise<Buffer>;
-}
-
-/** grpc-js has no public hook for parts of messages. Its version is pinned, and the tests fail if these members go. */
-function internalsOf(call: object): CallInternals {
-  invariant('stream' in call && call.stream instanceof Duplex && 'decompressMessage' in call, 'grpc-js has changed');
-  return call as CallInternals;
 }
 
 /** The accounts of one connection. */

@@ -2,7 +2,9 @@ import {
   Metadata,
   Server,
   ServerCredentials,
+  ServerInterceptingCall,
   status,
+  type ServerInterceptor,
   type ServerDuplexStream,
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
@@ -25,6 +27,7 @@ import {
 } from '@lolraft/transport-kit';
 import { Renewals } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
+import type { Http2Session, Http2Stream } from 'node:http2';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
 import { LINK_CODEC, SERVER_CODEC, type StreamCodec } from '../stream-codec.js';
@@ -40,8 +43,10 @@ import {
 } from '../methods.js';
 import { StreamChannel } from '../stream-channel.js';
 import { ArrivingRequests } from './arriving-requests.js';
+import { internalsOf } from './call-internals.js';
 import { Calls } from './calls.js';
 import { Health } from './health.js';
+import { ReceiveWindow } from './receive-window.js';
 import { addReflection } from './reflection.js';
 import { nodeOptions, type GrpcSettings } from '../settings.js';
 
@@ -59,6 +64,7 @@ export class GrpcListener implements CarrierListener {
   readonly #admission: Admission;
   readonly #sockets = new Map<string, Socket>();
   readonly #guards = new WeakMap<Socket, GuardedConnection>();
+  readonly #windows = new Map<Socket, ReceiveWindow>();
   readonly #listener: SocketServer;
   readonly #tlsServer: TlsServer | undefined;
   readonly #server: Server;
@@ -82,8 +88,11 @@ export class GrpcListener implements CarrierListener {
     this.#health = new Health(context.handlers);
     const { clientMemory: memory } = context;
     this.#arriving = memory && new ArrivingRequests({ memory, now: () => context.now() });
-    const interceptors = this.#arriving === undefined ? [] : [this.#arriving.interceptor];
-    this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors });
+    const interceptor: ServerInterceptor = (method, call) => {
+      this.#onHttp2Stream(call.getPeer(), internalsOf(call).stream);
+      return this.#arriving?.interceptor(method, call) ?? new ServerInterceptingCall(call);
+    };
+    this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors: [interceptor] });
     this.#renewals = new Renewals(tls);
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
@@ -203,9 +212,31 @@ export class GrpcListener implements CarrierListener {
     });
     socket.once('close', () => {
       if (this.#injectors.delete(injector)) injector.destroy();
+      this.#windows.delete(socket);
       if (this.#sockets.get(name) === socket) this.#sockets.delete(name);
     });
     injector.injectConnection(socket);
+  }
+
+  /** grpc-js shows the session of a connection only through its streams. */
+  #onHttp2Stream(peer: string, stream: Http2Stream): void {
+    const socket = this.#sockets.get(peer);
+    if (socket === undefined || stream.session === undefined) return;
+    (this.#windows.get(socket) ?? this.#onSession(socket, stream.session)).add(stream);
+  }
+
+  #onSession(socket: Socket, session: Http2Session): ReceiveWindow {
+    const onOverrun = (): void => {
+      this.#context.onRefused('the client ignores the flow control of HTTP/2', remoteOf(socket));
+      session.destroy();
+    };
+    const window = new ReceiveWindow(session, {
+      settings: this.#settings,
+      memory: this.#context.clientMemory,
+      onOverrun,
+    });
+    this.#windows.set(socket, window);
+    return window;
   }
 
   /** Admits a connection on its first call. With an access policy, it must also authenticate. */
@@ -232,8 +263,10 @@ export class GrpcListener implements CarrierListener {
   admit(channel: Channel, as: Admitted): string | undefined {
     const socket = this.#sockets.get(channel.remote);
     const problem = socket === undefined ? undefined : this.#admission.admit(socket, as);
-    if (problem === undefined) this.#handshakeDeadlines.delete(channel);
-    return problem;
+    if (problem !== undefined) return problem;
+    this.#handshakeDeadlines.delete(channel);
+    if (as === 'peer' && socket !== undefined) this.#windows.get(socket)?.admitPeer();
+    return undefined;
   }
 
   reload(tls: TlsOptions): void {
@@ -297,6 +330,7 @@ export class GrpcListener implements CarrierListener {
       socket.destroy();
     });
     this.#arriving?.tick();
+    for (const window of this.#windows.values()) window.tick();
     for (const peer of this.#calls.unread.stalled()) this.#sockets.get(peer)?.destroy();
     for (const [channel, deadline] of this.#handshakeDeadlines) {
       if (deadline > now) continue;

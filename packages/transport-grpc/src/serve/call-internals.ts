@@ -1,0 +1,16 @@
+import { invariant } from '@lolraft/raft-core';
+import type { ServerHttp2Stream } from 'node:http2';
+import { Duplex } from 'node:stream';
+
+/** Private members of a call of grpc-js. Only the first interceptor gets the call that has them. */
+export interface CallInternals {
+  readonly stream: ServerHttp2Stream;
+  /** @param message With its prefix. */
+  decompressMessage: (message: Buffer, encoding: string) => Buffer | Promise<Buffer>;
+}
+
+/** grpc-js has no public hook for HTTP/2. Its version is pinned, and the tests fail if these members go. */
+export function internalsOf(call: object): CallInternals {
+  invariant('stream' in call && call.stream instanceof Duplex && 'decompressMessage' in call, 'grpc-js has changed');
+  return call as CallInternals;
+}
