@@ -38,7 +38,10 @@ export class StreamChannel implements Channel {
   #taken = 0;
   #received = 0;
   #pings = 0;
+  /** The remote side has received at least this many pings. */
   #pongs = 0;
+  /** The sequence of the remote side's latest ping. */
+  #remotePing: number | undefined;
   #isPongUnsent = false;
   /** The code and reason of the other side's goodbye. */
   #remoteClose: { readonly code: number; readonly reason: string } | undefined;
@@ -100,11 +103,9 @@ export class StreamChannel implements Channel {
 
   ping(): void {
     if (!this.isOpen) return;
-    this.#pings++;
-    this.#write(this.#codec.ping);
+    this.#write(this.#codec.ping(++this.#pings));
   }
 
-  /** Pings have no payload here. But each gets at most one pong, so one pong more than earlier pings is a new one. */
   challenge(): () => boolean {
     const earlier = this.#pings;
     this.ping();
@@ -122,8 +123,8 @@ export class StreamChannel implements Channel {
     try {
       const message = this.#codec.read(bytes);
       if (message.type === 'frame') this.#events?.onFrame(message.frame);
-      else if (message.type === 'ping') this.#sendPong();
-      else if (message.type === 'pong') this.#pongs++;
+      else if (message.type === 'ping') this.#sendPong(message.sequence);
+      else if (message.type === 'pong') this.#onPong(message.sequence);
       else {
         this.#remoteClose = message;
         this.#side.acknowledgeClose();
@@ -133,11 +134,24 @@ export class StreamChannel implements Channel {
     }
   }
 
-  /** One unsent pong acknowledges any number of pings. */
-  #sendPong(): void {
+  /** An older build sends no sequence, but at most one pong for each ping. */
+  #onPong(sequence: number | undefined): void {
+    if (sequence === undefined) this.#pongs++;
+    else if (sequence > this.#pongs && sequence <= this.#pings) {
+      this.#pongs = sequence;
+      this.#events?.onPong?.();
+    }
+  }
+
+  /** At most one pong is unsent, so that a peer that pings and does not read fills no memory. */
+  #sendPong(sequence: number | undefined): void {
+    this.#remotePing = sequence;
     if (!this.isOpen || this.#isPongUnsent) return;
     this.#isPongUnsent = true;
-    this.#write(this.#codec.pong, () => (this.#isPongUnsent = false));
+    this.#write(this.#codec.pong(sequence), () => {
+      this.#isPongUnsent = false;
+      if (this.#remotePing !== sequence) this.#sendPong(this.#remotePing);
+    });
   }
 
   #onEnd(): void {

@@ -3,8 +3,8 @@ import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '@lolraft
 /** Encodes and decodes the messages of a stream. */
 export interface StreamCodec {
   frame(frame: Uint8Array): Uint8Array;
-  readonly ping: Uint8Array;
-  readonly pong: Uint8Array;
+  ping(sequence: number): Uint8Array;
+  pong(sequence: number | undefined): Uint8Array;
   /** Undefined if the protocol has no close message. The stream's status then gives the reason. */
   goodbye(code: number, reason: string): Uint8Array | undefined;
   /** @throws {ProtocolError} */
@@ -14,8 +14,8 @@ export interface StreamCodec {
 /** `lol.v1.Link/Connect`: frames between nodes. */
 export const LINK_CODEC: StreamCodec = {
   frame: (frame) => encodeLinkMessage({ type: 'frame', frame }),
-  ping: encodeLinkMessage({ type: 'ping' }),
-  pong: encodeLinkMessage({ type: 'pong' }),
+  ping: (sequence) => encodeLinkMessage({ type: 'ping', sequence }),
+  pong: (sequence) => encodeLinkMessage({ type: 'pong', sequence }),
   goodbye: (code, reason) => encodeLinkMessage({ type: 'goodbye', code, reason }),
   read: decodeLinkMessage,
 };
@@ -25,8 +25,8 @@ const EMPTY = new Uint8Array();
 /** The client side of `lol.v1.Raft/Pipeline`. Each message is a complete frame; an empty one is a keep-alive. */
 export const CLIENT_CODEC: StreamCodec = {
   frame: (frame) => frame,
-  ping: EMPTY,
-  pong: EMPTY,
+  ping: () => EMPTY,
+  pong: () => EMPTY,
   goodbye: () => undefined,
   read: (frame) => (frame.length === 0 ? { type: 'pong' } : { type: 'frame', frame }),
 };

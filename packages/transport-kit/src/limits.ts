@@ -27,10 +27,7 @@ export interface TransportLimits {
    * Default: 64 MiB.
    */
   readonly maxQueuedBytes: number;
-  /**
-   * Queued bytes of snapshots for one peer. A follower requests a few chunks at a time, so anything beyond a few MiB
-   * duplicates chunks that are already queued. Default: 4 MiB.
-   */
+  /** Queued bytes of snapshots for one peer. Each fetch requests up to `maxInflightBytes`. Default: 32 MiB. */
   readonly maxQueuedBackgroundBytes: number;
   /** Incoming client connections. Further clients are refused as overloaded. Default: 10,000. */
   readonly maxConnections: number;
@@ -90,7 +87,7 @@ export const DEFAULT_LIMITS: TransportLimits = {
   maxMessageBytes: 40 * MIB,
   maxQueuedMessages: 16_384,
   maxQueuedBytes: 64 * MIB,
-  maxQueuedBackgroundBytes: 4 * MIB,
+  maxQueuedBackgroundBytes: 32 * MIB,
   maxConnections: 10_000,
   maxConnectionsPerAddress: Number.MAX_SAFE_INTEGER,
   maxPeerConnections: 1024,

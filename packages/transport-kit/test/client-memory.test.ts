@@ -85,6 +85,19 @@ describe('a budget for all clients', () => {
     expect(used.now).to.equal(0);
   });
 
+  it('keeps a message that advances for minutes, and ends one that trickles, also without a budget', async () => {
+    const { client, served } = linked({});
+    for (let minute = 1; minute <= 5; minute++) {
+      served.onUnfinished(minute * 2 ** 20);
+      served.tick(minute * 59_000, KEEP_ALIVE);
+    }
+    await new Promise(setImmediate);
+    expect(served.connection.isOpen).to.equal(true);
+    served.onUnfinished(5 * 2 ** 20 + 1);
+    served.tick(7 * 59_000, KEEP_ALIVE);
+    await client.closed;
+  });
+
   it('ends a connection whose message does not arrive within a minute', async () => {
     const { client, served, write } = connect();
     served.onUnfinished(1_000);

@@ -30,7 +30,9 @@ export class WsChannel implements Channel {
     });
     ws.on('pong', (data) => {
       const echoed = Number(data.toString());
-      if (echoed > this.#echoed && echoed <= this.#challenges) this.#echoed = echoed;
+      if (!(echoed > this.#echoed && echoed <= this.#challenges)) return;
+      this.#echoed = echoed;
+      this.#events?.onPong?.();
     });
     // `close` follows, and reports it.
     ws.on('error', (error) => (this.#error ??= error.message));

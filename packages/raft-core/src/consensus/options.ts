@@ -33,7 +33,7 @@ export interface ConsensusOptions {
   readonly maxAppendBytes: number;
   /** Maximum append messages in flight to one follower. */
   readonly maxInflightMessages: number;
-  /** Maximum bytes of entries in flight to one follower. */
+  /** Maximum bytes in flight to one follower: of entries, or (from 1 to 16 MiB) of a snapshot. */
   readonly maxInflightBytes: number;
   /**
    * A leader refuses commands while more bytes than this are appended but not committed. Entries of former leaders

@@ -3306,6 +3306,9 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
+            /** Counts the pings of this stream from 1. Older builds send none. */
+            sequence: number;
+
             /**
              * Encodes the specified Ping message. Does not implicitly {@link lol.v1.Ping.verify|verify} messages.
              * @param message Ping message or plain object to encode
@@ -3329,6 +3332,9 @@ export namespace lol {
 
             /** Properties of a Ping. */
             interface $Properties {
+
+                /** Counts the pings of this stream from 1. Older builds send none. */
+                sequence?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -3357,6 +3363,9 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
+            /** That of the latest ping. A node that sets it must respond to the latest ping, because the sender waits for that. */
+            sequence: number;
+
             /**
              * Encodes the specified Pong message. Does not implicitly {@link lol.v1.Pong.verify|verify} messages.
              * @param message Pong message or plain object to encode
@@ -3380,6 +3389,9 @@ export namespace lol {
 
             /** Properties of a Pong. */
             interface $Properties {
+
+                /** That of the latest ping. A node that sets it must respond to the latest ping, because the sender waits for that. */
+                sequence?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -1431,11 +1431,13 @@ class lol_v1_LinkMessage {
 
 class lol_v1_Ping {
   constructor(properties) {
+    this.sequence = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
+    if ((v = m.sequence) != null && v !== 0) w.uint32(8).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1444,6 +1446,7 @@ class lol_v1_Ping {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
+        case 8: m.sequence = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1454,11 +1457,13 @@ class lol_v1_Ping {
 
 class lol_v1_Pong {
   constructor(properties) {
+    this.sequence = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
+    if ((v = m.sequence) != null && v !== 0) w.uint32(8).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1467,6 +1472,7 @@ class lol_v1_Pong {
     while (r.pos < r.len) {
       const tag = r.tag();
       switch (tag) {
+        case 8: m.sequence = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

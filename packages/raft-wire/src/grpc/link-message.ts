@@ -7,8 +7,8 @@ import { cutText } from '../protobuf/text.js';
 /** A message of a gRPC stream between nodes: a frame, or the equivalent of a WebSocket control frame. */
 export type LinkMessage =
   | { readonly type: 'frame'; readonly frame: Uint8Array }
-  | { readonly type: 'ping' }
-  | { readonly type: 'pong' }
+  | { readonly type: 'ping'; readonly sequence?: number | undefined }
+  | { readonly type: 'pong'; readonly sequence?: number | undefined }
   | { readonly type: 'goodbye'; readonly code: number; readonly reason: string };
 
 /** Maximum bytes that a message adds to its frame. */
@@ -23,10 +23,10 @@ export function encodeLinkMessage(message: LinkMessage): Uint8Array {
       proto.LinkMessage.encode({ frame: message.frame }, writer);
       break;
     case 'ping':
-      proto.LinkMessage.encode({ ping: {} }, writer);
+      proto.LinkMessage.encode({ ping: sequenceOf(message) }, writer);
       break;
     case 'pong':
-      proto.LinkMessage.encode({ pong: {} }, writer);
+      proto.LinkMessage.encode({ pong: sequenceOf(message) }, writer);
       break;
     case 'goodbye': {
       const { code, reason } = message;
@@ -45,8 +45,8 @@ export function decodeLinkMessage(bytes: Uint8Array): LinkMessage {
   return decoding('a message of a link', () => {
     const m = proto.LinkMessage.decode(asReader(new WireReader(bytes)));
     if (m.frame instanceof Uint8Array) return { type: 'frame', frame: plainBytes(m.frame) };
-    if (m.ping) return { type: 'ping' };
-    if (m.pong) return { type: 'pong' };
+    if (m.ping) return { type: 'ping', ...sequenceOf(scalars(m.ping)) };
+    if (m.pong) return { type: 'pong', ...sequenceOf(scalars(m.pong)) };
     if (m.goodbye) return { type: 'goodbye', ...goodbyeFromProto(m.goodbye) };
     throw new ProtocolError('it has no body that this build knows');
   });
@@ -55,4 +55,8 @@ export function decodeLinkMessage(bytes: Uint8Array): LinkMessage {
 function goodbyeFromProto(m: proto.Goodbye.$Properties): { readonly code: number; readonly reason: string } {
   const { code, reason } = scalars(m);
   return { code, reason: cutText(reason, MAX_REASON_BYTES) };
+}
+
+function sequenceOf({ sequence = 0 }: { readonly sequence?: number | undefined }): { readonly sequence?: number } {
+  return sequence === 0 ? {} : { sequence };
 }

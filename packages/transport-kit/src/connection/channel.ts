@@ -18,6 +18,11 @@ export interface ChannelEvents {
   onFrame(frame: Uint8Array): void;
   /** Some unsent data has been written to the network. */
   onDrain(): void;
+  /**
+   * The remote side has responded to a `challenge`, and thereby to all earlier ones. If a channel never calls this,
+   * heartbeats may wait behind entries in the buffers of a slow link.
+   */
+  onPong?(): void;
   /** The remote side has violated the carrier's protocol. Its further input must be ignored. */
   onViolation(reason: string): void;
   /** The remote side sends nothing more, but still reads. */

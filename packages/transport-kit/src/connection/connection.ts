@@ -7,12 +7,12 @@ import type { Framing } from './framing.js';
 import { SendMemory } from './send-memory.js';
 import { IdleDetector, type KeepAliveOptions } from './idle-detector.js';
 import type { Flushable, FlushScheduler } from './flush-scheduler.js';
+import { SendWindow } from './send-window.js';
 
-/**
- * No frame is written to a channel with more unsent bytes than this. With one more frame of 256 KiB, a heartbeat waits
- * behind at most 512 KiB.
- */
+/** No frame is written to a channel with more unsent bytes than this. */
 const HIGH_WATER_MARK = 256 * 1024;
+/** A side that has received this many bytes without writing sends a keep-alive. It is far more than a pong. */
+const PROGRESS_BYTES = 1024;
 /** An early flush needs at least this many messages, and at least the open calls divided by `EARLY_FLUSH_DIVISOR`. */
 const EARLY_FLUSH_MESSAGES = 32;
 const EARLY_FLUSH_DIVISOR = 4;
@@ -60,6 +60,11 @@ export class Connection implements Flushable, ChannelEvents {
   readonly #reader: Framing['reader'];
   readonly #idleDetector = new IdleDetector();
   readonly #memory = new SendMemory();
+  #window: SendWindow | undefined;
+  /** Whether a frame was written since the last tick. */
+  #hasWritten = false;
+  /** `Channel.received` at the last tick that followed a write, or that sent a keep-alive. */
+  #reportedBytes = 0;
   #scheduled = false;
   #paused = false;
   #failure: { readonly code: number; readonly reason: string } | undefined;
@@ -95,6 +100,12 @@ export class Connection implements Flushable, ChannelEvents {
   /** Sets the frame types that the remote side may send from now on. */
   accept(...types: readonly FrameType[]): void {
     this.#reader.accept(types);
+  }
+
+  /** @internal Keeps the queue before messages of the class `control` short: see `SendWindow`. */
+  limitInFlight(): void {
+    const challenge = this.channel.challenge?.bind(this.channel);
+    if (challenge !== undefined && this.isOpen) this.#window = new SendWindow(challenge);
   }
 
   /** Schedules `onFlush` and a write of the queue for the end of this turn. */
@@ -177,7 +188,8 @@ export class Connection implements Flushable, ChannelEvents {
     const { channel } = this;
     let wrote = false;
     while (channel.unsent <= HIGH_WATER_MARK) {
-      const frame = this.#writer.nextFrame(undefined, this.allocate);
+      const window = this.#windowOfNextFrame;
+      const frame = this.#writer.nextFrame(window?.capacity(), this.allocate);
       if (frame === undefined) {
         if (this.#closeRequest !== undefined) channel.close(this.#closeRequest.code, this.#closeRequest.reason);
         break;
@@ -185,11 +197,24 @@ export class Connection implements Flushable, ChannelEvents {
       if (!wrote) channel.cork();
       wrote = true;
       channel.write(frame);
+      window?.onSent(frame.length);
     }
     if (!wrote) return false;
+    this.#hasWritten = true;
     channel.uncork();
     this.owner.onDrain();
     return true;
+  }
+
+  /** Control messages never wait, and a closing connection writes all that it has. */
+  get #windowOfNextFrame(): SendWindow | undefined {
+    if (this.#window === undefined || this.#closeRequest !== undefined) return undefined;
+    return this.pendingMessages('control') === 0 && this.pendingMessages() > 0 ? this.#window : undefined;
+  }
+
+  onPong(): void {
+    this.#window?.onPong();
+    this.#pump();
   }
 
   onFrame(frame: Uint8Array): void {
@@ -230,7 +255,7 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   /**
-   * Checks whether the remote side is alive.
+   * A connection that moves bytes is alive. This checks that for the remote side, and lets the remote side see it.
    * @param now The time of the `AwakeClock`, in milliseconds.
    */
   tick(now: number, keepAlive: KeepAliveOptions): void {
@@ -245,7 +270,16 @@ export class Connection implements Flushable, ChannelEvents {
     else if (this.#paused) {
       // Its pings go unread, so send an unsolicited keep-alive. Unsent data has the same effect.
       if (channel.unsent === 0) channel.ping();
-    } else if (liveness === 'ping') channel.ping();
+    } else if (this.#isProgressDue() || liveness === 'ping') channel.ping();
+  }
+
+  /** The sender of a long message cannot see that it arrives, and its own pings wait behind it. */
+  #isProgressDue(): boolean {
+    const { received, unsent } = this.channel;
+    const isDue = !this.#hasWritten && unsent === 0 && received - this.#reportedBytes >= PROGRESS_BYTES;
+    if (isDue || this.#hasWritten) this.#reportedBytes = received;
+    this.#hasWritten = false;
+    return isDue;
   }
 
   /** Flushes, sends the reason, and closes. Input is delivered until then. */

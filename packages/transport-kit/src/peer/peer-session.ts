@@ -92,6 +92,7 @@ export class PeerSession implements ConnectionOwner {
     this.#events = events;
     connection.owner = this;
     connection.accept('peer');
+    connection.limitInFlight();
   }
 
   /** Grows with each message sent or received. */

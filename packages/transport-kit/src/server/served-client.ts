@@ -47,6 +47,7 @@ import { ServedStream, type StreamSink } from './served-stream.js';
 import type { ServiceHandlers } from '../security/gate.js';
 import type { KeepAliveOptions } from '../connection/idle-detector.js';
 import { WriteReservations } from './write-reservations.js';
+import { ArrivalTimer, TOO_SLOW } from './arrival-timer.js';
 
 /** The size of a response in addition to its value. */
 const RESPONSE_BYTES = 96;
@@ -56,8 +57,6 @@ const STATUS_BYTES = 2048;
 const MESSAGES_PER_STEP = 16;
 /** Responses up to this size are exempt from the budget: backpressure limits them, and a refusal saves little. */
 const SMALL_BYTES = 16 * 1024;
-/** With a budget, a message has to arrive within this time, since its first part holds memory (milliseconds). */
-const ARRIVAL_TIMEOUT_MS = 60_000;
 const NO_MEMORY = 'the node has no memory left for its clients';
 
 function sizeOf(message: ServerMessage): number {
@@ -95,8 +94,9 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
   readonly #responses: HeldBytes;
   readonly #memory: ClientMemory | undefined;
   readonly #writes: WriteReservations;
-  /** When the incomplete message began to arrive, by the `AwakeClock`. */
-  #unfinishedSince: number | undefined;
+  /** The bytes of the incomplete message, also without a budget. */
+  #arrived = 0;
+  readonly #arrival = new ArrivalTimer();
   #cost = 0;
   /** Bytes of input that duplex handlers have not read. */
   #unread = 0;
@@ -149,7 +149,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
 
   onUnfinished(bytes: number): void {
     const more = bytes - this.#unfinished.bytes;
-    if (more < 0) this.#unfinishedSince = undefined;
+    if (bytes < this.#arrived) this.#arrival.reset();
+    this.#arrived = bytes;
     // A call cannot be refused before its message is complete, so the connection has to end.
     if (more > 0 && !this.#unfinished.allows(more)) this.connection.fail(CloseCode.GoingAway, NO_MEMORY);
     this.#unfinished.set(bytes);
@@ -158,10 +159,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
   /** Disconnects a client that is silent, or does not finish its message. @param now The time of the `AwakeClock`. */
   tick(now: number, keepAlive: KeepAliveOptions): void {
     this.connection.tick(now, keepAlive);
-    const isArriving = this.#unfinished.bytes > 0 && !this.#hasBacklog && this.hasRoom();
-    this.#unfinishedSince = isArriving ? (this.#unfinishedSince ?? now) : undefined;
-    if (now - (this.#unfinishedSince ?? now) > ARRIVAL_TIMEOUT_MS)
-      this.connection.fail(CloseCode.Silent, `a message has not arrived within ${String(ARRIVAL_TIMEOUT_MS)} ms`);
+    if (this.#arrived === 0 || this.#hasBacklog || !this.hasRoom()) this.#arrival.reset();
+    else if (this.#arrival.isLate(now, this.#arrived)) this.connection.fail(CloseCode.Silent, TOO_SLOW);
   }
 
   work(): boolean {

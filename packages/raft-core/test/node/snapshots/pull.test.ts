@@ -35,6 +35,7 @@ class Rig {
   inbox: SnapshotPull[] = [];
   /** The peak number of chunks that were requested but not written. */
   most = 0;
+  maxInflightBytes = 8 * MAX_CHUNK_BYTES;
   ending = 'open';
   pull: Pull | undefined;
   readonly stop = new AbortController();
@@ -57,6 +58,7 @@ class Rig {
     const source = { from: nodeId('a'), tag: TAG, size: this.size };
     this.pull = new Pull(source, writer, this.rate, {
       clock: this.clock,
+      maxInflightBytes: this.maxInflightBytes,
       idleTimeout: this.silenceLimit,
       send: (_to, message) => {
         if (message.type !== 'snapshotPull') throw new Error('only pulls are sent');
@@ -350,5 +352,33 @@ describe('pulling a resource', () => {
       expect(rig.ending, `${String(more)} bytes too few`).to.equal(new CorruptionError('').code);
       expect(rig.clock.timers).to.equal(0);
     }
+  });
+});
+
+describe('the window of a pull', () => {
+  const bytes = new Uint8Array(MAX_CHUNK_BYTES);
+  const chunk = { type: 'snapshotChunk', tag: TAG, bytes, checksum: crc32c(bytes) } as const;
+
+  /** The pulls in each round trip that has any, if the peer drops all but `served` of them. */
+  async function rounds(count: number, roundTrip: number, served = Infinity): Promise<number[]> {
+    const rig = new Rig({ size: 2 ** 30 });
+    rig.maxInflightBytes = 24 * MAX_CHUNK_BYTES;
+    await rig.start();
+    const counts: number[] = [];
+    while (counts.length < count) {
+      const pulls = rig.inbox.splice(0);
+      if (pulls.length > 0) counts.push(pulls.length);
+      await rig.clock.advance(roundTrip);
+      await rig.deliver(...pulls.slice(0, served).map(({ offset }) => ({ ...chunk, offset })));
+    }
+    return counts;
+  }
+
+  it('grows to maxInflightBytes', async () => {
+    expect(await rounds(4, 150)).to.deep.equal([8, 16, 24, 24]);
+  });
+
+  it('stays small after an older build has dropped pulls', async () => {
+    expect((await rounds(8, 150, 16)).slice(-3)).to.deep.equal([8, 8, 8]);
   });
 });

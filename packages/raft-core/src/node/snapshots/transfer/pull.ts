@@ -6,8 +6,14 @@ import type { SnapshotTag } from '../../../model/state.js';
 import type { Clock, Timer } from '../../../ports/clock.js';
 import type { SnapshotWriter } from '../../../ports/snapshots.js';
 
-/** The limit on chunks that are requested but not yet written. It bounds the memory of a fetch. */
-const WINDOW = 8;
+/** Chunks that may be requested but not yet written, at first and after a loss. Each released build serves as many. */
+const MIN_WINDOW = 8;
+/** @limit Chunks of a snapshot that a follower requests at once, however large `maxInflightBytes` is. */
+export const MAX_WINDOW = 128;
+/** After a loss, the window stays small for this many retransmission timeouts. An older build drops further pulls. */
+const GROWTH_PAUSE = 30;
+/** A chunk that takes longer shrinks the window. */
+const LATE_MS = 2_000;
 /** A chunk is requested again after this long without any chunk arriving. */
 const RETRANSMIT_MS = 1_000;
 /** The retransmission timeout doubles up to this limit, so that a slow link is not flooded with duplicates. */
@@ -23,6 +29,8 @@ export interface PullDeps {
   readonly clock: Clock;
   /** The pull fails if requests get no response for this many milliseconds. */
   readonly idleTimeout: number;
+  /** The log's window, which also bounds the memory of a fetch. */
+  readonly maxInflightBytes: number;
   send(to: NodeId, message: TransferMessage): void;
   onProgress(received: number): void;
 }
@@ -46,6 +54,8 @@ export class Pull {
   readonly #writer: SnapshotWriter;
   readonly #rate: number;
   readonly #requests: ChunkRequest[] = [];
+  #window = MIN_WINDOW;
+  #growsFrom = -Infinity;
   #next: number;
   #written: number;
   /** Rate limit: no new chunk is requested before this time. */
@@ -114,8 +124,16 @@ export class Pull {
     }
     request.bytes = chunk.bytes;
     this.#lastChunkAt = this.#deps.clock.now();
+    this.#resize(request, this.#lastChunkAt);
     this.#write();
     this.#advance();
+  }
+
+  /** The window doubles in each round trip. If chunks are late, they only wait at the peer, and delay other fetches. */
+  #resize({ since }: ChunkRequest, now: number): void {
+    const step = now - since < LATE_MS && now >= this.#growsFrom ? 1 : -1;
+    const max = Math.min(MAX_WINDOW, Math.floor(this.#deps.maxInflightBytes / MAX_CHUNK_BYTES));
+    this.#window = Math.max(MIN_WINDOW, Math.min(max, this.#window + step));
   }
 
   #advance(): void {
@@ -131,8 +149,12 @@ export class Pull {
     }
     const lost = this.#requests.filter((request) => request.bytes === undefined && now >= this.#lostAt(request));
     for (const each of lost) this.#request(each, now);
-    if (lost.length > 0) this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
-    while (this.#requests.length < WINDOW && this.#next < this.#source.size && now >= this.#notBefore) {
+    if (lost.length > 0) {
+      if (this.#requests.length > MIN_WINDOW) this.#growsFrom = now + GROWTH_PAUSE * this.#retransmitTimeout;
+      this.#window = MIN_WINDOW;
+      this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
+    }
+    while (this.#requests.length < this.#window && this.#next < this.#source.size && now >= this.#notBefore) {
       const length = Math.min(MAX_CHUNK_BYTES, this.#source.size - this.#next);
       const request = { offset: this.#next, length, since: now, at: now, bytes: undefined };
       this.#next += length;
@@ -169,7 +191,7 @@ export class Pull {
   #arm(now: number): void {
     let at = this.#timeoutAt;
     for (const request of this.#requests) if (request.bytes === undefined) at = Math.min(at, this.#lostAt(request));
-    if (this.#requests.length < WINDOW && this.#next < this.#source.size) at = Math.min(at, this.#notBefore);
+    if (this.#requests.length < this.#window && this.#next < this.#source.size) at = Math.min(at, this.#notBefore);
     this.#timer?.cancel();
     this.#timer = undefined;
     if (at === Infinity) return;

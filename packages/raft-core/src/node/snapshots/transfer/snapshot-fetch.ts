@@ -184,6 +184,7 @@ export class SnapshotFetch {
       this.#pull = new Pull({ from, tag: record.tag, size: record.size }, writer, this.#hooks.rate, {
         clock,
         idleTimeout: consensus.state.options.snapshotPatience,
+        maxInflightBytes: consensus.state.options.maxInflightBytes,
         send: (to, message) => {
           this.#deps.send(to, message);
         },

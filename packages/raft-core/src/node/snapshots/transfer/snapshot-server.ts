@@ -8,12 +8,13 @@ import type { SnapshotRetention } from '../snapshot-retention.js';
 import type { SnapshotReader } from '../snapshot-reader.js';
 import { openSnapshotBytes } from '../parts/open-snapshot.js';
 import type { SnapshotDeps } from '../deps.js';
+import { MAX_WINDOW } from './pull.js';
 
 /** The limit on queued pulls. Further ones are dropped, and the peer repeats them. */
 const MAX_WAITING = 256;
-/** The limit per peer, so that one peer cannot fill the queue. A peer's window is smaller than this. */
-const MAX_OPEN_PER_PEER = 16;
-/** A read takes several turns of a busy event loop, so the whole window of a peer is read at once. */
+/** The limit per peer, so that one peer cannot fill the queue. */
+const MAX_OPEN_PER_PEER = MAX_WINDOW;
+/** A read takes several turns of a busy event loop, so several chunks of a peer are read at once. */
 const MAX_READS_PER_PEER = 8;
 /** The limit on reads for all peers. It bounds the memory and disk load. */
 const MAX_READS = 32;
