@@ -40,9 +40,10 @@ export async function checkDisputedArchive(run: Run): Promise<void> {
   if (cluster.ledger.disputedAt === undefined || !run.isHealthy || run.hasRestored) return;
   await run.endCalls();
   await world.sleep(5_000);
+  // `run.prices` has only random ones, and bit flips cause a dispute without any.
+  const prices = new Set([...run.prices, ...run.members.flatMap((node) => rowsOf(node).map(([, price]) => price))]);
   for (const [id, price] of (await archivedRows(run, true)) ?? [])
-    if (!run.prices.has(price))
-      throw new Violation(`changed write: the restore has invented the price of booking ${id}`);
+    if (!prices.has(price)) throw new Violation(`changed write: the restore has invented the price of booking ${id}`);
 }
 
 /** After all repairs, also by `keep`, the archive restores what the cluster serves. */
