@@ -45,14 +45,14 @@ describe('peers', () => {
     return started;
   }
 
-  it('have at most a few MiB of snapshot chunks queued, regardless of other limits', async () => {
+  it('queue snapshot chunks for at most two of the largest windows, regardless of other limits', async () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
     await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
     const length = 128 * 1024;
-    const offsets = Array.from({ length: 100 }, (_, i) => i * length);
+    const offsets = Array.from({ length: 300 }, (_, i) => i * length);
     const taken = offsets.filter((offset) => a.transport.send(b.id, [chunk(offset, length)]));
-    expect(taken.length * length).to.be.within(3 * 1024 * 1024, 4 * 1024 * 1024);
+    expect(taken.length * length).to.be.within(31 * 1024 * 1024, 32 * 1024 * 1024);
     expect(a.transport.send(b.id, [heartbeat(1)])).to.equal(true);
     await until(() => b.chunks.length === taken.length && b.rounds.length === 1, 'what was taken has arrived');
     expect(b.chunks).to.deep.equal(taken);

@@ -112,6 +112,20 @@ export const WIRE: readonly Mutant[] = [
 /** Faults of the transport over WebSockets, and of what it has in common with others. */
 export const WS: readonly Mutant[] = [
   kit(
+    'a-send-window-trusts-an-old-rate',
+    'transports: heartbeats do not wait behind entries',
+    'connection/send-window',
+    'const SAMPLE_LIFETIME = 2_000;',
+    'const SAMPLE_LIFETIME = Infinity;',
+  ),
+  kit(
+    'a-trickling-client-keeps-its-memory',
+    'rule 18',
+    'server/arrival-timer',
+    'bytes - this.#bytes >= ARRIVAL_BYTES',
+    'bytes > this.#bytes',
+  ),
+  kit(
     'calls-leave-early-though-the-socket-is-full',
     'speed',
     'connection/connection',
