@@ -1,4 +1,4 @@
-import { checkedTransport, fetchClusterName } from '@lolraft/raft-client/client/internal';
+import { checkedTransport, CLUSTER_NAME_REQUESTS, fetchClusterName } from '@lolraft/raft-client/client/internal';
 import type { ClientTransport } from '@lolraft/raft-core';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
@@ -11,11 +11,16 @@ export function checkClusterName(name: unknown): string {
 
 /** A transport that connects only to nodes of the cluster with this name. */
 export function onlyClusterNamed(name: string, transport: ClientTransport, credential?: string): ClientTransport {
-  return checkedTransport(transport, credential, async (connection, options) => {
-    const found = await fetchClusterName(connection, options);
-    if (found === name) return undefined;
-    return found === undefined
-      ? `does not name its cluster, so it may not be "${name}": it is another service, or runs an older lolraft`
-      : `belongs to cluster ${JSON.stringify(found)}, not to "${name}": check the address`;
-  });
+  return checkedTransport(
+    transport,
+    credential,
+    async (connection, options) => {
+      const found = await fetchClusterName(connection, options);
+      if (found === name) return undefined;
+      return found === undefined
+        ? `does not name its cluster, so it may not be "${name}": it is another service, or runs an older lolraft`
+        : `belongs to cluster ${JSON.stringify(found)}, not to "${name}": check the address`;
+    },
+    CLUSTER_NAME_REQUESTS,
+  );
 }

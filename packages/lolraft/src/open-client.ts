@@ -26,7 +26,7 @@ export interface ConnectOptions {
   readonly cluster?: string;
   /** Timeout of calls that have none of their own. Default: `'10s'`. */
   readonly timeout?: number;
-  /** Time after which a query is sent again. Raise it for slower queries. Default: `'3s'`. */
+  /** Time after which a query is sent again. Default: only if its node is stuck, or no longer leads. */
   readonly attemptTimeout?: number;
   /**
    * For `wss:` addresses: `ca` is the authority of the nodes, and `cert` and `key` are the client's own certificate, if

@@ -1,20 +1,26 @@
 // How a node reports its identity and its cluster's name, and how clients and other nodes request them.
-import type { CallOptions, ClientConnection, ClientTransport, MountedService, RaftHost } from '@lolraft/raft-core';
+import type {
+  CallOptions,
+  ClientConnection,
+  ClientTransport,
+  InvokeRequest,
+  MountedService,
+  RaftHost,
+  ServiceRequest,
+  ServiceResponse,
+} from '@lolraft/raft-core';
 import {
+  type ClientDialOptions,
   DEFAULT_GROUP,
   groupId,
   IdentityMismatchError,
   ProtocolError,
+  raceAbort,
   RaftError,
 } from '@lolraft/raft-core/client/internal';
 
-interface TextMethod {
-  readonly service: string;
-  readonly method: string;
-}
-
-const NAME: TextMethod = { service: 'lol.cluster.v1.Cluster', method: 'Name' };
-const IDENTITY: TextMethod = { service: 'lol.node.v1.Node', method: 'Identity' };
+const NAME = textRequest('lol.cluster.v1.Cluster', 'Name');
+const IDENTITY = textRequest('lol.node.v1.Node', 'Identity');
 
 interface Identity {
   readonly id: string;
@@ -30,15 +36,37 @@ export interface Peer extends Identity {
   readonly clusterName: string | undefined;
 }
 
-function textService({ service, method }: TextMethod, text: () => string): MountedService {
+function textRequest(service: string, method: string): InvokeRequest {
+  return { type: 'invoke', service, method, payload: new Uint8Array() };
+}
+
+/** Takes the response from the handshake, if the same request was sent with it. */
+function fetchResponse(node: ClientConnection, request: ServiceRequest, call: CallOptions): Promise<ServiceResponse> {
+  const early = [...(node.early ?? [])].find(([sent]) => JSON.stringify(sent) === JSON.stringify(request));
+  return early === undefined ? node.call(request, call) : raceAbort(early[1], call.signal);
+}
+
+/** What `fetchClusterName` requests. */
+export const CLUSTER_NAME_REQUESTS: readonly ServiceRequest[] = [NAME];
+
+/** What `fetchClusterId` requests. The identity is left out: a node without that method may log a refusal. */
+export function clusterIdRequests(groups: readonly string[]): ServiceRequest[] {
+  return groups.map((group) => ({ type: 'status', group: groupId(group) }));
+}
+
+function textService({ service, method }: InvokeRequest, text: () => string): MountedService {
   const handle = async (): Promise<Uint8Array> => new TextEncoder().encode(text());
   return { name: service, methods: { [method]: { kind: 'unary', role: 'read', handle } } };
 }
 
 /** Undefined if the node lacks the method. */
-async function fetchText(node: ClientConnection, method: TextMethod, call: CallOptions): Promise<string | undefined> {
+async function fetchText(
+  node: ClientConnection,
+  method: InvokeRequest,
+  call: CallOptions,
+): Promise<string | undefined> {
   try {
-    const response = await node.call({ type: 'invoke', ...method, payload: new Uint8Array() }, call);
+    const response = await fetchResponse(node, method, call);
     if (response.type !== 'invoke') throw new ProtocolError(`a node did not return its ${method.method}`);
     return new TextDecoder().decode(response.value);
   } catch (error) {
@@ -65,7 +93,7 @@ export function fetchClusterName(node: ClientConnection, call: CallOptions): Pro
 /** The node must run `group`, or `identityService`. @throws {RaftError} */
 async function fetchIdentity(node: ClientConnection, group: string, call: CallOptions): Promise<Identity> {
   try {
-    const response = await node.call({ type: 'status', group: groupId(group) }, call);
+    const response = await fetchResponse(node, { type: 'status', group: groupId(group) }, call);
     if (response.type !== 'status') throw new ProtocolError('a node did not return its status');
     const { id, clusterId, leader, lastIndex, snapshotIndex } = response.status;
     return { id, clusterId, runsGroup: true, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
@@ -92,16 +120,23 @@ export async function fetchPeer(
 /**
  * Checks each connection before its first call. A connection ends with its node, so a cluster that takes an address
  * over later is checked too.
+ * @param requests Those of the check, which are then sent with the handshake.
  */
 export function checkedTransport(
   transport: ClientTransport,
   credential: string | undefined,
   problemOf: (connection: ClientConnection, options: CallOptions, address: string) => Promise<string | undefined>,
+  requests: readonly ServiceRequest[] = [],
 ): ClientTransport {
+  const own = requests.map((request) => ({ request, options: credential === undefined ? {} : { credential } }));
   return {
+    sendsEarly: transport.sendsEarly,
     checkAddress: (address) => transport.checkAddress?.(address),
-    connect: async (address, options) => {
-      const connection = await transport.connect(address, options);
+    connect: async (address, { early = [], ...options }: ClientDialOptions = {}) => {
+      // Nothing with an effect may reach a node before the check.
+      const harmless = [...own, ...early.filter(({ request }) => request.type === 'status')];
+      const dial = transport.sendsEarly === true ? { ...options, early: harmless } : options;
+      const connection = await transport.connect(address, dial);
       const check = async (each: ClientConnection, call = options): Promise<undefined> => {
         const problem = await problemOf(each, { ...call, ...(credential !== undefined && { credential }) }, address);
         if (problem !== undefined) throw new IdentityMismatchError(`${address} ${problem}`);
@@ -144,12 +179,17 @@ export async function fetchClusterId(
 /** A transport that refuses the nodes of other clusters. */
 export function onlyClusterWithId(id: string, transport: ClientTransport, options: PinOptions): ClientTransport {
   const { credential, groups = [DEFAULT_GROUP], onOther } = options;
-  return checkedTransport(transport, credential, async (connection, call, address) => {
-    const found = (await fetchClusterId(connection, groups, call)) ?? id;
-    if (found === id) return undefined;
-    onOther?.(address, found);
-    return 'belongs to another cluster than this node';
-  });
+  return checkedTransport(
+    transport,
+    credential,
+    async (connection, call, address) => {
+      const found = (await fetchClusterId(connection, groups, call)) ?? id;
+      if (found === id) return undefined;
+      onOther?.(address, found);
+      return 'belongs to another cluster than this node';
+    },
+    clusterIdRequests(groups),
+  );
 }
 
 /** Whether the error says that the node does not run the group, or no longer does. */

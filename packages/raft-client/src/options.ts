@@ -28,13 +28,16 @@ export interface RaftClientOptions {
   readonly group?: string;
   /** Milliseconds for all attempts of a call that has no timeout of its own. Default: 10,000. */
   readonly timeout?: number | undefined;
-  /** Milliseconds for one attempt of a read or of an idempotent write. Default: 3,000. */
+  /**
+   * Milliseconds for one attempt of a read or of an idempotent write. Default: no limit while data moves or the leader
+   * works on it, and otherwise 3,000.
+   */
   readonly attemptTimeout?: number | undefined;
-  /** Milliseconds that connecting may take. Default: 2,000. */
-  readonly connectTimeout?: number;
+  /** Milliseconds that connecting may take. Default: until the call's deadline, with other nodes tried after 2,000. */
+  readonly connectTimeout?: number | undefined;
   /**
    * Milliseconds that a node with pending calls may be silent before the client looks for the leader at other nodes.
-   * After the same time again, it closes the connection. Default: 1,000.
+   * After the same time again, it closes the connection, unless bytes arrive. Default: 1,000.
    */
   readonly silence?: number;
   /**
@@ -42,7 +45,7 @@ export interface RaftClientOptions {
    * min: 20, max: 1000 }`.
    */
   readonly backoff?: Partial<BackoffOptions>;
-  /** Concurrent connection attempts. Default: 4. */
+  /** Concurrent connection attempts, besides slow ones (see `connectTimeout`). Default: 4. */
   readonly maxDials?: number;
   /** Calls in flight at once. Further calls are queued, as are writes beyond `group.sessionWindow`. Default: 4,096. */
   readonly maxInFlight?: number;
@@ -71,8 +74,8 @@ export interface CheckedOptions {
   readonly endpoints: readonly string[];
   readonly group: GroupId;
   readonly timeout: number;
-  readonly attemptTimeout: number;
-  readonly connectTimeout: number;
+  readonly attemptTimeout: number | undefined;
+  readonly connectTimeout: number | undefined;
   readonly silence: number;
   readonly backoff: BackoffOptions;
   readonly maxDials: number;
@@ -121,8 +124,8 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
     endpoints,
     group: groupId(options.group ?? DEFAULT_GROUP),
     timeout: positive('timeout', options.timeout ?? 10_000),
-    attemptTimeout: positive('attemptTimeout', options.attemptTimeout ?? 3_000),
-    connectTimeout: positive('connectTimeout', options.connectTimeout ?? 2_000),
+    attemptTimeout: optionalPositive('attemptTimeout', options.attemptTimeout),
+    connectTimeout: optionalPositive('connectTimeout', options.connectTimeout),
     silence: positive('silence', options.silence ?? 1_000),
     backoff: { min: positive('backoff.min', backoff.min), max: positive('backoff.max', backoff.max) },
     maxDials: positiveInteger('maxDials', options.maxDials ?? 4),
@@ -154,6 +157,10 @@ function checkAddresses(transport: ClientTransport, endpoints: readonly string[]
 function positive(name: string, value: number): number {
   if (!(value > 0) || value === Infinity) throw new InvalidArgumentError(`${name} must be above 0, not ${value}`);
   return value;
+}
+
+function optionalPositive(name: string, value: number | null | undefined): number | undefined {
+  return value === undefined || value === null ? undefined : positive(name, value);
 }
 
 function positiveInteger(name: string, value: number): number {

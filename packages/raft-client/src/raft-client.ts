@@ -160,6 +160,7 @@ export class RaftClient implements AsyncDisposable {
       ...checked,
       onSuspect: resume,
       onCleared: resume,
+      onLate: (link) => this.#search.onLateLink(link),
       onEnd: (link) => {
         this.#search.lost(link);
         resume();
@@ -169,7 +170,7 @@ export class RaftClient implements AsyncDisposable {
       ...checked,
       links: this.#links,
       addresses: this.#addresses,
-      probeTimeout: checked.silence,
+      unsentOpen: () => this.#sessions.unsentOpen,
       isWanted: () => this.#leader.areWaiting || this.#longRunning.areWaiting,
       onFound: resume,
       onLeaderless: () => this.onLeaderless?.(),
@@ -526,7 +527,7 @@ export class RaftClient implements AsyncDisposable {
   ): AsyncGenerator<StreamItem, void, undefined> {
     if (this.#closing !== undefined) throw new ClosedError('the client');
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-    const link = await this.#links.connect(endpoint);
+    const link = await this.#links.connectWithin(endpoint, this.#options.timeout, signal);
     yield* link.stream(request, signal === undefined ? {} : { signal });
   }
 

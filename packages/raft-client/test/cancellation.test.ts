@@ -59,7 +59,7 @@ describe('deadlines', () => {
     expect(timeouts[0]).to.be.within(2_000, 3_000);
     expect(timeouts[1]).to.be.within(88_000, 89_000);
     await client.read(payload('r'), { timeout: 90_000 });
-    expect(timeouts[2]).to.equal(3_000);
+    expect(timeouts[2]).to.equal(90_000);
   });
 
   it('of zero fail a call at once', async () => {

@@ -1,5 +1,5 @@
 // The values that `lolraft/client` needs, without the code of a node. Only for other packages of lol, and not stable.
-export { linkSignal, onAbort } from './internal/abort.js';
+export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
 export { backoff } from './internal/backoff.js';
 export { errorMessage } from './internal/error-message.js';
@@ -95,3 +95,5 @@ export { eraOf } from './model/era.js';
 export { printable, printableLog } from './internal/printable.js';
 export * from './input/index.js';
 export { warnOnce } from './internal/warn-once.js';
+export { Dialler, SLOW_DIAL_MS, SlowDialError, SURVEY_TIMEOUT_MS } from './node/calls/dialler.js';
+export type { ClientDialOptions, EarlyCall } from './ports/transport.js';

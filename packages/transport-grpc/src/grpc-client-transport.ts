@@ -7,7 +7,7 @@ import {
   type ClientConnection,
   type ClientTransport,
 } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { type ClientDialOptions, onAbort } from '@lolraft/raft-core/client/internal';
 import {
   Connection,
   dialTls,
@@ -23,7 +23,7 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from '@lolraft/transport-kit';
-import { connectRenewing, Renewals, socketReason } from '@lolraft/transport-kit/internal';
+import { connectRenewing, encodeEarlyCalls, Renewals, socketReason } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
 import { ClosedBeforeTls } from './dial/socket-credentials.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
@@ -42,9 +42,13 @@ export interface GrpcClientTransportOptions extends Pick<GrpcOptions, 'compressi
 
 /** Calls nodes over gRPC, many calls on one stream (`lol.v1.Raft/Pipeline`). */
 export class GrpcClientTransport implements ClientTransport {
+  /** @internal */
+  readonly sendsEarly?: boolean = true;
   readonly #limits: TransportLimits;
   readonly #timings: TransportTimings;
   readonly #settings: GrpcSettings;
+  /** The time limit of a dial that its caller bounds, in milliseconds. */
+  readonly #boundedTimeout: number;
   #tls: DialTls;
   readonly #renewals: Renewals;
   readonly #flusher = new FlushScheduler();
@@ -56,6 +60,7 @@ export class GrpcClientTransport implements ClientTransport {
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
     this.#settings = resolveSettings(options);
+    this.#boundedTimeout = options.timings?.handshakeTimeout ?? Infinity;
     this.#tls = dialTls(options.tls);
     this.#renewals = new Renewals(options.tls);
   }
@@ -80,14 +85,16 @@ export class GrpcClientTransport implements ClientTransport {
    * @throws {ProtocolError} if the server is not a compatible node.
    * @throws {AbortedError} if `signal` fires first.
    */
-  connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
-    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), signal);
+  connect(address: string, options: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), options);
   }
 
-  async #dial(address: string, signal: AbortSignal | undefined): Promise<PipelinedClient> {
+  async #dial(address: string, { signal, isBounded, early }: ClientDialOptions): Promise<PipelinedClient> {
     const destination = parseAddress(address);
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-    const { closeTimeout, handshakeTimeout } = this.#timings;
+    const { closeTimeout } = this.#timings;
+    const handshakeTimeout = isBounded === true ? this.#boundedTimeout : this.#timings.handshakeTimeout;
+    const calls = encodeEarlyCalls(early);
     return new Promise((resolve, reject) => {
       const settle = (): void => {
         clearTimeout(timer);
@@ -106,6 +113,7 @@ export class GrpcClientTransport implements ClientTransport {
           codec: CLIENT_CODEC,
           channel: dialOptions(this.#limits.maxMessageBytes, this.#settings),
           closeTimeout,
+          firstFrame: calls?.bytes,
         },
         {
           onOpen: (channel) => {
@@ -113,7 +121,7 @@ export class GrpcClientTransport implements ClientTransport {
             const options = { framing: () => unfragmentedFraming('server'), closeTimeout };
             const connection = new Connection(channel, NO_OWNER, this.#flusher, options);
             const features = { duplex: opening.hasHeader(DUPLEX_HEADER) };
-            resolve(new PipelinedClient(connection, this.#limits, this.#timings, features));
+            resolve(new PipelinedClient(connection, this.#limits, this.#timings, features).adopt(calls));
           },
           onFailed: (reason, cause) => {
             settle();
@@ -121,10 +129,13 @@ export class GrpcClientTransport implements ClientTransport {
           },
         },
       );
-      const timer = setTimeout(
-        () => giveUp(new UnavailableError(`cannot connect to ${address}: it took too long`, 'not_applied')),
-        handshakeTimeout,
-      );
+      const timer =
+        handshakeTimeout === Infinity
+          ? undefined
+          : setTimeout(
+              () => giveUp(new UnavailableError(`cannot connect to ${address}: it took too long`, 'not_applied')),
+              handshakeTimeout,
+            );
       const stopListening = onAbort(signal, () => giveUp(new AbortedError('not_applied', signal?.reason)));
     });
   }

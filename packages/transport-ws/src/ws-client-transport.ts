@@ -15,6 +15,8 @@ const CARRIER: ClientCarrier = {
 
 /** Calls nodes over WebSockets. */
 export class WsClientTransport implements ClientTransport {
+  /** @internal */
+  readonly sendsEarly?: boolean = true;
   readonly #client: FrameClientTransport;
 
   /** @throws {InvalidArgumentError} if an option is invalid. */

@@ -1,4 +1,5 @@
 import { AGREEMENT } from './lists/consensus/agreement.js';
+import { SLOW_CLIENTS } from './lists/adapters/slow-clients.js';
 import { REQUESTS } from './lists/node/requests.js';
 import { ARCHIVES } from './lists/adapters/archives.js';
 import { DUPLEX } from './lists/adapters/duplex.js';
@@ -72,6 +73,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ARCHIVED_WRITES,
   ...AGREEMENT,
   ...REQUESTS,
+  ...SLOW_CLIENTS,
   ...SNAPSHOTS,
   ...CHECKPOINTS,
   ...ARCHIVE,

@@ -15,8 +15,12 @@ import { isGroupElsewhere } from './shards/group-hosts.js';
  * @throws {UnauthenticatedError} if no node returns a status, and one requires a token.
  * @throws {UnavailableError} if no node returns a status for other reasons.
  */
-export async function surveyNodes({ client, endpoints }: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
-  return requireResponse(await survey(client, endpoints));
+export async function surveyNodes({
+  client,
+  endpoints,
+  namedTimeout,
+}: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
+  return requireResponse(await survey(client, endpoints, namedTimeout));
 }
 
 /** @throws as `surveyNodes` */

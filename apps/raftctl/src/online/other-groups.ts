@@ -1,10 +1,12 @@
 // Without shards, no map lists the groups. The metrics of the nodes do, also in older builds and for a reader.
+import { groupStatus } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   diagnose,
   failsStatus,
   type Findings,
   survey,
+  type Survey,
   withoutNote,
   distinctProblems,
 } from '@lolraft/raft-client/internal';
@@ -13,12 +15,11 @@ import { readMetrics } from '@lolraft/raft-metrics/client';
 import type { OnlineCall } from '../command.js';
 import type { Status } from './service-nodes.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
-
-const TIMEOUT_MS = 2_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 async function groupsAt(client: RaftClient, node: string): Promise<string[] | RaftError> {
   try {
-    const { families } = await readMetrics(client, { node, prefixes: ['lol_raft_term'], timeout: TIMEOUT_MS });
+    const { families } = await readMetrics(client, { node, prefixes: ['lol_raft_term'], timeout: SURVEY_TIMEOUT_MS });
     return families.flatMap(({ series }) => series.flatMap(({ labels }) => labels['group'] ?? []));
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
@@ -39,19 +40,35 @@ async function findGroups(client: RaftClient, endpoints: readonly string[]): Pro
   return groups;
 }
 
-async function findingsOf({ connection }: OnlineCall, group: string, endpoints: string[]): Promise<Findings> {
+async function surveyGroup({ connection }: OnlineCall, group: string, endpoints: string[]): Promise<Survey> {
   await using client = new RaftClient({ ...connection, group, endpoints });
-  return diagnose((await survey(client, endpoints)).answers, undefined, ` in group ${group}`);
+  return await survey(client, endpoints);
+}
+
+async function findingsOf(call: OnlineCall, group: string, endpoints: string[]): Promise<Findings> {
+  return diagnose((await surveyGroup(call, group, endpoints)).answers, undefined, ` in group ${group}`);
+}
+
+function respondingEndpoints({ answers }: Survey): string[] {
+  return answers.flatMap((each) => ('status' in each || isGroupElsewhere(each.error) ? each.endpoint : []));
+}
+
+/** If the hosts lack the default group, their first group takes its place. */
+async function orFirstGroup(call: OnlineCall, found: Status): Promise<Status> {
+  if (found.nodes.best !== undefined) return found;
+  const groups = await findGroups(call.client, respondingEndpoints(found.nodes));
+  const [first] = [...groups].sort(([a], [b]) => (a < b ? -1 : 1));
+  return first === undefined ? found : groupStatus(await surveyGroup(call, ...first));
 }
 
 /** Adds the findings of all other groups that the nodes run, unless a group is named. */
-export async function withOtherGroups(call: OnlineCall, found: Status): Promise<Status> {
-  if (call.namedGroup !== undefined || found.shards !== undefined || found.nodes.best === undefined) return found;
-  const responding = found.nodes.answers.flatMap((each) =>
-    'status' in each || isGroupElsewhere(each.error) ? each.endpoint : [],
-  );
-  const groups = await findGroups(call.client, responding);
-  groups.delete(call.connection.group);
+export async function withOtherGroups(call: OnlineCall, ofDefault: Status): Promise<Status> {
+  if (call.namedGroup !== undefined || ofDefault.shards !== undefined) return ofDefault;
+  const found = await orFirstGroup(call, ofDefault);
+  if (found.nodes.best === undefined) return found;
+  const responding = new Set([ofDefault.nodes, found.nodes].flatMap(respondingEndpoints));
+  const groups = await findGroups(call.client, [...responding]);
+  groups.delete(found.nodes.best.group);
   const others = await Promise.all([...groups].map(([group, endpoints]) => findingsOf(call, group, endpoints)));
   // Each group repeats the problems of a node. A note belongs in the table, which shows only the first group.
   const problems = distinctProblems([...found.problems, ...others.flatMap((each) => each.problems).map(withoutNote)]);

@@ -24,9 +24,13 @@ type Shards = NonNullable<Awaited<ReturnType<typeof shardsStatus>>>;
 export type Status = Awaited<ReturnType<typeof serviceStatus<Shards>>>;
 
 /** The state of the call's group and, if the service has shards and no group is named, of all hosts. */
-export function statusOf({ client, endpoints, connection, namedGroup }: OnlineCall): Promise<Status> {
-  return serviceStatus(client, endpoints, async (responding) =>
-    namedGroup === undefined ? await shardsStatus({ ...connection, endpoints: responding }, table) : undefined,
+export function statusOf({ client, endpoints, connection, namedGroup, namedTimeout }: OnlineCall): Promise<Status> {
+  return serviceStatus(
+    client,
+    endpoints,
+    async (responding) =>
+      namedGroup === undefined ? await shardsStatus({ ...connection, endpoints: responding }, table) : undefined,
+    namedTimeout,
   );
 }
 

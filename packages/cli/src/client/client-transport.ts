@@ -15,6 +15,8 @@ interface ReloadableTransport extends ClientTransport {
 
 /** Chooses the transport for each address by its scheme: `ws:`, `wss:`, `grpc:` or `grpcs:`. */
 export class AnyClientTransport implements ClientTransport {
+  /** @internal */
+  readonly sendsEarly?: boolean = true;
   #options: {
     readonly tls?: ClientTlsOptions;
     readonly timings?: { readonly keepAlive: { readonly timeout: number } };

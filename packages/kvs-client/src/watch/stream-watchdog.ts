@@ -3,8 +3,8 @@ import { type Clock, waitFor } from '@lolraft/raft-core';
 
 /** A node that is silent for this long is probed. A healthy node sends a message every five seconds. */
 const SILENCE_MS = 7_000;
-/** Timeout of the probe. */
-const PROBE_MS = 5_000;
+/** Timeout of a probe that waits behind a transfer. The client fails it much earlier if the node is silent or stuck. */
+const PROBE_MS = 60_000;
 
 /** Aborts a stream if its node is silent and fails a probe, as a suspended process would. */
 export class StreamWatchdog {

@@ -19,6 +19,7 @@ import { StreamWatchdog } from './stream-watchdog.js';
 import { WATCH_SERVICE } from './protocol.js';
 import { type FeedOptions, WatchFeed } from './watch-feed.js';
 import { WatchRequests } from './watch-requests.js';
+import { SLOW_DIAL_MS } from '@lolraft/raft-core/client/internal';
 
 /** Timeout of a status request. */
 const STATUS_MS = 5_000;
@@ -155,7 +156,8 @@ export class WatchCalls {
       // Some known addresses may be gone permanently.
       if (failures + slow > 1) void this.#refreshMembers(0);
       try {
-        await this.#stream(address, () => {
+        // The first slow node is left early, because it may be frozen.
+        await this.#stream(address, slow === 0 ? SLOW_DIAL_MS : STATUS_MS, () => {
           since = Infinity;
           failures = 0;
           slow = 0;
@@ -181,7 +183,7 @@ export class WatchCalls {
   }
 
   /** @throws the error that ended the stream, unless no watches are left. */
-  async #stream(address: string, onStarted: () => void): Promise<void> {
+  async #stream(address: string, checkTimeout: number, onStarted: () => void): Promise<void> {
     const requests = new WatchRequests(this.#group);
     for (const [id, feed] of this.#feeds) this.#requestWatch(requests, id, feed);
     this.#requests = requests;
@@ -190,7 +192,7 @@ export class WatchCalls {
     this.#leave = () => watchdog.end();
     const options = { node: address, signal: watchdog.signal };
     try {
-      await this.#checkCluster(address, watchdog.signal);
+      await this.#checkCluster(address, checkTimeout, watchdog.signal);
       for await (const bytes of this.#raft.duplex(WATCH_SERVICE, 'Watch', requests, options)) {
         watchdog.received();
         const { updates, hasLeader, isSharded } = decoder.decode(bytes);
@@ -222,8 +224,8 @@ export class WatchCalls {
    * A restored or recovered cluster may have the same addresses, and other changes at the same revisions.
    * @throws {IdentityMismatchError} if the node belongs to another cluster than that of the first stream.
    */
-  async #checkCluster(address: string, signal: AbortSignal): Promise<void> {
-    const { clusterId } = await this.#raft.status(address, { timeout: STATUS_MS, signal });
+  async #checkCluster(address: string, timeout: number, signal: AbortSignal): Promise<void> {
+    const { clusterId } = await this.#raft.status(address, { timeout, signal });
     this.#cluster.id ??= clusterId;
     if (clusterId === this.#cluster.id) return;
     throw new IdentityMismatchError(

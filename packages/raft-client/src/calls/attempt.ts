@@ -4,9 +4,9 @@ import type { RaftError, ResponseEnd, ServiceResponse } from '@lolraft/raft-core
 export interface AttemptLink {
   forget(attempt: Attempt): void;
   /** Called when the node responds, even to an abandoned attempt. */
-  onResponse(): void;
+  onResponse(attempt: Attempt): void;
   /** Called when the transport fails a call. @returns the error to report to the caller. */
-  failure(thrown: unknown): RaftError;
+  failure(thrown: unknown, attempt: Attempt): RaftError;
 }
 
 /** Receives the result of an attempt. */
@@ -19,6 +19,10 @@ export interface AttemptOwner {
 export class Attempt implements ResponseEnd {
   /** The position in the link's list of attempts. */
   position = -1;
+  /** When the link took it, on the client's clock. */
+  sentAt = -Infinity;
+  /** Called repeatedly while the attempt is stalled: see `StallDetector`. */
+  onStall: (() => void) | undefined;
   readonly #link: AttemptLink;
   #owner: AttemptOwner | undefined;
 
@@ -30,14 +34,14 @@ export class Attempt implements ResponseEnd {
   /** Called by the transport. */
   resolve(response: ServiceResponse): void {
     this.#link.forget(this);
-    this.#link.onResponse();
+    this.#link.onResponse(this);
     this.#finish(response, undefined);
   }
 
   /** Called by the transport. */
   reject(thrown: unknown): void {
     this.#link.forget(this);
-    this.#finish(undefined, this.#link.failure(thrown));
+    this.#finish(undefined, this.#link.failure(thrown, this));
   }
 
   fail(error: RaftError): void {
@@ -54,6 +58,7 @@ export class Attempt implements ResponseEnd {
   #finish(response: ServiceResponse | undefined, error: RaftError | undefined): void {
     const owner = this.#owner;
     this.#owner = undefined;
+    this.onStall = undefined;
     owner?.attemptEnded(response, error);
   }
 }

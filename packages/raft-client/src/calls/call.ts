@@ -70,6 +70,8 @@ export class Call implements AttemptOwner {
   lastError: RaftError | undefined;
   /** The address of a node that failed the call for a reason local to that node. */
   failedAt: string | undefined;
+  /** Set if the call is for one node, and has waited for a slow dial. */
+  slowDial: RaftError | undefined;
   /** Set while an attempt is under way. */
   attempt: Attempt | undefined;
   /** The link of the last attempt. */
@@ -137,7 +139,7 @@ export class Call implements AttemptOwner {
   }
 
   /** Starts one attempt. */
-  send(link: Link, options: CallOptions, ended: AttemptCallback): void {
+  send(link: Link, options: CallOptions, ended: AttemptCallback, onStall?: () => void): void {
     const { request } = this;
     const session = this.#session;
     const outgoing =
@@ -145,6 +147,7 @@ export class Call implements AttemptOwner {
     this.#link = link;
     this.#ended = ended;
     this.attempt = new Attempt(link, this);
+    this.attempt.onStall = onStall;
     link.send(outgoing, options, this.attempt);
   }
 

@@ -114,7 +114,9 @@ export class Calls implements CallTracker {
     return undefined;
   }
 
-  #timeoutError(call: Call): DeadlineExceededError {
+  #timeoutError(call: Call): RaftError {
+    // Callers take this error, and not a timeout, as the sign that one node cannot be reached.
+    if (call.slowDial !== undefined && call.attempt === undefined) return call.slowDial;
     const cause = call.lastError ?? (call.attempt === undefined ? this.#waitReason() : undefined);
     const message = DEADLINE_PASSED;
     const before =

@@ -1,14 +1,14 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/client/internal';
+import { backoff, SlowDialError } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call, AttemptCallback } from './call.js';
 import { asRaftError, type Link } from '../connections/link.js';
-import type { Links } from '../connections/links.js';
+import { isWorthWaiting, type Links } from '../connections/links.js';
 import type { CheckedOptions } from '../options.js';
 import { decide } from './retry.js';
 import { send } from './send.js';
 
-type NodeCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff'>;
+type NodeCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff' | 'timeout'>;
 
 /** Errors that concern only one host: another may have the group or method. */
 const HOST_SPECIFIC_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND']);
@@ -26,6 +26,8 @@ interface Search {
   readonly from: number;
   /** The addresses that have failed. */
   tried: readonly string[];
+  /** The addresses whose dial goes on. They are tried if it has succeeded. */
+  slow: readonly string[];
   /** Whether all errors so far were non-retryable. */
   allPermanent: boolean;
 }
@@ -48,10 +50,21 @@ export class NodeCalls {
     this.sendToAny(call);
   }
 
-  /** Sends a call to one node, without retries. */
+  /**
+   * Sends a call to one node, without retries. It waits for a slow dial, but not beyond the client's `timeout`: a longer
+   * one is meant for the node's work.
+   */
   sendOnce(call: Call, address: string): void {
-    this.#sendTo(call, address, (_call, _link, error) => {
-      if (error !== undefined) call.reject(error);
+    const { clock, timeout } = this.#options;
+    this.#sendOnce(call, address, Math.min(timeout, call.deadline - clock.now()));
+  }
+
+  #sendOnce(call: Call, address: string, timeout: number): void {
+    this.#sendTo(call, address, (_call, link, error) => {
+      if (link === undefined && isWorthWaiting(error, timeout)) {
+        call.slowDial = error;
+        this.#sendOnce(call, address, timeout);
+      } else if (error !== undefined) call.reject(error);
     });
   }
 
@@ -65,6 +78,7 @@ export class NodeCalls {
       onResponse,
       from: Math.floor(this.#callCount++ / CALLS_PER_NODE),
       tried: NO_ADDRESSES,
+      slow: NO_ADDRESSES,
       allPermanent: true,
     });
   }
@@ -86,20 +100,21 @@ export class NodeCalls {
       return;
     }
     if (error.retryable) search.allPermanent = false;
-    search.tried = [...search.tried, address];
+    if (link === undefined && error instanceof SlowDialError) search.slow = [...search.slow, address];
+    else search.tried = [...search.tried, address];
     call.failed(error);
     this.#tryNext(search);
   }
 
   /** The next address to try. Undefined once all have been tried. */
-  #nextAddress({ from, tried }: Search): string | undefined {
+  #nextAddress({ from, tried, slow }: Search): string | undefined {
     const { all } = this.#addresses;
     let other: string | undefined;
     for (let i = 0; i < all.length; i++) {
       const address = all[(from + i) % all.length] as string;
       if (tried.includes(address)) continue;
       if (this.#links.get(address) !== undefined) return address;
-      other ??= address;
+      if (!slow.includes(address)) other ??= address;
     }
     return other;
   }

@@ -1,27 +1,39 @@
-import type { CallOptions, Clock } from '@lolraft/raft-core';
+import type { CallOptions } from '@lolraft/raft-core';
+import { DeadlineExceededError } from '@lolraft/raft-core/client/internal';
 import type { Call, AttemptCallback } from './call.js';
 import type { Link } from '../connections/link.js';
+import { STALL_MS } from '../connections/stall-detector.js';
+import type { CheckedOptions } from '../options.js';
 
-/** Sends a call once. */
+/** Sends a call once. @param onStall is called repeatedly while the node delays a call that another could serve. */
 export function send(
   call: Call,
   link: Link,
-  options: { readonly clock: Clock; readonly attemptTimeout: number },
+  { clock, attemptTimeout }: Pick<CheckedOptions, 'clock' | 'attemptTimeout'>,
   ended: AttemptCallback,
+  onStall: (call: Call, link: Link) => void = timeOutAttempt,
 ): void {
-  call.send(link, callOptions(call, options), ended);
+  const remaining = Math.max(1, call.deadline - clock.now());
+  if (!mayEndAttempt(call)) call.send(link, callOptions(call, remaining), ended);
+  else if (attemptTimeout === undefined && link.detectsStalls)
+    call.send(link, callOptions(call, remaining), ended, () => onStall(call, link));
+  else call.send(link, callOptions(call, Math.min(remaining, attemptTimeout ?? STALL_MS)), ended);
 }
 
-function callOptions(
-  { request, deadline, repeatable, session, signal, traceparent, tracestate }: Call,
-  { clock, attemptTimeout }: { readonly clock: Clock; readonly attemptTimeout: number },
-): CallOptions {
-  const remaining = Math.max(1, deadline - clock.now());
-  // `attemptTimeout` does not apply to snapshots and service methods, which may take long and gain nothing from a
-  // retry. Nor does it apply to session writes, which are resent if the connection or the leader is lost.
-  const usesAttemptTimeout =
-    repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
-  const timeout = usesAttemptTimeout ? Math.min(remaining, attemptTimeout) : remaining;
+/** Ends the current attempt, so that the call is retried. */
+export function timeOutAttempt(call: Call): void {
+  call.attempt?.fail(new DeadlineExceededError(call.outcome));
+}
+
+/**
+ * Whether an attempt may end before the deadline. Snapshots and service methods may take long, and gain nothing from a
+ * retry. Session writes are resent only if the connection or the leader is lost.
+ */
+function mayEndAttempt({ request, repeatable, session }: Call): boolean {
+  return repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
+}
+
+function callOptions({ signal, traceparent, tracestate }: Call, timeout: number): CallOptions {
   if (signal === undefined && traceparent === undefined) return { timeout };
   return {
     timeout,

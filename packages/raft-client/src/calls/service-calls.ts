@@ -204,7 +204,7 @@ export class ServiceCalls {
   async #link(node: string | undefined, leaderMethod: LeaderRequest | undefined, caller: CallerOptions): Promise<Link> {
     const { calls, links, nodes, search, ordinary } = this.#deps;
     if (caller.signal?.aborted === true) throw new AbortedError('not_applied', caller.signal.reason);
-    if (node !== undefined) return links.connect(node);
+    if (node !== undefined) return links.connectWithin(node, caller.timeout ?? this.#options.timeout, caller.signal);
     const request = { type: 'status', group: this.#options.group } as const;
     if (leaderMethod === undefined) {
       let responder: Link | undefined;

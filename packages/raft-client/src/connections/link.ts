@@ -7,6 +7,8 @@ import type {
   InvokeDuplexRequest,
   Outcome,
   ServiceRequest,
+  ServiceResponse,
+  StatusRequest,
   StatusResponse,
   StreamItem,
   StreamRequest,
@@ -22,6 +24,7 @@ import {
   errorMessage,
 } from '@lolraft/raft-core/client/internal';
 import { Attempt, type AttemptLink } from '../calls/attempt.js';
+import { StallDetector } from './stall-detector.js';
 
 export interface LinkOptions {
   readonly clock: Clock;
@@ -64,6 +67,11 @@ export class Link implements AttemptLink {
   readonly address: string;
   readonly #connection: ClientConnection;
   readonly #options: LinkOptions;
+  /** Whether the transport counts received bytes, so that a transfer can be told from a stall. */
+  readonly detectsStalls: boolean;
+  readonly #stalls: StallDetector;
+  /** The responses to early calls that no attempt has taken yet. */
+  #early: Map<ServiceRequest, Promise<ServiceResponse>> | undefined;
   /** Each attempt stores its position here. Not a `Set`, for the same reason as in `Session`. */
   #attempts: Attempt[] = [];
   /** Since when a response has been outstanding. Each response resets it. */
@@ -83,6 +91,9 @@ export class Link implements AttemptLink {
     this.address = address;
     this.#connection = connection;
     this.#options = options;
+    this.detectsStalls = connection.received !== undefined;
+    this.#stalls = new StallDetector(connection, options.clock, () => this.#attempts);
+    this.#early = connection.early && new Map(connection.early);
     connection.closed.then(
       () => this.#end('the connection has ended'),
       (error: unknown) => this.#end(errorMessage(error)),
@@ -98,6 +109,11 @@ export class Link implements AttemptLink {
     return this.#closeReason === undefined;
   }
 
+  /** Whether the node has responded to any recent request. */
+  get isResponsive(): boolean {
+    return this.#stalls.isResponsive;
+  }
+
   /** Sends a request. The attempt is notified of the result, even if the connection closes first. Never throws. */
   send(request: ServiceRequest, options: CallOptions, attempt: Attempt): void {
     if (!this.isOpen) {
@@ -105,16 +121,39 @@ export class Link implements AttemptLink {
       return;
     }
     attempt.position = this.#attempts.push(attempt) - 1;
-    this.#waitingSince ??= this.#options.clock.now();
+    attempt.sentAt = this.#options.clock.now();
+    this.#waitingSince ??= attempt.sentAt;
+    if (attempt.onStall !== undefined) this.#stalls.start();
     if (this.#timer === undefined) this.#scheduleCheck(this.#options.silence);
     const connection = this.#connection;
-    if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), attempt);
+    const early = this.#early?.get(request);
+    this.#early?.delete(request);
+    if (early !== undefined) settleEnd(early, attempt);
+    else if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), attempt);
     else settleEnd(connection.call(request, this.#withCredential(options)), attempt);
   }
 
-  failure(thrown: unknown): RaftError {
+  /** Drops the early responses that are left. A session among them is closed; if that fails, it expires. */
+  dropEarly(): void {
+    const close = async (response: ServiceResponse): Promise<void> => {
+      if (response.type !== 'session') return;
+      const { group } = this.#options;
+      const request = {
+        type: 'session',
+        group,
+        operation: 'close',
+        session: response.session,
+        acknowledged: 0,
+      } as const;
+      await this.#connection.call(request, this.#withCredential({}));
+    };
+    for (const response of this.#early?.values() ?? []) response.then(close).catch(ignoreError);
+    this.#early = undefined;
+  }
+
+  failure(thrown: unknown, attempt: Attempt): RaftError {
     const error = asRaftError(thrown);
-    if (!MAY_BE_LOCAL.has(error.code)) this.onResponse();
+    if (!MAY_BE_LOCAL.has(error.code)) this.onResponse(attempt);
     return this.#withAddress(error);
   }
 
@@ -122,7 +161,10 @@ export class Link implements AttemptLink {
    * Requests the node's status. Times out after `timeout` milliseconds, even if the transport hangs.
    * @throws {RaftError}
    */
-  status(timeout: number): Promise<StatusResponse> {
+  status(
+    timeout: number,
+    request: StatusRequest = { type: 'status', group: this.#options.group },
+  ): Promise<StatusResponse> {
     return new Promise((resolve, reject) => {
       const attempt = new Attempt(this, {
         attemptEnded: (response, error) => {
@@ -134,7 +176,7 @@ export class Link implements AttemptLink {
       const timer = this.#options.clock.setTimer(timeout, () => {
         attempt.fail(new DeadlineExceededError('not_applied', `${this.address} did not report its status in time`));
       });
-      this.send({ type: 'status', group: this.#options.group }, { timeout }, attempt);
+      this.send(request, { timeout }, attempt);
     });
   }
 
@@ -192,7 +234,8 @@ export class Link implements AttemptLink {
     if (this.#isRetired) this.#closeIfDrained();
   }
 
-  onResponse(): void {
+  onResponse(attempt: Attempt): void {
+    this.#stalls.onResponse(attempt);
     this.#waitingSince = this.#attempts.length > 0 ? this.#options.clock.now() : undefined;
     if (!this.#suspect) return;
     this.#suspect = false;
@@ -263,6 +306,7 @@ export class Link implements AttemptLink {
     if (!this.isOpen) return;
     this.#closeReason = reason;
     this.#timer?.cancel();
+    this.#stalls.stop();
     // The connection is unusable whether or not closing succeeds.
     this.#connection.close().catch(ignoreError);
     this.#options.onEnd(this);

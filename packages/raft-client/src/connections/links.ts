@@ -1,12 +1,21 @@
 import type { ClientConnection, ClientTransport, Clock } from '@lolraft/raft-core';
-import { ClosedError, RaftError, UnavailableError } from '@lolraft/raft-core/client/internal';
+import {
+  ClosedError,
+  Dialler,
+  type EarlyCall,
+  RaftError,
+  SlowDialError,
+  AbortedError,
+} from '@lolraft/raft-core/client/internal';
 import { asRaftError, Link, type LinkOptions } from './link.js';
 
 export interface LinksOptions extends LinkOptions {
   readonly transport: ClientTransport;
   readonly clock: Clock;
-  /** Milliseconds that connecting may take. */
-  readonly connectTimeout: number;
+  /** Milliseconds that connecting may take. If undefined, slow dials go on. */
+  readonly connectTimeout: number | undefined;
+  /** A slow dial has succeeded while no caller was waiting for it. */
+  readonly onLate: (link: Link) => void;
   readonly maxDials: number;
 }
 
@@ -19,11 +28,15 @@ export class Links {
   readonly #dials = new Map<string, Promise<Link>>();
   /** Dials queued because of `maxDials`. */
   readonly #waiting: (() => void)[] = [];
-  readonly #abort = new AbortController();
+  readonly #dialler: Dialler;
+  #isClosed = false;
   #dialing = 0;
 
   constructor(options: LinksOptions) {
     this.#options = options;
+    const onLate = (address: string, connection: ClientConnection): void =>
+      options.onLate(this.#add(address, connection));
+    this.#dialler = new Dialler({ ...options, owner: 'the client', onLate });
   }
 
   /** The link to an address, if there is a usable one. */
@@ -40,42 +53,45 @@ export class Links {
    * Returns the open link to an address, even a suspected one, or dials a new one.
    * @throws {RaftError} `not_applied`
    */
-  connect(address: string): Promise<Link> {
+  connect(address: string, early?: readonly EarlyCall[]): Promise<Link> {
     const link = this.#links.get(address);
-    return link?.isOpen === true ? Promise.resolve(link) : this.renew(address);
+    return link?.isOpen === true ? Promise.resolve(link) : this.renew(address, early);
+  }
+
+  /** Like `connect`, but waits for a slow dial for about `timeout` milliseconds. */
+  async connectWithin(address: string, timeout: number, signal: AbortSignal | undefined): Promise<Link> {
+    for (;;)
+      try {
+        return await this.connect(address);
+      } catch (error) {
+        if (!isWorthWaiting(error, timeout)) throw error;
+        if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+      }
   }
 
   /**
    * Dials a new connection, which may reach a different node. Once it is established, the previous link is retired.
    * @throws {RaftError} `not_applied`
    */
-  renew(address: string): Promise<Link> {
+  renew(address: string, early?: readonly EarlyCall[]): Promise<Link> {
     let dial = this.#dials.get(address);
     if (dial === undefined) {
-      dial = this.#queueDial(address).finally(() => this.#dials.delete(address));
+      dial = this.#queueDial(address, early).finally(() => this.#dials.delete(address));
       this.#dials.set(address, dial);
     }
     return dial;
   }
 
-  async #queueDial(address: string): Promise<Link> {
+  async #queueDial(address: string, early: readonly EarlyCall[] | undefined): Promise<Link> {
     if (this.#dialing < this.#options.maxDials) this.#dialing++;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
-      const connection = await this.#dial(address);
-      const link = new Link(address, connection, {
-        ...this.#options,
-        onEnd: (ended) => {
-          this.#open.delete(ended);
-          if (this.#links.get(address) === ended) this.#links.delete(address);
-          this.#options.onEnd(ended);
-        },
-      });
-      this.#open.add(link);
-      const former = this.#links.get(address);
-      this.#links.set(address, link);
-      former?.retire();
-      return link;
+      const link = this.#add(address, await this.#dialler.connect(address, early));
+      if (!this.#isClosed) return link;
+      await link.close();
+      throw new ClosedError('the client');
+    } catch (error) {
+      throw notApplied(asRaftError(error));
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#dialing--;
@@ -83,48 +99,33 @@ export class Links {
     }
   }
 
-  /** Times out even if the transport hangs. A connection that is established too late is closed. */
-  #dial(address: string): Promise<ClientConnection> {
-    const { transport, clock, connectTimeout } = this.#options;
-    const controller = new AbortController();
-    return new Promise((resolve, reject) => {
-      let isSettled = false;
-      const end = (settle: () => void): void => {
-        if (isSettled) return;
-        isSettled = true;
-        timer.cancel();
-        this.#abort.signal.removeEventListener('abort', onClose);
-        settle();
-      };
-      const giveUp = (error: RaftError): void =>
-        end(() => {
-          controller.abort(error);
-          reject(error);
-        });
-      const onClose = (): void => giveUp(new ClosedError('the client'));
-      const timer = clock.setTimer(connectTimeout, () =>
-        giveUp(new UnavailableError(`${address} has not answered for ${connectTimeout} ms`, 'not_applied')),
-      );
-      if (this.#abort.signal.aborted) {
-        onClose();
-        return;
-      }
-      this.#abort.signal.addEventListener('abort', onClose);
-      transport.connect(address, { signal: controller.signal }).then(
-        (connection) => {
-          if (isSettled) connection.close().catch(() => undefined);
-          else end(() => resolve(connection));
-        },
-        (error: unknown) => end(() => reject(notApplied(asRaftError(error)))),
-      );
+  #add(address: string, connection: ClientConnection): Link {
+    const link = new Link(address, connection, {
+      ...this.#options,
+      onEnd: (ended) => {
+        this.#open.delete(ended);
+        if (this.#links.get(address) === ended) this.#links.delete(address);
+        this.#options.onEnd(ended);
+      },
     });
+    this.#open.add(link);
+    const former = this.#links.get(address);
+    this.#links.set(address, link);
+    former?.retire();
+    return link;
   }
 
   /** Closes all connections and aborts all dials. */
   async close(): Promise<void> {
-    this.#abort.abort();
+    this.#isClosed = true;
+    this.#dialler.close();
     await Promise.all([...this.#open].map((link) => link.close()));
   }
+}
+
+/** Whether a dial goes on, and has had less time than a caller allows. So a node that stays away delays few calls. */
+export function isWorthWaiting(error: unknown, timeout: number): error is SlowDialError {
+  return error instanceof SlowDialError && error.elapsed < timeout;
 }
 
 /** A failed dial has sent nothing, so its outcome is `not_applied`. */

@@ -1,5 +1,5 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
-import { RaftError } from '@lolraft/raft-core/client/internal';
+import { RaftError, SlowDialError, SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import type { Offset } from '@lolraft/raft-core/internal';
 import { measureClock } from './clocks.js';
 
@@ -23,11 +23,18 @@ export interface Survey {
   readonly best: NodeStatus | undefined;
 }
 
-const STATUS_TIMEOUT_MS = 2_000;
-
-/** Requests the status of each endpoint, and then of every other member that the responses list. */
-export async function survey(client: StatusClient, endpoints: readonly string[]): Promise<Survey> {
-  const named = await Promise.all([...new Set(endpoints)].map((endpoint) => requestStatus(client, endpoint)));
+/**
+ * Requests the status of each endpoint, and then of every other member that the responses list.
+ * @param limit Milliseconds to wait for slow dials if no endpoint responds. Otherwise a slow node counts as failed.
+ */
+export async function survey(client: StatusClient, endpoints: readonly string[], limit = 0): Promise<Survey> {
+  const request = (timeout: number): Promise<NodeResponse[]> =>
+    Promise.all([...new Set(endpoints)].map((endpoint) => requestStatus(client, endpoint, timeout)));
+  const first = await request(SURVEY_TIMEOUT_MS);
+  const isSlow = first.some((each) => 'error' in each && each.error instanceof SlowDialError);
+  const waits = limit > SURVEY_TIMEOUT_MS && isSlow && statusesOf(first).length === 0;
+  const timeout = waits ? limit : SURVEY_TIMEOUT_MS;
+  const named = waits ? await request(timeout) : first;
   const known = new Set(endpoints);
   const ids = new Set(named.flatMap((response) => ('status' in response ? response.status.id : [])));
   const found = new Map<string, NodeId>();
@@ -37,16 +44,21 @@ export async function survey(client: StatusClient, endpoints: readonly string[])
     for (const { id, address } of answer.status.membership.members)
       if (!known.has(address) && !ids.has(id)) found.set(address, id);
   }
-  const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, id)));
+  const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, timeout, id)));
   const responses = deduplicate([...named, ...others]);
   const statuses = statusesOf(responses);
   return { answers: responses.map((response) => withMemberId(response, statuses)), best: bestOf(statuses) };
 }
 
-async function requestStatus(client: StatusClient, endpoint: string, id?: NodeId): Promise<NodeResponse> {
+async function requestStatus(
+  client: StatusClient,
+  endpoint: string,
+  timeout: number,
+  id?: NodeId,
+): Promise<NodeResponse> {
   try {
     const offsetOf = measureClock();
-    const status = await client.status(endpoint, { timeout: STATUS_TIMEOUT_MS });
+    const status = await client.status(endpoint, { timeout });
     const clock = offsetOf(status.date);
     return { endpoint, status, ...(clock && { clock }) };
   } catch (error) {

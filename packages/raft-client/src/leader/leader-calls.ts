@@ -6,7 +6,7 @@ import type { LeaderSearch } from './leader-search.js';
 import type { Link } from '../connections/link.js';
 import type { CheckedOptions } from '../options.js';
 import { decide, isNodeFailure } from '../calls/retry.js';
-import { send } from '../calls/send.js';
+import { send, timeOutAttempt } from '../calls/send.js';
 import type { LeaderRequest } from './stand-in.js';
 
 type LeaderCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'backoff' | 'maxInFlight'>;
@@ -90,8 +90,16 @@ export class LeaderCalls {
 
   #send(call: Call, link: Link): void {
     this.#inFlight++;
-    send(call, link, this.#options, this.#ended);
+    send(call, link, this.#options, this.#ended, this.#onStall);
   }
+
+  /** A repeat would only add to the work of a leader that responds. Any other node is left. */
+  readonly #onStall = (call: Call, link: Link): void => {
+    const search = this.#search;
+    const isForwarded = call.request.type !== 'query' && search.isStandIn(link);
+    if (link.isResponsive && (isForwarded || search.isLeader(link))) search.verify();
+    else timeOutAttempt(call);
+  };
 
   readonly #ended = (call: Call, link: Link, error: RaftError | undefined): void => {
     this.#inFlight--;

@@ -1,5 +1,5 @@
-import type { Clock, GroupId, NodeStatus, RaftError, Timer } from '@lolraft/raft-core';
-import { IdentityMismatchError, UnavailableError, backoff } from '@lolraft/raft-core/client/internal';
+import type { Clock, GroupId, NodeStatus, RaftError, SessionRequest, StatusRequest, Timer } from '@lolraft/raft-core';
+import { type EarlyCall, IdentityMismatchError, UnavailableError, backoff } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from './address-book.js';
 import type { BackoffOptions } from '../options.js';
 import { asRaftError, type Link } from '../connections/link.js';
@@ -15,14 +15,20 @@ const SEARCH_INTERVAL_MS = 30_000;
 /** Once a search has run this long, each further round calls `onLeaderless`. */
 const LEADERLESS_AFTER_MS = 250;
 
+/** The timeout of a status request, as a multiple of `silence`. A silent link has closed by then. */
+const PROBE_TIMEOUT_FACTOR = 3;
+
 export interface LeaderSearchOptions {
   readonly clock: Clock;
   readonly group: GroupId;
   readonly links: Links;
   readonly addresses: AddressBook;
   readonly backoff: BackoffOptions;
-  /** Milliseconds that a status request may take. */
-  readonly probeTimeout: number;
+  /** Milliseconds: see `LinkOptions`. */
+  readonly silence: number;
+  readonly credential: string | undefined;
+  /** The request to open a session, if one waits for the leader. */
+  readonly unsentOpen: () => SessionRequest | undefined;
   /** Whether any call is waiting for a leader. */
   readonly isWanted: () => boolean;
   readonly onFound: () => void;
@@ -42,6 +48,8 @@ export interface LeaderSearchOptions {
 export class LeaderSearch {
   readonly #options: LeaderSearchOptions;
   #leader: Link | undefined;
+  /** The term in which `#leader` was found. */
+  #leaderTerm = 0;
   /** The highest term with a known leader since the search began. */
   #term = 0;
   #cluster: { readonly id: string; readonly address: string } | undefined;
@@ -61,16 +69,29 @@ export class LeaderSearch {
   #lastError: RaftError | undefined;
   /** When the last search began. */
   #searchStartedAt = 0;
+  #verifiedAt = -Infinity;
   readonly #standIn: StandIn;
+  /** One object, because an early response is found by its request. */
+  readonly #statusRequest: StatusRequest;
 
   constructor(options: LeaderSearchOptions) {
     this.#options = options;
+    this.#statusRequest = { type: 'status', group: options.group };
     this.#standIn = new StandIn(options.clock);
   }
 
   /** The link to the leader, if the leader is known and the link is usable. */
   get leader(): Link | undefined {
     return this.#leader?.isUsable === true ? this.#leader : undefined;
+  }
+
+  /** Whether `link` reaches the last leader found, even if it is suspected. */
+  isLeader(link: Link): boolean {
+    return this.#leader === link;
+  }
+
+  isStandIn(link: Link): boolean {
+    return this.#standIn.is(link);
   }
 
   /** Whether another node takes calls, or some of them, while the leader cannot be reached. */
@@ -110,6 +131,25 @@ export class LeaderSearch {
     else if (hint !== undefined) void this.#probe(hint);
   }
 
+  /** Probes all nodes although the leader is known: it may not know that it was replaced. Rate-limited. */
+  verify(): void {
+    const { clock, addresses, silence } = this.#options;
+    if (this.#stopped || this.#leader === undefined || clock.now() - this.#verifiedAt < silence) return;
+    this.#verifiedAt = clock.now();
+    for (const address of addresses.all) void this.#probe(address);
+  }
+
+  /** Probes a node whose slow dial has succeeded, unless the leader is known by now. */
+  onLateLink(link: Link): void {
+    if (
+      this.leader === undefined &&
+      (this.#running || this.hasStandIn) &&
+      this.#options.addresses.all.includes(link.address)
+    )
+      void this.#probe(link.address, link);
+    else link.dropEarly();
+  }
+
   /** Probes all nodes for at least `minRounds` rounds. A round does not wait for responses, because a node may hang. */
   async #run(minRounds = 0): Promise<void> {
     const { clock, addresses } = this.#options;
@@ -144,20 +184,23 @@ export class LeaderSearch {
   }
 
   /** Probes a node, unless a probe is in flight, and then the leader that it names. Never rejects. */
-  async #probe(address: string): Promise<void> {
+  async #probe(address: string, connected?: Link): Promise<void> {
     if (this.#probing.has(address)) return;
     this.#probing.add(address);
     this.#probed.add(address);
     let leaderHint: string | undefined;
+    let link = connected;
     try {
-      const link = await this.#connect(address);
-      const { status } = await link.status(this.#options.probeTimeout);
+      link ??= await this.#connect(address);
+      const { status } = await link.status(PROBE_TIMEOUT_FACTOR * this.#options.silence, this.#statusRequest);
       if (!this.#stopped) leaderHint = this.#learn(link, status);
       this.#permanentErrors.delete(address);
     } catch (error) {
       this.#failed(address, asRaftError(error));
     }
     this.#probing.delete(address);
+    // If the node leads, the waiting calls have taken their responses by now.
+    link?.dropEarly();
     // Do not cut the backoff short: each redial may produce another stand-in.
     if (this.leader === undefined && this.#standIn.choose()) this.#options.onFound();
     if (leaderHint === undefined || this.leader !== undefined || this.#probed.has(leaderHint)) return;
@@ -167,7 +210,8 @@ export class LeaderSearch {
   async #connect(address: string): Promise<Link> {
     const { links } = this.#options;
     try {
-      const link = await (this.#shouldRedial(address) ? links.renew(address) : links.connect(address));
+      const early = this.#earlyCalls();
+      const link = await (this.#shouldRedial(address) ? links.renew(address, early) : links.connect(address, early));
       this.#standIn.dialled(address, true);
       return link;
     } catch (error) {
@@ -176,11 +220,21 @@ export class LeaderSearch {
     }
   }
 
+  /** The calls to send with a handshake. No call of the user is among them: the node's cluster is not known yet. */
+  #earlyCalls(): EarlyCall[] {
+    const { credential, unsentOpen } = this.#options;
+    const options = credential === undefined ? {} : { credential };
+    const status = { request: this.#statusRequest, options };
+    const open = unsentOpen();
+    // No follower forwards a call that is marked as forwarded, so only the leader opens a session.
+    return open === undefined ? [status] : [status, { request: open, options: { ...options, forwarded: true } }];
+  }
+
   /** Whether to redial a shared address to reach a different node. An election alone is no reason to. */
   #shouldRedial(address: string): boolean {
-    const { links, addresses, clock, probeTimeout: timeout } = this.#options;
-    if (links.get(address) === undefined || !addresses.isShared(address)) return false;
-    return this.#standIn.isNeeded || clock.now() - this.#searchStartedAt >= 2 * timeout;
+    const { links, addresses, clock, silence } = this.#options;
+    if (!this.#running || links.get(address) === undefined || !addresses.isShared(address)) return false;
+    return this.#standIn.isNeeded || clock.now() - this.#searchStartedAt >= 2 * silence;
   }
 
   #failed(address: string, error: RaftError): void {
@@ -207,17 +261,20 @@ export class LeaderSearch {
     }
     if (status.term < this.#term) return undefined;
     this.#term = status.term;
+    if (status.term > this.#leaderTerm) this.#leader = undefined;
     if (!leads) {
       this.#standIn.onStatus(link, status);
       return status.leaderAddress;
     }
-    this.#setLeader(link);
+    // A second address of the known leader is no reason to move.
+    if (this.leader === undefined) this.#setLeader(link, status.term);
     return undefined;
   }
 
-  #setLeader(link: Link): void {
+  #setLeader(link: Link, term: number): void {
     if (!link.isUsable) return;
     this.#leader = link;
+    this.#leaderTerm = term;
     this.#standIn.dismiss();
     if (this.#watch?.link !== link) void this.#watchMembership(link);
     this.#pause?.timer.cancel();

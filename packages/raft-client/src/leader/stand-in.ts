@@ -46,6 +46,10 @@ export class StandIn {
     return this.#link?.isUsable === true;
   }
 
+  is(link: Link): boolean {
+    return this.#link === link;
+  }
+
   /** Whether some node is connected to a leader that this client cannot dial. */
   get isNeeded(): boolean {
     return [...this.#candidates.values()].some((leader) => this.#unreachable.has(leader));

@@ -2,9 +2,10 @@ import { MethodNotFoundError, UnavailableError } from '@lolraft/raft-core';
 import { isRemoteFailure } from '../calls/remote-failure.js';
 import type { InspectedHost } from './host-state.js';
 import { refuseRecovery } from './losses.js';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds in which a host must respond. */
-export const INSPECT_TIMEOUT = 3_000;
+export const INSPECT_TIMEOUT = SURVEY_TIMEOUT_MS;
 
 export interface HostSearch<Host> {
   inspect(address: string, timeout: number): Promise<Host>;

@@ -48,6 +48,12 @@ export class Sessions {
     return this.#opening?.lastError;
   }
 
+  /** The request to open a session, while it waits to be sent. */
+  get unsentOpen(): SessionRequest | undefined {
+    const call = this.#opening;
+    return call?.request.type === 'session' && call.attempt === undefined ? call.request : undefined;
+  }
+
   /** Queues a write. */
   dispatch(call: Call): void {
     this.#queue.add(call);

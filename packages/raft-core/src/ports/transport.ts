@@ -282,6 +282,8 @@ export interface ClientConnection {
    * node is stopped or unreachable. If undefined, only responses count as evidence.
    */
   readonly received?: number;
+  /** @internal The responses to the early calls that were sent, by the identity of their requests. */
+  readonly early?: ReadonlyMap<ServiceRequest, Promise<ServiceResponse>> | undefined;
   /**
    * Present if the connection replaces its socket, as it does for new certificates. The replacement may reach another
    * process, so `prepare` gets it first, and rejects to refuse it. A function that it returns is called at the switch.
@@ -293,8 +295,25 @@ export interface ClientConnection {
   close(): Promise<void>;
 }
 
+/** @internal A small call that is sent with the handshake. It may reach the node although the dial fails. */
+export interface EarlyCall {
+  readonly request: ServiceRequest;
+  readonly options: Pick<CallOptions, 'credential' | 'forwarded'>;
+}
+
+/** @internal What the clients of lol pass to `ClientTransport.connect`. */
+export interface ClientDialOptions {
+  readonly signal?: AbortSignal;
+  /** The caller aborts the dial in time, so the transport's default time limit does not apply. */
+  readonly isBounded?: boolean;
+  /** Only for a transport with `sendsEarly`, which may leave out any of them. See `ClientConnection.early`. */
+  readonly early?: readonly EarlyCall[];
+}
+
 /** The client side of a transport. */
 export interface ClientTransport {
+  /** @internal Whether `connect` takes early calls. They bypass wrappers, so each wrapper must agree to them. */
+  readonly sendsEarly?: boolean | undefined;
   /** Optional: checks the syntax of an address. @throws {InvalidArgumentError} */
   checkAddress?(address: string): void;
   /**

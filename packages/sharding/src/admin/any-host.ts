@@ -2,12 +2,10 @@ import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor } from '@lolraft/raft-core';
 import { fetchRoutes, fetchSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
-/**
- * Timeouts in milliseconds for a host's map, and for its survey of all hosts, which includes waiting for dead ones.
- */
-const MAP_TIMEOUT = 2_000;
-const SURVEY_TIMEOUT = 10_000;
+/** Milliseconds for a host's survey of all hosts, which includes waiting for dead ones. */
+const ALL_HOSTS_TIMEOUT = 15_000;
 /** Milliseconds before all endpoints are asked again. */
 const PAUSE = 100;
 
@@ -24,7 +22,7 @@ export class AnyHost {
   /** @param timeout How long to retry, in milliseconds. */
   constructor(options: RaftClientOptions & { readonly clock: Clock }, timeout: number) {
     const { endpoints, clock } = options;
-    this.#client = new RaftClient({ ...options, timeout: SURVEY_TIMEOUT, maxDials: endpoints.length });
+    this.#client = new RaftClient({ ...options, timeout: ALL_HOSTS_TIMEOUT, maxDials: endpoints.length });
     this.#endpoints = endpoints;
     this.#clock = clock;
     this.#timeout = timeout;
@@ -49,7 +47,7 @@ export class AnyHost {
   async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {
     const responses = this.#endpoints.map(async (address) => ({
       address,
-      map: await fetchRoutes(this.#client, address, MAP_TIMEOUT),
+      map: await fetchRoutes(this.#client, address, SURVEY_TIMEOUT_MS),
     }));
     try {
       // A host with an empty directory has no map yet, so it counts only if no other has one.

@@ -50,7 +50,7 @@ export class GroupClients {
     warnOfUnknownOptions('GroupClients', options, GROUP_CLIENT_OPTIONS);
     this.#onLeaderless = onLeaderless;
     this.#endpoints = endpoints;
-    this.#options = { ...options, transport: new SharedConnections(options.transport) };
+    this.#options = { ...options, transport: new SharedConnections(options.transport, options.clock) };
   }
 
   /**

@@ -1,4 +1,4 @@
-import { checkedTransport, fetchClusterId } from '@lolraft/raft-client/client/internal';
+import { checkedTransport, clusterIdRequests, fetchClusterId } from '@lolraft/raft-client/client/internal';
 import {
   type CallOptions,
   type ClientConnection,
@@ -23,17 +23,22 @@ export function oneCluster({ transport, endpoints, credential }: DirectoryClient
     const connection = await transport.connect(address, call);
     return idOf(connection, call).finally(() => connection.close());
   };
-  return checkedTransport(transport, credential, async (connection, call, address) => {
-    // A node may not give its id, such as to a caller without rights. The caller's own call then gets that error.
-    const unknown = (error: unknown): undefined => {
-      if (!(error instanceof RaftError) || call.signal?.aborted === true) throw error;
-    };
-    const found = (await idOf(connection, call).catch(unknown)) ?? known;
-    if (known !== undefined && found !== known)
-      for (const endpoint of endpoints)
-        if ((await idAt(endpoint, call).catch(unknown)) === known && found !== known)
-          throw new UnavailableError(`${address} runs another cluster than ${endpoint}`, 'not_applied');
-    known = found;
-    return undefined;
-  });
+  return checkedTransport(
+    transport,
+    credential,
+    async (connection, call, address) => {
+      // A node may not give its id, such as to a caller without rights. The caller's own call then gets that error.
+      const unknown = (error: unknown): undefined => {
+        if (!(error instanceof RaftError) || call.signal?.aborted === true) throw error;
+      };
+      const found = (await idOf(connection, call).catch(unknown)) ?? known;
+      if (known !== undefined && found !== known)
+        for (const endpoint of endpoints)
+          if ((await idAt(endpoint, call).catch(unknown)) === known && found !== known)
+            throw new UnavailableError(`${address} runs another cluster than ${endpoint}`, 'not_applied');
+      known = found;
+      return undefined;
+    },
+    clusterIdRequests([DEFAULT_GROUP]),
+  );
 }

@@ -2,12 +2,16 @@ import type {
   CallOptions,
   ClientConnection,
   ClientTransport,
+  Clock,
   ServiceRequest,
   ServiceResponse,
   StreamItem,
   StreamRequest,
 } from '@lolraft/raft-core';
-import { raceAbort } from '@lolraft/raft-core/internal';
+import { type ClientDialOptions, raceAbort, SLOW_DIAL_MS, systemClock } from '@lolraft/raft-core/client/internal';
+
+/** Milliseconds for which a pending dial is shared: until shortly before its first user finds it slow. */
+const SHARED_DIAL_MS = 0.9 * SLOW_DIAL_MS;
 
 /** A connection, or one that is being made. */
 interface Shared {
@@ -15,6 +19,8 @@ interface Shared {
   /** Aborts the dial. */
   readonly abort: AbortController;
   users: number;
+  /** Until when it takes new users. A caller that repeats a slow dial needs a new one. Infinity once connected. */
+  sharedUntil: number;
 }
 
 /**
@@ -23,9 +29,11 @@ interface Shared {
  */
 export class SharedConnections implements ClientTransport {
   readonly #transport: ClientTransport;
+  readonly #clock: Clock;
   readonly #open = new Map<string, Shared>();
 
-  constructor(transport: ClientTransport) {
+  constructor(transport: ClientTransport, clock: Clock = systemClock()) {
+    this.#clock = clock;
     this.#transport = transport;
   }
 
@@ -33,8 +41,10 @@ export class SharedConnections implements ClientTransport {
     this.#transport.checkAddress?.(address);
   }
 
-  async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
-    const shared = this.#open.get(address) ?? this.#dial(address);
+  async connect(address: string, { signal, isBounded = false }: ClientDialOptions = {}): Promise<ClientConnection> {
+    const known = this.#open.get(address);
+    const shared =
+      known !== undefined && this.#clock.now() < known.sharedUntil ? known : this.#dial(address, isBounded);
     shared.users++;
     const release = (): Promise<void> => this.#release(address, shared);
     try {
@@ -45,14 +55,21 @@ export class SharedConnections implements ClientTransport {
     }
   }
 
-  #dial(address: string): Shared {
+  #dial(address: string, isBounded: boolean): Shared {
     const abort = new AbortController();
-    const shared = { connection: this.#transport.connect(address, { signal: abort.signal }), abort, users: 0 };
+    const options: ClientDialOptions = { signal: abort.signal, isBounded };
+    const sharedUntil = this.#clock.now() + SHARED_DIAL_MS;
+    const shared = { connection: this.#transport.connect(address, options), abort, users: 0, sharedUntil };
     this.#open.set(address, shared);
     const forget = (): void => {
       this.#forget(address, shared);
     };
-    shared.connection.then(({ closed }) => closed).then(forget, forget);
+    const onConnected = ({ closed }: ClientConnection): Promise<void> => {
+      shared.sharedUntil = Infinity;
+      if (shared.users > 0 && this.#open.get(address)?.sharedUntil !== Infinity) this.#open.set(address, shared);
+      return closed;
+    };
+    shared.connection.then(onConnected).then(forget, forget);
     return shared;
   }
 

@@ -18,9 +18,7 @@ import { isLaterGroup } from '../directory/shard-map.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
-
-/** Milliseconds that another host may take to respond. */
-const REQUEST_TIMEOUT = 3_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 export interface ConversionOptions {
   readonly host: RaftHost;
@@ -133,7 +131,7 @@ export class Conversion {
 
   #connect(): Clients {
     const { host, caller, first } = this.#options;
-    const options = { ...caller, endpoints: [host.address], timeout: REQUEST_TIMEOUT };
+    const options = { ...caller, endpoints: [host.address], timeout: SURVEY_TIMEOUT_MS };
     return (this.#clients ??= {
       first: new RaftClient({ ...options, group: first }),
       directory: new RaftClient({ ...options, group: DIRECTORY }),

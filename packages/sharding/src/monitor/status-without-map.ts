@@ -3,9 +3,7 @@ import { type MemberStatus, MethodNotFoundError } from '@lolraft/raft-core';
 import { type ClusterReport, isRemoteFailure, type MemberRow, type Problem } from '@lolraft/raft-client/internal';
 import { fetchReport } from '../directory/map-service.js';
 import { diagnoseWithoutMap, memberProblem, NO_MAP } from '../survey/diagnose-on-host.js';
-
-/** Milliseconds in which a member must respond. */
-const TIMEOUT = 2_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 export const NO_HOSTS_KNOWN: ClusterReport = {
   problems: [{ ...NO_MAP, advice: 'check that the other hosts run with shards, and that this one can reach them' }],
@@ -43,7 +41,7 @@ async function surveyMember(
 ): Promise<{ row: MemberRow; problem?: Problem }> {
   const row: MemberRow = { id, address, role, state: 'up' };
   try {
-    await fetchReport(client, address, TIMEOUT);
+    await fetchReport(client, address, SURVEY_TIMEOUT_MS);
     return { row };
   } catch (error) {
     if (!(error instanceof MethodNotFoundError) && !isRemoteFailure(error)) throw error;

@@ -8,10 +8,10 @@ import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
 import type { HostAgent } from '../host/host-agent.js';
 import { callRecovery } from './recovery-service.js';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Intervals between two requests while the directory confirms the map: 10 s by default. */
 const ROTATION_INTERVALS = 20;
-const TIMEOUT = 2_000;
 /** Intervals without a response of the directory, after which its hosts may have lost their disks. */
 const UNCONFIRMED_INTERVALS = 3;
 /** How many hosts are polled in that case. The note lists the directory's hosts first, then the oldest ones. */
@@ -100,14 +100,15 @@ async function compareWith(client: RaftClient, address: string, options: Compare
   if ([...host.groups.values()].some(({ isSecondCluster }) => isSecondCluster)) return;
   const claim = { host: host.id, cluster: host.clusterId, map: note.mapId, generation: note.generation };
   try {
-    const other = await callRecovery(client, address, 'CompareMaps', claim, TIMEOUT);
+    const other = await callRecovery(client, address, 'CompareMaps', claim, SURVEY_TIMEOUT_MS);
     if (other.id !== undefined && other.id === note.mapId) {
       await agent.stopIfExcluded(other.generation);
       // A later generation may have been recovered from a member that an earlier one declared lost.
       if ((other.generation ?? 0) >= note.generation) await stopLost(other.lostMembers, options);
       // The other host may know only former hosts of the directory, and would then report the directory as lost.
       const map = directory.known;
-      if (map.id === other.id && map.epoch > other.epoch) await callRecovery(client, address, 'Learn', map, TIMEOUT);
+      if (map.id === other.id && map.epoch > other.epoch)
+        await callRecovery(client, address, 'Learn', map, SURVEY_TIMEOUT_MS);
     }
   } catch (error) {
     // The other host is down or has an older build, or this host is closing.

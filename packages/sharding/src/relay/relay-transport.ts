@@ -6,11 +6,8 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
-import { linkSignal } from '@lolraft/raft-core/internal';
+import { type ClientDialOptions, linkSignal, SLOW_DIAL_MS } from '@lolraft/raft-core/client/internal';
 import { RelayedConnection } from './relayed-connection.js';
-
-/** The default `connectTimeout` of `RaftClient`, in milliseconds. */
-const CONNECT_TIMEOUT = 2_000;
 
 export interface RelayTransportOptions {
   readonly transport: ClientTransport;
@@ -33,16 +30,15 @@ export class RelayTransport implements ClientTransport {
   /** The relay if no other is left. After one failed dial, callers that are still connected never dial it again. */
   #lastReached: string | undefined;
 
-  constructor({
-    transport,
-    credential,
-    clock = systemClock(),
-    connectTimeout = CONNECT_TIMEOUT,
-  }: RelayTransportOptions) {
+  constructor({ transport, credential, clock = systemClock(), connectTimeout = SLOW_DIAL_MS }: RelayTransportOptions) {
     this.#transport = transport;
     this.#credential = credential;
     this.#clock = clock;
     this.#connectTimeout = connectTimeout;
+  }
+
+  get sendsEarly(): boolean | undefined {
+    return this.#transport.sendsEarly;
   }
 
   checkAddress(address: string): void {
@@ -50,11 +46,11 @@ export class RelayTransport implements ClientTransport {
   }
 
   /** Resolves with the first connection that opens. If neither does, it rejects as the direct dial has. */
-  async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
-    if (!this.isEnabled) return this.#dial(address, signal);
+  async connect(address: string, options: ClientDialOptions = {}): Promise<ClientConnection> {
+    if (!this.isEnabled) return this.#dial(address, options);
     const [directEnd, relayEnd] = [new AbortController(), new AbortController()];
-    const unlink = linkSignal(signal, directEnd, relayEnd);
-    const direct = this.#dial(address, directEnd.signal);
+    const unlink = linkSignal(options.signal, directEnd, relayEnd);
+    const direct = this.#dial(address, { ...options, signal: directEnd.signal });
     const relayed = this.#dialRelay(address, direct, relayEnd.signal);
     try {
       const first = await Promise.any([direct, relayed].map(async (dial) => ({ dial, connection: await dial })));
@@ -83,15 +79,20 @@ export class RelayTransport implements ClientTransport {
     await Promise.all([relayed.close(), connection.close()]);
   }
 
-  async #dial(address: string, signal: AbortSignal | undefined): Promise<ClientConnection> {
+  async #dial(address: string, options: ClientDialOptions): Promise<ClientConnection> {
+    // The caller's next dial then tries a relay too.
+    const slow = this.#clock.setTimer(this.#connectTimeout / 2, () => this.#reachable.delete(address));
     try {
-      const connection = await this.#transport.connect(address, signal && { signal });
+      const connection = await this.#transport.connect(address, options);
       this.#reachable.add(address);
       this.#lastReached = address;
       return connection;
     } catch (error) {
-      this.#reachable.delete(address);
+      // A dial is also aborted if an earlier one of the same address has succeeded.
+      if (options.signal?.aborted !== true) this.#reachable.delete(address);
       throw error;
+    } finally {
+      slow.cancel();
     }
   }
 

@@ -6,9 +6,7 @@ import { fetchReport } from '../directory/map-service.js';
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import { type HostReport, replicaReport, type Reports } from './reports.js';
-
-/** Milliseconds in which a host must respond. */
-const TIMEOUT = 3_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Fetches the reports of all hosts in parallel. @throws {RaftError} only if the caller is not authorized. */
 export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<Reports> {
@@ -39,7 +37,7 @@ async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'c
   const address = map.hosts[id]?.address ?? '';
   const [anyGroup = ''] = map.directory === undefined ? Object.keys(map.groups) : [map.directory];
   try {
-    return await groups.call(anyGroup, map, (client) => fetchReport(client, address, TIMEOUT));
+    return await groups.call(anyGroup, map, (client) => fetchReport(client, address, SURVEY_TIMEOUT_MS));
   } catch (error) {
     if (!(error instanceof MethodNotFoundError)) throw error;
   }
@@ -48,7 +46,7 @@ async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'c
   const found = await Promise.all(
     placed.map(async ([group]) => {
       try {
-        return [await groups.call(group, map, (client) => client.status(address, { timeout: TIMEOUT }))];
+        return [await groups.call(group, map, (client) => client.status(address, { timeout: SURVEY_TIMEOUT_MS }))];
       } catch (error) {
         if (error instanceof RaftError && GROUP_ELSEWHERE.has(error.code)) return [];
         throw error;

@@ -23,6 +23,8 @@ export interface StreamOpeningOptions {
   readonly channel: ChannelOptions;
   /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
+  /** Sent with the request headers, without waiting for those of the response. */
+  readonly firstFrame?: Uint8Array | undefined;
 }
 
 /** Why a stream did not open. */
@@ -72,6 +74,7 @@ export class StreamOpening implements Opening {
       new Metadata(),
       {},
     );
+    if (options.firstFrame !== undefined) this.#call.write(codec.frame(options.firstFrame));
     this.#call.once('metadata', (headers) => {
       this.#headers = headers;
       this.#onOpen(authority, codec);

@@ -2,12 +2,21 @@ import type { ClientConnection, ClientTransport } from '@lolraft/raft-core';
 import {
   AbortedError,
   checkOptionNames,
+  type ClientDialOptions,
   ProtocolError,
   UnauthenticatedError,
   UnavailableError,
   onAbort,
 } from '@lolraft/raft-core/client/internal';
-import { PROTOCOL_MAX, PROTOCOL_MIN, type RefusalReason } from '@lolraft/raft-wire';
+import {
+  encodeHello,
+  type FrameClass,
+  type FrameType,
+  type Hello,
+  PROTOCOL_MAX,
+  PROTOCOL_MIN,
+  type RefusalReason,
+} from '@lolraft/raft-wire';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from '../connection/close-codes.js';
 import { Dial } from '../connection/dial.js';
@@ -25,6 +34,9 @@ import { connectRenewing } from './renewing-connection.js';
 import { Renewals } from '../security/renewals.js';
 import { dialTls, type ClientTlsOptions, type DialTls } from '../security/tls.js';
 import { FlushScheduler } from '../connection/flush-scheduler.js';
+import { type EarlyCalls, encodeEarlyCalls } from './early-calls.js';
+
+const HELLO: Hello = { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
 
 export interface FrameClientTransportOptions {
   /** For addresses with TLS. */
@@ -41,6 +53,8 @@ export interface ClientOpening {
   /** Milliseconds that a closing handshake may take. */
   readonly closeTimeout: number;
   readonly tls: DialTls;
+  /** @internal Copies of the first frames that the channel will send. A carrier may deliver them sooner. */
+  readonly firstFrames?: readonly Uint8Array[];
 }
 
 /** Opens channels to nodes. This is the protocol-specific part of a client transport. */
@@ -52,9 +66,13 @@ export interface ClientCarrier {
 
 /** Calls nodes that are reached over a `FrameTransport` of the same carrier. */
 export class FrameClientTransport implements ClientTransport {
+  /** @internal */
+  readonly sendsEarly?: boolean = true;
   readonly #carrier: ClientCarrier;
   readonly #limits: TransportLimits;
   readonly #timings: TransportTimings;
+  /** The time limit of a dial that its caller bounds, in milliseconds. */
+  readonly #boundedTimeout: number;
   #tls: DialTls;
   readonly #renewals: Renewals;
   readonly #flusher = new FlushScheduler();
@@ -65,6 +83,7 @@ export class FrameClientTransport implements ClientTransport {
     this.#carrier = carrier;
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
+    this.#boundedTimeout = options.timings?.handshakeTimeout ?? Infinity;
     this.#tls = dialTls(options.tls);
     this.#renewals = new Renewals(options.tls);
   }
@@ -89,29 +108,48 @@ export class FrameClientTransport implements ClientTransport {
    * @throws {UnauthenticatedError} if the node rejects the client's identity.
    * @throws {AbortedError} if `signal` fires first.
    */
-  connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
-    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), signal);
+  connect(address: string, options: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    return connectRenewing(this.#renewals, (each) => this.#dial(address, each), options);
   }
 
-  async #dial(address: string, signal: AbortSignal | undefined): Promise<PipelinedClient> {
+  /** The frames that `Dial` sends before the reply to its hello. */
+  #firstFrames(calls: EarlyCalls | undefined): Uint8Array[] {
+    const { writer } = fragmentedFraming(frameLimitsOf(this.#limits));
+    const frames: Uint8Array[] = [];
+    const add = (type: FrameType, cls: FrameClass, bytes: Uint8Array): void => {
+      writer.offer(type, cls, bytes, 1);
+      for (let frame = writer.nextFrame(); frame !== undefined; frame = writer.nextFrame()) frames.push(frame);
+    };
+    add('hello', 'control', encodeHello(HELLO));
+    if (calls !== undefined) add('client', 'service', calls.bytes);
+    return frames;
+  }
+
+  async #dial(address: string, { signal, isBounded, early }: ClientDialOptions): Promise<PipelinedClient> {
     this.checkAddress(address);
     const { maxFrameBytes } = this.#limits;
-    const { closeTimeout, handshakeTimeout } = this.#timings;
+    const { closeTimeout } = this.#timings;
+    const handshakeTimeout = isBounded === true ? this.#boundedTimeout : this.#timings.handshakeTimeout;
+    const calls = encodeEarlyCalls(early);
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+    const firstFrames = this.#firstFrames(calls);
     return new Promise((resolve, reject) => {
       const dial = new Dial(
-        { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX },
+        HELLO,
         this.#flusher,
         {
           framing: () => fragmentedFraming(frameLimitsOf(this.#limits)),
           closeTimeout,
           handshakeTimeout,
-          open: (events) => this.#carrier.open(address, { maxFrameBytes, closeTimeout, tls: this.#tls }, events),
+          early: calls?.bytes,
+          open: (events) =>
+            this.#carrier.open(address, { maxFrameBytes, closeTimeout, tls: this.#tls, firstFrames }, events),
         },
         {
           onAccepted: (connection, reply) => {
             stopListening();
-            if (reply.type === 'client') resolve(new PipelinedClient(connection, this.#limits, this.#timings, reply));
+            if (reply.type === 'client')
+              resolve(new PipelinedClient(connection, this.#limits, this.#timings, reply).adopt(calls));
             else {
               connection.close(CloseCode.Refused, 'this is a client');
               reject(new ProtocolError(`${address} treated this client as a peer`));

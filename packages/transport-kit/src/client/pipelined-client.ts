@@ -35,6 +35,7 @@ import { CloseCode } from '../connection/close-codes.js';
 import type { Connection, ConnectionOwner } from '../connection/connection.js';
 import { DeadlineScanner } from '../deadline-scanner.js';
 import { ENVELOPE_RESERVE, tickPeriod, type TransportLimits, type TransportTimings } from '../limits.js';
+import type { EarlyCalls } from './early-calls.js';
 
 /** Limit on encoded calls that wait for the socket. Further calls stay unencoded, and so are known to be unsent. */
 const MAX_ENCODED_BYTES = 256 * 1024;
@@ -50,6 +51,8 @@ export interface NodeFeatures {
 /** The client side of a connection. Many calls can be in flight, and those of one event loop turn share a frame. */
 export class PipelinedClient implements ClientConnection, ConnectionOwner {
   readonly closed: Promise<void>;
+  /** @internal */
+  early?: ClientConnection['early'];
   readonly #connection: Connection;
   readonly #limits: ClientLimits;
   readonly #features: NodeFeatures;
@@ -86,6 +89,17 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       connection.tick(now, timings.keepAlive);
       if (this.#isRetired && this.#calls.size === 0) void this.close();
     });
+  }
+
+  /** @internal Takes over the calls that were sent with the handshake. It must precede all other calls. */
+  adopt(early: EarlyCalls | undefined): this {
+    this.early = early?.responses;
+    for (const call of early?.calls ?? []) {
+      this.#calls.add(call);
+      this.#lastId = call.id;
+      call.sent(performance.now());
+    }
+    return this;
   }
 
   /** @internal */

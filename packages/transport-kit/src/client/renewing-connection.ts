@@ -9,11 +9,11 @@ import type {
   StreamItem,
   StreamRequest,
 } from '@lolraft/raft-core';
-import { DEFAULT_GROUP, RaftError, settleEnd } from '@lolraft/raft-core/client/internal';
+import { type ClientDialOptions, DEFAULT_GROUP, RaftError, settleEnd } from '@lolraft/raft-core/client/internal';
 import type { Renewals } from '../security/renewals.js';
 import type { PipelinedClient } from './pipelined-client.js';
 
-type Dial = (signal: AbortSignal | undefined) => Promise<PipelinedClient>;
+type Dial = (options: ClientDialOptions) => Promise<PipelinedClient>;
 type Preparation = Parameters<NonNullable<ClientConnection['onReplacement']>>[0];
 
 /** The time limits for making a replacement, and for which its calls wait behind those of its predecessor. */
@@ -22,15 +22,20 @@ const HANDOVER_TIMEOUT_MS = 1_000;
 const NOT_ACCEPTED = ['UNAUTHENTICATED', 'PERMISSION_DENIED', 'OVERLOADED', 'UNAVAILABLE', 'ABORTED'];
 
 /** Dials a node. With TLS, the result replaces its socket whenever `renewals` says so. */
-export async function connectRenewing(renewals: Renewals, dial: Dial, signal?: AbortSignal): Promise<ClientConnection> {
+export async function connectRenewing(
+  renewals: Renewals,
+  dial: Dial,
+  options: ClientDialOptions,
+): Promise<ClientConnection> {
   const { generation } = renewals;
-  const first = await dial(signal);
+  const first = await dial(options);
   return first.channel.security === undefined ? first : new RenewingConnection(first, generation, renewals, dial);
 }
 
 /** New calls move to a replacement once the node has accepted it. Open calls and streams finish where they began. */
 class RenewingConnection implements ClientConnection {
   readonly closed: Promise<void>;
+  readonly early: ClientConnection['early'];
   readonly #renewals: Renewals;
   readonly #dial: Dial;
   readonly #open = new Set<PipelinedClient>();
@@ -47,6 +52,7 @@ class RenewingConnection implements ClientConnection {
     this.#renewals = renewals;
     this.#dial = dial;
     this.#current = first;
+    this.early = first.early;
     this.closed = new Promise((resolve) => (this.#onClosed = resolve));
     this.#track(first, generation);
   }
@@ -112,7 +118,7 @@ class RenewingConnection implements ClientConnection {
     const { generation } = this.#renewals;
     let next: PipelinedClient | undefined;
     try {
-      next = await this.#dial(signal);
+      next = await this.#dial({ signal });
       await this.#probe(next, { signal });
       const commits = [];
       for (const prepare of this.#preparations) commits.push(await prepare(next, signal));

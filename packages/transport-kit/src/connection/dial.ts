@@ -15,8 +15,10 @@ import type { FlushScheduler } from './flush-scheduler.js';
 import { socketReason } from './socket-reason.js';
 
 export interface DialOptions extends ConnectionOptions {
-  /** The time limit for connecting and completing the handshake, in milliseconds. */
+  /** The time limit for connecting and completing the handshake, in milliseconds. May be infinite. */
   readonly handshakeTimeout: number;
+  /** @internal A `client` message that follows the hello, without waiting for the reply. */
+  readonly early?: Uint8Array | undefined;
   /** Begins to open a channel. */
   open(events: OpeningEvents): Opening;
 }
@@ -41,12 +43,18 @@ export class Dial implements ConnectionOwner {
   readonly ended: Promise<void>;
   readonly #events: DialEvents;
   readonly #opening: Opening;
-  readonly #timer: NodeJS.Timeout;
+  readonly #timer: NodeJS.Timeout | undefined;
   #connection: Connection | undefined;
   #settled = false;
 
   constructor(hello: Hello, flusher: FlushScheduler, options: DialOptions, events: DialEvents) {
-    warnOfUnknownOptions('Dial', options, { handshakeTimeout: true, open: true, framing: true, closeTimeout: true });
+    warnOfUnknownOptions('Dial', options, {
+      handshakeTimeout: true,
+      open: true,
+      framing: true,
+      closeTimeout: true,
+      early: true,
+    });
     this.#events = events;
     this.#opening = options.open({
       onOpen: (channel) => {
@@ -58,10 +66,15 @@ export class Dial implements ConnectionOwner {
         this.#connection.accept('helloReply');
         this.#connection.offer('hello', 'control', encodeHello(hello));
         this.#connection.flush();
+        if (options.early === undefined) return;
+        // In a frame of its own: the node accepts calls only from the frame after the hello on.
+        this.#connection.offer('client', 'service', options.early);
+        this.#connection.flush();
       },
       onFailed: (reason, cause) => this.#fail(reason, undefined, cause, undefined, socketReason(cause)),
     });
     this.ended = this.#opening.ended;
+    if (options.handshakeTimeout === Infinity) return;
     this.#timer = setTimeout(
       () => this.#fail('the handshake took too long', undefined, undefined),
       options.handshakeTimeout,

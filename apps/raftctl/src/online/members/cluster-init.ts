@@ -15,6 +15,7 @@ import {
 import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { isGroupElsewhere, locateGroup } from '../shards/group-hosts.js';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds for the whole command, unless --timeout is given. */
 export const INIT_TIMEOUT = 30_000;
@@ -22,8 +23,6 @@ export const INIT_TIMEOUT = 30_000;
 export const RETRY_MS = 200;
 /** Milliseconds within which a first election is normal. */
 const ELECTION_TIME = 5_000;
-/** Milliseconds that a member has to say whether it waits with a backup. */
-const DESCRIBE_TIMEOUT = 2_000;
 
 export interface InitResult {
   readonly clusterId: string;
@@ -177,7 +176,7 @@ export class ClusterInit {
 
   /** Undefined if the node is down, or does not wait. */
   waitingAt(address: string): Promise<WaitingNode | undefined> {
-    const signal = AbortSignal.timeout(DESCRIBE_TIMEOUT);
+    const signal = AbortSignal.timeout(SURVEY_TIMEOUT_MS);
     return this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
       if (error instanceof RaftError) return undefined;
       throw error;

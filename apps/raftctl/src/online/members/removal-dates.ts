@@ -3,15 +3,14 @@ import { callRecovery, type InspectedHost } from '@lolraft/raft-client/internal'
 import { InvalidArgumentError, type MemberChange, MethodNotFoundError, RaftError } from '@lolraft/raft-core';
 import { MAX_CLOCK_SKEW } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
-
-const TIMEOUT_MS = 2_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Undefined with shards, whose directory checks the date, and for an older build, which revokes nothing. */
 async function inspectLeader({ client, terminal, json }: OnlineCall): Promise<InspectedHost | undefined> {
   const { leaderAddress } = await client.status();
   if (leaderAddress === undefined) return undefined;
   try {
-    return await callRecovery(client, leaderAddress, 'Inspect', null, TIMEOUT_MS);
+    return await callRecovery(client, leaderAddress, 'Inspect', null, SURVEY_TIMEOUT_MS);
   } catch (error) {
     if (error instanceof MethodNotFoundError) return undefined;
     if (!(error instanceof RaftError)) throw error;

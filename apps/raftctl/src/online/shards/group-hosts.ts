@@ -1,9 +1,7 @@
 import type { Connection } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
-
-/** Timeout of a request for a host's map, in milliseconds. */
-const MAP_TIMEOUT = 2_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Whether a request has reached a host that lacks the group, and has had no effect. */
 export function isGroupElsewhere(error: unknown): boolean {
@@ -42,7 +40,11 @@ export async function locateGroup(
   orDirectory: boolean,
 ): Promise<Pick<Connection, 'group' | 'endpoints'> & { readonly isGone: boolean }> {
   const { addressesOf, mapAt } = await import('@lolraft/sharding/client');
-  await using client = new RaftClient({ ...connection, timeout: MAP_TIMEOUT, maxDials: connection.endpoints.length });
+  await using client = new RaftClient({
+    ...connection,
+    timeout: SURVEY_TIMEOUT_MS,
+    maxDials: connection.endpoints.length,
+  });
   const maps = await Promise.all(connection.endpoints.map((address) => mapAt(client, address)));
   const [newest] = maps.filter((map) => map !== undefined).sort((a, b) => b.epoch - a.epoch);
   if (newest === undefined) return { group: connection.group, endpoints: [], isGone: false };

@@ -44,13 +44,15 @@ function lacksGroup(response: NodeResponse): boolean {
 /**
  * @internal The status of all nodes of a group and, if the service has shards, of all its other groups.
  * @param queryShards Gets the endpoints that have responded.
+ * @param limit As for `survey`.
  */
 export async function serviceStatus<S extends ShardsStatus>(
   client: StatusClient,
   endpoints: readonly string[],
   queryShards: (endpoints: readonly string[]) => Promise<S | undefined>,
+  limit?: number,
 ): Promise<ServiceStatus<S>> {
-  const first = await survey(client, endpoints);
+  const first = await survey(client, endpoints, limit);
   const responding = first.answers.filter((response) => 'status' in response || lacksGroup(response));
   const shards = responding.length === 0 ? undefined : await queryShards(responding.map(({ endpoint }) => endpoint));
   if (shards === undefined) return groupStatus(first);

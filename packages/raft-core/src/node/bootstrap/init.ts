@@ -41,10 +41,10 @@ import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
 import { systemClock } from '../system-clock.js';
 import { waitFor } from '../wait-for.js';
 import type { InitHooks, WaitingControl } from './init-hooks.js';
+import { SURVEY_TIMEOUT_MS } from '../calls/dialler.js';
 
 /** The interval between searches for the cluster, and the timeout of a call to a member. Milliseconds. */
 const SEARCH_INTERVAL = 250;
-const CALL_TIMEOUT = 2_000;
 /** How many milliseconds a dial from a node of another cluster is remembered, and for how many such nodes. */
 const CALLER_TTL = 5_000;
 const MAX_CALLERS = 16;
@@ -547,7 +547,7 @@ class InitWaiter {
         peer.id === own.id
           ? `${own.id} does not respond at its own address in the members, ${peer.address}`
           : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
-      const cause = error instanceof AbortedError ? `no response within ${CALL_TIMEOUT} ms` : error.message;
+      const cause = error instanceof AbortedError ? `no response within ${SURVEY_TIMEOUT_MS} ms` : error.message;
       throw new UnavailableError(`${reason}: ${cause}`, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
@@ -580,7 +580,7 @@ class InitWaiter {
     const { clients, credential } = this.#options;
     const controller = new AbortController();
     const abort = (): void => controller.abort();
-    const timer = this.#clock.setTimer(CALL_TIMEOUT, abort);
+    const timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
     this.#end.signal.addEventListener('abort', abort);
     let connection: ClientConnection | undefined;
     try {

@@ -26,11 +26,12 @@ import { errorBeforeStart } from './bounded-call.js';
 import { asRaftError, notApplied } from './call-errors.js';
 import type { CallerOptions } from './call-options.js';
 import type { HostLimits } from '../limits.js';
+import { Dialler, SlowDialError } from './dialler.js';
 
 export interface ForwardOptions {
   /** Dials the leader at its address in the configuration, with this transport's credentials and certificates. */
   readonly transport: ClientTransport;
-  /** Milliseconds that connecting may take. Default: 2,000. */
+  /** Milliseconds that connecting may take. Default: until the deadline of a write, and otherwise 2,000. */
   readonly connectTimeout?: number;
   /** Whether to forward the calls of remote clients as well as those of this process. Default: true. */
   readonly clients?: boolean;
@@ -40,8 +41,6 @@ export interface ForwardOptions {
    */
   readonly readYourWrites?: boolean;
 }
-
-const CONNECT_TIMEOUT_MS = 2_000;
 
 /** The requests that can be forwarded to the leader. */
 type Request = WriteRequest | SessionRequest | ChangeMembershipRequest | TransferLeadershipRequest | InvokeRequest;
@@ -77,21 +76,21 @@ interface PooledConnection {
  */
 export class Forwarder {
   readonly readYourWrites: boolean;
-  readonly #transport: ClientTransport;
-  readonly #connectTimeout: number;
+  readonly #dialler: Dialler;
   readonly #clients: boolean;
   readonly #limits: () => HostLimits;
   readonly #clock: Clock;
   readonly #pool = new Map<string, PooledConnection>();
   readonly #calls = new Set<ForwardedCall>();
-  readonly #abort = new AbortController();
+  #isClosed = false;
   #bytes = 0;
 
   constructor(options: ForwardOptions, limits: () => HostLimits, clock: Clock) {
-    const { transport, connectTimeout = CONNECT_TIMEOUT_MS, clients = true } = options;
+    const { transport, connectTimeout, clients = true } = options;
     this.readYourWrites = options.readYourWrites === true;
-    this.#transport = transport;
-    this.#connectTimeout = connectTimeout;
+    const onLate = (address: string, connection: ClientConnection): void =>
+      void this.#add(address, Promise.resolve(connection));
+    this.#dialler = new Dialler({ transport, clock, connectTimeout, owner: 'the node', onLate });
     this.#clients = clients;
     this.#limits = limits;
     this.#clock = clock;
@@ -137,7 +136,7 @@ export class Forwarder {
   }
 
   #refusal(request: Request): RaftError | undefined {
-    if (this.#abort.signal.aborted) return new ClosedError('the node');
+    if (this.#isClosed) return new ClosedError('the node');
     const { maxPendingWrites, maxPendingWriteBytes } = this.#limits();
     if (this.#calls.size >= maxPendingWrites || this.#bytes + bytesOf(request) > maxPendingWriteBytes)
       return new OverloadedError('too many forwarded calls are waiting for the leader');
@@ -224,7 +223,12 @@ export class Forwarder {
         },
         (error: unknown) => {
           end(() => {
-            reject(notApplied(asRaftError(error, 'the transport failed')));
+            // A call waits for a slow dial only if both its deadline and a leader change would end the wait.
+            const mayWait = deadline !== undefined && call.group !== undefined && call.graceTimer === undefined;
+            if (error instanceof SlowDialError && mayWait) {
+              const rest = { signal, credential, timeout: Math.max(0, deadline - clock.now()) };
+              resolve(this.#call({ id: leader, address }, request, rest, origin));
+            } else reject(dialFailure(address, error));
           });
         },
       );
@@ -233,19 +237,17 @@ export class Forwarder {
 
   /** One connection for each address, made when it is needed. */
   #connectionTo(address: string): PooledConnection {
-    const known = this.#pool.get(address);
-    if (known !== undefined) return known;
-    const pooled: PooledConnection = {
-      connection: this.#dial(address),
-      calls: 0,
-      lastResponseAt: -Infinity,
-      retired: false,
-    };
+    return this.#pool.get(address) ?? this.#add(address, this.#dialler.connect(address));
+  }
+
+  #add(address: string, connection: Promise<ClientConnection>): PooledConnection {
+    const pooled: PooledConnection = { connection, calls: 0, lastResponseAt: -Infinity, retired: false };
     this.#pool.set(address, pooled);
     const forget = (): void => {
       if (this.#pool.get(address) === pooled) this.#pool.delete(address);
     };
-    pooled.connection.then(({ closed }) => closed).then(forget, forget);
+    // A failed dial is forgotten before its calls are notified, because they may dial again.
+    connection.then(({ closed }) => closed.then(forget, forget), forget);
     return pooled;
   }
 
@@ -253,51 +255,6 @@ export class Forwarder {
     if (this.#pool.get(address) === pooled) this.#pool.delete(address);
     pooled.retired = true;
     if (pooled.calls === 0) void pooled.connection.then(closeQuietly, () => undefined);
-  }
-
-  #dial(address: string): Promise<ClientConnection> {
-    const controller = new AbortController();
-    return new Promise((resolve, reject) => {
-      let isSettled = false;
-      const end = (settle: () => void): void => {
-        if (isSettled) return;
-        isSettled = true;
-        timer.cancel();
-        this.#abort.signal.removeEventListener('abort', onClose);
-        settle();
-      };
-      const giveUp = (error: RaftError): void => {
-        end(() => {
-          reject(error);
-          controller.abort();
-        });
-      };
-      const onClose = (): void => {
-        giveUp(new ClosedError('the node'));
-      };
-      const timer = this.#clock.setTimer(this.#connectTimeout, () => {
-        giveUp(new UnavailableError(`${address} has not answered for ${this.#connectTimeout} ms`, 'not_applied'));
-      });
-      this.#abort.signal.addEventListener('abort', onClose);
-      this.#transport.connect(address, { signal: controller.signal }).then(
-        (connection) => {
-          if (isSettled) void closeQuietly(connection);
-          else
-            end(() => {
-              resolve(connection);
-            });
-        },
-        (error: unknown) => {
-          end(() => {
-            reject(
-              error instanceof Error && 'code' in error
-                ? error
-                : new UnavailableError(`${address} cannot be reached: ${errorMessage(error)}`, 'not_applied', error),
-            );
-          });
-        },
-      );
-    });
   }
 
   /**
@@ -327,12 +284,19 @@ export class Forwarder {
 
   /** Settles every call, and ends every connection. */
   async close(): Promise<void> {
-    this.#abort.abort();
+    this.#isClosed = true;
+    this.#dialler.close();
     const pool = [...this.#pool.values()];
     this.#pool.clear();
     for (const call of [...this.#calls]) call.fail((outcome) => new ClosedError('the node', outcome));
     await Promise.all(pool.map(({ connection }) => connection.then(closeQuietly, () => undefined)));
   }
+}
+
+function dialFailure(address: string, error: unknown): RaftError {
+  return error instanceof Error && 'code' in error
+    ? notApplied(asRaftError(error, 'the transport failed'))
+    : new UnavailableError(`${address} cannot be reached: ${errorMessage(error)}`, 'not_applied', error);
 }
 
 function bytesOf(request: Request): number {

@@ -64,14 +64,10 @@ class ScriptedTransport implements ClientTransport {
   }
 }
 
-function setup(limits = {}) {
+function setup(limits = {}, timeouts: { connectTimeout?: number } = { connectTimeout: 2_000 }) {
   const clock = new ManualClock();
   const transport = new ScriptedTransport();
-  const forwarder = new Forwarder(
-    { transport, connectTimeout: 2_000 },
-    () => ({ ...DEFAULT_HOST_LIMITS, ...limits }),
-    clock,
-  );
+  const forwarder = new Forwarder({ transport, ...timeouts }, () => ({ ...DEFAULT_HOST_LIMITS, ...limits }), clock);
   const pass = (options = {}, error: Error = elsewhere(), origin?: CallContext) => {
     const to = forwarder.target(error, origin);
     if (to === undefined) throw new Error('it is not forwarded');
@@ -86,6 +82,19 @@ function setup(limits = {}) {
 }
 
 describe('forwarded calls', () => {
+  it('wait for a slow dial if they have a deadline, and are sent once', async () => {
+    const { clock, transport, pass } = setup({}, {});
+    transport.dial = new Promise((resolve) => clock.setTimer(5_000, resolve));
+    const [bounded, unbounded] = [pass({ timeout: 10_000 }), pass()];
+    transport.dial = new Promise(() => undefined);
+    for (let i = 0; i < 6; i++) await clock.advance(1_000);
+    expect(transport.requests).to.have.length(1);
+    transport.last.respond(RESPONSE);
+    await clock.settle();
+    expect(bounded.value).to.deep.equal(RESPONSE);
+    expect(unbounded.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied' });
+  });
+
   it('go to the leader over one connection, and return its responses', async () => {
     const { clock, transport, forwarder, pass } = setup();
     const [one, two] = [pass(), pass()];

@@ -5,8 +5,7 @@ import type { ClientTlsOptions } from '@lolraft/transport-kit';
 import { GrpcStatus } from '../../grpc/status.js';
 import type { EtcdCall } from '../contract.js';
 import { EtcdError } from '../errors.js';
-
-const STATUS_TIMEOUT_MS = 2_000;
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /**
  * Fetches the id of the node that waits at an address to join. etcd's request has no name, since etcd's members
@@ -27,7 +26,7 @@ export async function nodeIdAt(
     credential,
   });
   try {
-    const { id, clusterId } = await client.status(address, { timeout: STATUS_TIMEOUT_MS, signal: gone });
+    const { id, clusterId } = await client.status(address, { timeout: SURVEY_TIMEOUT_MS, signal: gone });
     if (clusterId !== cluster) throw refused(`the node at ${address} belongs to another cluster`);
     return id;
   } catch (error) {

@@ -1,0 +1,34 @@
+import type { ServiceRequest, ServiceResponse } from '@lolraft/raft-core';
+import { type EarlyCall, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import { encodeClientFrame } from '@lolraft/raft-wire';
+import { UnaryCall } from './client-call.js';
+
+/** The first calls of a connection, encoded before it opens. `PipelinedClient.adopt` receives their responses. */
+export interface EarlyCalls {
+  /** Their ids begin at 1. */
+  readonly calls: readonly UnaryCall[];
+  readonly responses: ReadonlyMap<ServiceRequest, Promise<ServiceResponse>>;
+  /** One `client` message. */
+  readonly bytes: Uint8Array;
+}
+
+/** Undefined if there are no calls, or one is invalid. The caller then gets that error from an ordinary call. */
+export function encodeEarlyCalls(early: readonly EarlyCall[] = []): EarlyCalls | undefined {
+  if (early.length === 0) return undefined;
+  const calls: UnaryCall[] = [];
+  const responses = new Map<ServiceRequest, Promise<ServiceResponse>>();
+  for (const { request, options } of early) {
+    const response = new Promise<ServiceResponse>((resolve, reject) => {
+      calls.push(new UnaryCall(calls.length + 1, request, options, { resolve, reject }));
+    });
+    // The caller gets the promise later, and may not need it any more.
+    response.catch(() => undefined);
+    responses.set(request, response);
+  }
+  try {
+    return { calls, responses, bytes: encodeClientFrame(calls) };
+  } catch (error) {
+    if (error instanceof InvalidArgumentError) return undefined;
+    throw error;
+  }
+}
