@@ -49,6 +49,8 @@ export interface ListenerContext {
   /** A client channel has opened that needs no handshake, and carries unfragmented frames. */
   onClient(channel: Channel): void;
   onRefused(reason: string, remote: string): void;
+  /** @internal For a listener that is bound to another host than that of `listen`. */
+  warnIfExposed?(host: string): void;
 }
 
 /** The listening side of a carrier. */

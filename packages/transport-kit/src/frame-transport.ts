@@ -229,6 +229,7 @@ export class FrameTransport implements Transport {
       onOpen: (channel) => this.#onOpen(identity, handlers, channel),
       onClient: (channel) => this.#onClient(handlers, channel),
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
+      warnIfExposed: (host) => this.#warnIfExposed(host),
     });
     this.#listener = listener;
     this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#flusher);
@@ -250,7 +251,7 @@ export class FrameTransport implements Transport {
     }
     if (this.#isClosing()) throw new ClosedError('the transport');
     this.#state = 'started';
-    this.#warnIfExposed();
+    this.#warnIfExposed(this.#listen.host);
     this.#peers.set(this.#wanted, this.#fallbackAddresses);
   }
 
@@ -259,9 +260,8 @@ export class FrameTransport implements Transport {
     runIsolated(() => onWarning(text));
   }
 
-  #warnIfExposed(): void {
+  #warnIfExposed(host: string): void {
     const tls = this.#tls;
-    const { host } = this.#listen;
     const verifies = tls !== undefined && tls.require !== 'nobody';
     const policy = this.#gate.authenticator !== undefined;
     for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy }))

@@ -1,46 +1,37 @@
-import { UnavailableError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   Admission,
-  reloadServer,
   remoteOf,
-  serverTls,
   type Admitted,
   type CarrierListener,
   type Channel,
   type ListenerContext,
   type TlsOptions,
 } from '@lolraft/transport-kit';
-import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
-import type { AddressInfo, Socket } from 'node:net';
+import type { IncomingMessage } from 'node:http';
+import type { Server, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type ServerOptions as WebSocketServerOptions } from 'ws';
 import { PATH, SUBPROTOCOL } from './address.js';
+import { MountedServer } from './mount/mounted-server.js';
+import { OwnServer } from './own-server.js';
+import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
 import { WsChannel } from './ws-channel.js';
 
-const MAX_HEADER_BYTES = 8 * 1024;
-
-/** A node's listener: an HTTP or HTTPS server that accepts only WebSocket upgrades to lol's subprotocol. */
+/** A node's listener. It checks and limits the WebSocket upgrades to lol's subprotocol. */
 export class Listener implements CarrierListener {
   readonly #context: ListenerContext;
   /** The allowed values of the `Origin` header. Browsers always send it; other clients do not. */
   readonly #origins: readonly string[];
   readonly #admission: Admission;
-  readonly #server: Server;
-  readonly #tlsServer: TlsServer | undefined;
+  readonly #source: UpgradeSource;
   readonly #webSockets: WebSocketServer;
 
-  constructor(context: ListenerContext, origins: readonly string[]) {
+  /** @param server The user's server. Default: one of the listener's own. */
+  constructor(context: ListenerContext, origins: readonly string[], server?: Server) {
     this.#context = context;
     this.#origins = origins;
-    const { tls, limits, timings } = context;
+    const { limits, timings } = context;
     this.#admission = new Admission({ ...limits, handshakeTimeout: timings.handshakeTimeout });
-    // `Admission` enforces the timeout, from the TCP accept to the end of the handshake.
-    const http = { maxHeaderSize: MAX_HEADER_BYTES, headersTimeout: 0, requestTimeout: 0 };
-    this.#tlsServer = tls === undefined ? undefined : createTlsServer({ ...http, ...serverTls(tls) });
-    this.#server = this.#tlsServer ?? createServer(http);
     const settings: WebSocketServerOptions & { closeTimeout: number } = {
       noServer: true,
       clientTracking: false,
@@ -50,33 +41,18 @@ export class Listener implements CarrierListener {
       handleProtocols: () => SUBPROTOCOL,
     };
     this.#webSockets = new WebSocketServer(settings);
-    this.#server.on('connection', (socket: Socket) => this.#onConnection(socket));
-    this.#server.on('request', (request, response) => this.#onRequest(request, response));
-    this.#server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
-      this.#onUpgrade(request, socket, head),
-    );
-    this.#server.on('clientError', (error: Error, socket: Socket) => this.#onClientError(error, socket));
-    this.#server.on('tlsClientError', (error: Error, socket: Socket) => this.#onClientError(error, socket));
+    const events: UpgradeEvents = {
+      onConnection: (socket) => this.#onConnection(socket),
+      onUpgrade: (...upgrade) => this.#onUpgrade(...upgrade),
+    };
+    this.#source = server === undefined ? new OwnServer(context, events) : new MountedServer(server, context, events);
     this.#webSockets.on('wsClientError', (error, socket, request) =>
       this.#reject(request, socket, 400, 'Bad Request', error.message),
     );
   }
 
-  /**
-   * @returns the port.
-   * @throws {UnavailableError} if the address cannot be bound.
-   */
-  async listen(): Promise<number> {
-    const { host, port } = this.#context.listen;
-    try {
-      await once(this.#server.listen(port, host), 'listening');
-    } catch (error) {
-      const reason = errorMessage(error);
-      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
-    }
-    // Such as EMFILE at accept: the connection is lost, the listener is not.
-    this.#server.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
-    return (this.#server.address() as AddressInfo).port;
+  listen(): Promise<number> {
+    return this.#source.listen();
   }
 
   admit(channel: Channel, as: Admitted): string | undefined {
@@ -84,7 +60,7 @@ export class Listener implements CarrierListener {
   }
 
   reload(tls: TlsOptions): void {
-    if (this.#tlsServer !== undefined) reloadServer(this.#tlsServer, tls);
+    this.#source.reload(tls);
   }
 
   /** Destroys connections whose handshake has timed out. */
@@ -102,15 +78,12 @@ export class Listener implements CarrierListener {
     victim.destroy();
   }
 
-  #onRequest(_request: IncomingMessage, response: ServerResponse): void {
-    response.writeHead(426, { Connection: 'Upgrade, close', Upgrade: 'websocket', 'Content-Type': 'text/plain' });
-    response.end(`This is a lol node: connect a WebSocket to ${PATH} with subprotocol ${SUBPROTOCOL}.\n`);
-  }
-
-  #onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
+  #onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer, refusal?: string): void {
     const { origin } = request.headers;
     const offered = (request.headers['sec-websocket-protocol'] ?? '').split(',').map((each) => each.trim());
-    if (request.url !== PATH) {
+    if (refusal !== undefined) {
+      this.#reject(request, socket, 403, 'Forbidden', refusal);
+    } else if (request.url !== PATH) {
       this.#reject(request, socket, 404, 'Not Found', `expected path ${PATH}`);
     } else if (origin !== undefined && !this.#origins.includes(origin)) {
       // Otherwise, any web page could reach a node on loopback.
@@ -135,20 +108,10 @@ export class Listener implements CarrierListener {
     );
   }
 
-  #onClientError(error: Error, socket: Socket): void {
-    // Report malformed requests, but not port scans or reset connections.
-    if (!('code' in error) || error.code !== 'ECONNRESET')
-      this.#context.onRefused(`malformed request: ${error.message}`, remoteOf(socket));
-    socket.destroy();
-  }
-
-  /** Stops listening; resolves when the port is free and every connection that came through it has ended. */
   close(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#server.close(() => resolve());
-      this.#server.closeAllConnections();
-      this.#admission.destroyPending();
-    });
+    const closed = this.#source.close();
+    this.#admission.destroyPending();
+    return closed;
   }
 
   /** Destroys all connections that this listener has accepted. */

@@ -8,6 +8,7 @@ import {
   type Opening,
   type OpeningEvents,
 } from '@lolraft/transport-kit';
+import type { Server } from 'node:net';
 import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
 import { WsOpening } from './ws-opening.js';
@@ -17,6 +18,7 @@ export interface WsCarrierOptions {
   readonly closeTimeout: number;
   readonly tls: ClientTlsOptions | undefined;
   readonly origins: readonly string[];
+  readonly server?: Server | undefined;
 }
 
 /** Channels over WebSockets. */
@@ -45,6 +47,6 @@ export class WsCarrier implements Carrier {
   }
 
   listener(context: ListenerContext): CarrierListener {
-    return new Listener(context, this.#options.origins);
+    return new Listener(context, this.#options.origins, this.#options.server);
   }
 }

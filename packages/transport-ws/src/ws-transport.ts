@@ -1,14 +1,22 @@
 import { checkOptionNames, type OptionNames } from '@lolraft/raft-core';
 import { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
 import { forwarded } from '@lolraft/raft-core/client/internal';
+import type { Server } from 'node:http';
+import type { Server as TlsServer } from 'node:https';
+import { checkServer } from './mount/server-options.js';
 import { WsCarrier } from './ws-carrier.js';
 
 export interface WsTransportOptions extends FrameTransportOptions {
   /** Web pages of these origins may open client connections. Default: none. */
   readonly origins?: readonly string[];
+  /**
+   * Your HTTP or HTTPS server, in place of `listen`. The transport takes only its WebSocket upgrades to `/lol`, and
+   * never starts or closes it. Needs `advertise`, unless it already listens on a single address. Default: none.
+   */
+  readonly server?: Server | TlsServer | undefined;
 }
 
-const OPTIONS: OptionNames<WsTransportOptions> = { ...FRAME_OPTIONS, origins: true };
+const OPTIONS: OptionNames<WsTransportOptions> = { ...FRAME_OPTIONS, origins: true, server: true };
 
 /**
  * The WebSocket transport. Peers and clients share one listener. Each pair of peers has one connection, and the
@@ -18,10 +26,10 @@ export class WsTransport extends FrameTransport {
   /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: WsTransportOptions = {}) {
     checkOptionNames('WsTransport', options, OPTIONS);
-    const { tls, origins = [] } = options;
+    const { tls, origins = [], server } = options;
     super(
-      ({ maxFrameBytes }, { closeTimeout }) => new WsCarrier({ maxFrameBytes, closeTimeout, tls, origins }),
-      forwarded(options),
+      ({ maxFrameBytes }, { closeTimeout }) => new WsCarrier({ maxFrameBytes, closeTimeout, tls, origins, server }),
+      forwarded(server === undefined ? options : { ...options, advertise: checkServer(server, options) }),
     );
   }
 }

@@ -1,0 +1,63 @@
+import type { ListenerContext, TlsOptions } from '@lolraft/transport-kit';
+import type { IncomingMessage } from 'node:http';
+import type { Server, Socket } from 'node:net';
+import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';
+import { CertificateTrust } from './certificate-trust.js';
+import { divertUpgrades } from './divert-upgrades.js';
+import { NEEDS_TCP } from './server-options.js';
+
+/** The user's server. A connection is the user's until it requests an upgrade to lol's path. */
+export class MountedServer implements UpgradeSource {
+  readonly #server: Server;
+  readonly #context: ListenerContext;
+  readonly #events: UpgradeEvents;
+  /** One for each open connection of the transport. */
+  readonly #ends = new Set<Promise<unknown>>();
+  #trust: CertificateTrust | undefined;
+  #unmount: (() => void) | undefined;
+
+  constructor(server: Server, context: ListenerContext, events: UpgradeEvents) {
+    this.#server = server;
+    this.#context = context;
+    this.#events = events;
+    this.#trust = context.tls && new CertificateTrust(context.tls);
+  }
+
+  /**
+   * Does not wait for the server: its user may listen only once the node has started.
+   * @returns 0, since a mounted transport always advertises its address.
+   */
+  listen(): Promise<number> {
+    this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
+    this.#server.on('listening', this.#warnIfExposed);
+    this.#warnIfExposed();
+    return Promise.resolve(0);
+  }
+
+  readonly #warnIfExposed = (): void => {
+    const bound = this.#server.address();
+    if (bound !== null && typeof bound === 'object') this.#context.warnIfExposed?.(bound.address);
+  };
+
+  #onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
+    // Its `close` event may have passed, and then nothing would release it.
+    if (socket.destroyed) return;
+    const ended = new Promise((resolve) => socket.once('close', resolve));
+    this.#ends.add(ended);
+    void ended.then(() => this.#ends.delete(ended));
+    this.#events.onConnection(socket);
+    const refusal = socket.remotePort === undefined ? NEEDS_TCP : this.#trust?.apply(socket);
+    this.#events.onUpgrade(request, socket, head, refusal);
+  }
+
+  /** The server's own certificates are left to its user. */
+  reload(tls: TlsOptions): void {
+    this.#trust = new CertificateTrust(tls);
+  }
+
+  async close(): Promise<void> {
+    this.#unmount?.();
+    this.#server.off('listening', this.#warnIfExposed);
+    await Promise.all(this.#ends);
+  }
+}
