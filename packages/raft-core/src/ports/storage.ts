@@ -104,8 +104,8 @@ export interface RaftStorage {
 
   /**
    * Writes all parts atomically and resolves once they are synced. A group appears at most once in `writes`.
-   * @throws {InvalidArgumentError} if a part contradicts the store (see `planGroupWrite`). Nothing was written, and
-   * the store stays usable.
+   * @throws {InvalidArgumentError} if a part contradicts the store (see `planGroupWrite`), or a group appears twice.
+   * Nothing was written, and the store stays usable.
    * @throws {StorageFullError} if the space reserve is reached. Nothing was written, and the store stays usable. Only
    * writes with entries or a new group fail this way: hard states, truncation and compaction continue.
    * @throws {StorageFailedError} on any other failure. The store is poisoned.
@@ -135,6 +135,7 @@ export interface RaftStorage {
   /**
    * Reads consecutive verified entries from `from`, limited by `to` (inclusive) and `maxBytes` of packed bytes, but at
    * least one. May return fewer than the limits allow.
+   * @throws {InvalidArgumentError} if `to` is below `from`.
    * @throws {CorruptionError} if an entry is missing or fails its checksum.
    */
   read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch>;

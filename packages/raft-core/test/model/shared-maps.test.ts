@@ -32,6 +32,17 @@ describe('shared maps', () => {
     );
   });
 
+  it('forget old maps, and stay shared meanwhile', () => {
+    const maps = new SharedMaps<string, number>();
+    const first = maps.with(maps.empty, 'a', 0);
+    const second = maps.with(first, 'a', 1);
+    let groups = [second, second];
+    for (let value = 2; value < 200; value++) groups = groups.map((map) => maps.with(map, 'a', value));
+    expect(groups[0]).to.equal(groups[1]);
+    expect(maps.with(maps.empty, 'a', 0)).to.not.equal(first);
+    expect(maps.with(first, 'a', 1)).to.not.equal(second);
+  });
+
   it('are the same object after the same updates', () => {
     const maps = new SharedMaps<string, number>();
     const changes: readonly Change[] = [
