@@ -2,7 +2,7 @@
 import path from 'node:path';
 
 /** Fields that make sense only in this workspace. npm would report each of `devDependencies` as missing. */
-const WORKSPACE_FIELDS = ['scripts', 'devDependencies', 'tests'];
+const WORKSPACE_FIELDS = ['scripts', 'devDependencies', 'tests', 'nx'];
 
 /** `main`, `types` and `typesVersions` for resolvers that do not read `exports`, such as TypeScript's `node10`. */
 export function legacyEntries(exports = {}) {
