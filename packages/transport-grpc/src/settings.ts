@@ -1,7 +1,7 @@
 import { compressionAlgorithms, type ChannelOptions } from '@grpc/grpc-js';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { LINK_MESSAGE_BYTES } from '@lolraft/raft-wire';
-import type { TransportLimits, TransportTimings } from '@lolraft/transport-kit';
+import type { TransportLimits } from '@lolraft/transport-kit';
 
 /** Options specific to gRPC. */
 export interface GrpcOptions {
@@ -60,16 +60,10 @@ function common(maxMessageBytes: number): ChannelOptions {
 }
 
 /** The options of a node's server. Messages between peers fit one frame, but client calls may be larger. */
-export function nodeOptions(
-  { maxMessageBytes }: TransportLimits,
-  { clientKeepAlive }: TransportTimings,
-  { maxStreams }: GrpcSettings,
-): ChannelOptions {
+export function nodeOptions({ maxMessageBytes }: TransportLimits, { maxStreams }: GrpcSettings): ChannelOptions {
   return {
     ...common(maxMessageBytes),
     'grpc.max_concurrent_streams': maxStreams,
-    'grpc.keepalive_time_ms': clientKeepAlive.interval,
-    'grpc.keepalive_timeout_ms': clientKeepAlive.timeout,
   };
 }
 

@@ -78,10 +78,10 @@ describe('requests that arrive over gRPC', () => {
   }
 
   /** A server whose calls never end, with a clock that the test moves. */
-  async function serve() {
+  async function serve({ hasBudget = true } = {}) {
     const memory = new Memory();
     const seen = { now: 0, calls: 0, messages: 0 };
-    const arriving = new ArrivingRequests({ memory, now: () => seen.now });
+    const arriving = new ArrivingRequests({ memory: hasBudget ? memory : undefined, now: () => seen.now });
     const server = new Server({ interceptors: [arriving.interceptor] });
     server.addService(
       { unary: { ...PIPELINE, path: UNARY, requestStream: false, responseStream: false }, pipeline: PIPELINE },
@@ -187,6 +187,7 @@ describe('requests that arrive over gRPC', () => {
       await until(() => seen.calls + seen.messages === 2, 'both have arrived');
       const [unary, streaming] = [start(UNARY, UNFINISHED), start(PIPELINE.path, UNFINISHED)];
       await until(() => memory.bytes > 2 * UNFINISHED.length, 'all has arrived');
+      arriving.tick();
       seen.now = 60_000;
       arriving.tick();
       expect(memory.bytes).to.be.above(2 * UNFINISHED.length);
@@ -202,10 +203,28 @@ describe('requests that arrive over gRPC', () => {
       expect([complete.stream.closed, idle.stream.closed]).to.deep.equal([false, false]);
     });
 
+  it('may share a slow link for minutes, but not stand still or trickle, also without a budget', async () => {
+    const { seen, arriving, session, start } = await serve({ hasBudget: false });
+    const begin = (): RawCall => start(UNARY, message(Buffer.alloc(3 * MIB)).subarray(0, 9));
+    const [still, moving] = [begin(), [begin(), begin(), begin()]];
+    const advance = async (bytes: number): Promise<void> => {
+      for (const { stream } of moving) await new Promise((resolve) => stream.write(Buffer.alloc(bytes), resolve));
+      await new Promise((resolve) => session.ping(resolve));
+      seen.now += 50_000;
+      arriving.tick();
+    };
+    for (let i = 0; i < 4; i++) await advance(400_000);
+    await until(() => still.stream.closed, 'the one that stands still is closed');
+    expect(moving.filter(({ code }) => code !== undefined)).to.have.length(0);
+    for (let i = 0; i < 2; i++) await advance(100);
+    await until(() => moving.every(({ code }) => code === status.RESOURCE_EXHAUSTED), 'the others are refused');
+  });
+
   it('do not run after they were refused, although their message is complete', async () => {
     const { memory, seen, arriving, start } = await serve();
     const late = start(UNARY, message(Buffer.alloc(10)));
     await until(() => memory.bytes === 10, 'it has arrived');
+    arriving.tick();
     seen.now = 60_001;
     arriving.tick();
     await until(() => late.stream.closed, 'it is closed');

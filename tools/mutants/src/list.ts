@@ -14,6 +14,7 @@ import { LEASE_CLIENT, LEASE_KEEPING } from './lists/apps/lease-keeping.js';
 import { FORWARDING, LEASES } from './lists/consensus/leases.js';
 import { BRIDGE } from './lists/apps/bridge.js';
 import { GRPC } from './lists/adapters/grpc.js';
+import { LISTENERS } from './lists/adapters/listeners.js';
 import { CLIENT, WIRE, WS } from './lists/adapters/network.js';
 import { LIVE_QUERIES } from './lists/apps/live-queries.js';
 import { LOCK } from './lists/apps/lock.js';
@@ -86,6 +87,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WIRE,
   ...WS,
   ...GRPC,
+  ...LISTENERS,
   ...CLIENT,
   ...SECURITY,
   ...SERVICES,

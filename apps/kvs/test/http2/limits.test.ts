@@ -14,10 +14,11 @@ import { Http2Connection, type Http2Handler } from '../../src/api/http2/connecti
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/api/http2/frames.js';
 import { headerBlock } from '../../src/api/http2/headers.js';
 import { DRAIN_MS, MemoryAccount, MemoryBudget, STALL_MS } from '../../src/api/memory/memory-budget.js';
-import { CHECK_INTERVAL_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/api/http2/timeouts.js';
+import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from '../../src/api/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 
 const MIB = 1024 * 1024;
+const REQUEST_TIMEOUT_CHECKS = 60_000 / CHECK_INTERVAL_MS;
 const BUDGET = 4 * MIB;
 const FRAME = Buffer.alloc(16_384);
 const DEPS = {
@@ -210,6 +211,16 @@ describe('the limits of an HTTP/2 connection', () => {
       await check(1);
     }
     expect([1, 3, 5, 7].map(resets)).to.deep.equal([[ErrorCode.Cancel], [ErrorCode.Cancel], [], []]);
+  });
+
+  it('let requests share a slow link for minutes, but end one that stands still', async () => {
+    const { start, data, check, resets } = connect(new MemoryBudget());
+    for (const id of [1, 3, 5]) start(id, withPrefix(Buffer.alloc(1_500_000)).subarray(0, 40_000), '/unary');
+    for (let i = 0; i < 2 * REQUEST_TIMEOUT_CHECKS; i++) {
+      await check(1);
+      for (const id of [1, 3]) data(id, Buffer.alloc(55_000));
+    }
+    expect([1, 3, 5].map(resets)).to.deep.equal([[], [], [ErrorCode.Cancel]]);
   });
 
   it('deliver no messages of a stream, and return no credit, while its output is queued', async () => {

@@ -1,5 +1,8 @@
 import type { IncomingMessage } from 'node:http';
+import { ArrivalTimer, TOO_SLOW } from '@lolraft/transport-kit/internal';
 import { HttpError } from './route.js';
+
+const CHECK_INTERVAL_MS = 1_000;
 
 function tooLarge(maxBytes: number): HttpError {
   return new HttpError(413, maxBytes === 0 ? 'this route accepts no body' : `the body is over ${maxBytes} bytes`);
@@ -17,8 +20,9 @@ export function bodyBytesOf({ headers }: IncomingMessage): number | undefined {
 }
 
 /**
- * Reads the complete body. Reading stops if it is too large, and the connection then closes after the response.
- * @throws {HttpError} 413
+ * Reads the complete body. Reading stops if it is too large or trickles, and the connection then closes after the
+ * response.
+ * @throws {HttpError} 408, 413
  */
 export async function readBody(message: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
   if (bodyBytesOf(message) === 0) return new Uint8Array(0);
@@ -27,17 +31,25 @@ export async function readBody(message: IncomingMessage, maxBytes: number): Prom
   if (message.destroyed) throw endedEarly();
   const chunks: Buffer[] = [];
   let size = 0;
-  return new Promise((resolve, reject) => {
-    const onData = (chunk: Buffer): void => {
-      size += chunk.length;
-      if (size <= maxBytes) {
-        chunks.push(chunk);
-        return;
-      }
+  let checks: NodeJS.Timeout | undefined;
+  return new Promise<Uint8Array>((resolve, reject) => {
+    const stop = (error: HttpError): void => {
       message.off('data', onData);
       message.pause();
-      reject(tooLarge(maxBytes));
+      reject(error);
     };
+    const onData = (chunk: Buffer): void => {
+      size += chunk.length;
+      if (size <= maxBytes) chunks.push(chunk);
+      else stop(tooLarge(maxBytes));
+    };
+    const timer = new ArrivalTimer();
+    // Counts checks, so that a blocked event loop is not held against the client.
+    let now = 0;
+    checks = setInterval(() => {
+      now += CHECK_INTERVAL_MS;
+      if (timer.isLate(now, size)) stop(new HttpError(408, TOO_SLOW));
+    }, CHECK_INTERVAL_MS);
     message.on('data', onData);
     message.once('end', () => {
       // `Buffer.concat` may return a part of a pool, and to copy that out would double the work for a large body.
@@ -55,5 +67,5 @@ export async function readBody(message: IncomingMessage, maxBytes: number): Prom
     message.once('error', () => {
       reject(endedEarly());
     });
-  });
+  }).finally(() => clearInterval(checks));
 }

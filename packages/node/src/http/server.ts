@@ -50,7 +50,8 @@ const CLOSE_GRACE_MS = 1_000;
 /** Bounds the cost of slow, idle or oversized requests. Milliseconds and bytes. */
 const LIMITS = {
   headersTimeout: 5_000,
-  requestTimeout: 15_000,
+  // `readBody` ends a body that trickles. This bounds those that Node discards by itself, as after a 417.
+  requestTimeout: 3_600_000,
   // Load balancers keep idle connections for 60 seconds, and this side must not close first.
   keepAliveTimeout: 75_000,
   maxHeaderSize: 16 * 1024,

@@ -1,5 +1,7 @@
 import { once } from 'node:events';
 import { type ClientRequest, request } from 'node:http';
+import type { Socket } from 'node:net';
+import { mock } from 'node:test';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
@@ -11,6 +13,7 @@ describe('large bodies of the HTTP server', () => {
   let server: HttpServer | undefined;
   const open: ClientRequest[] = [];
   afterEach(async () => {
+    mock.timers.reset();
     for (const one of open.splice(0)) one.destroy();
     await server?.close();
     server = undefined;
@@ -32,6 +35,31 @@ describe('large bodies of the HTTP server', () => {
     );
     return { sent, status };
   }
+
+  for (const [title, step, expected] of [
+    ['may take minutes on a slow link', 1.25 * MIB, 200],
+    ['are refused if they trickle', 1_000, 408],
+  ] as const)
+    it(title, async () => {
+      let socket: Socket | undefined;
+      const route: Route = {
+        method: 'PUT',
+        path: '/',
+        maxBodyBytes: 4 * MIB,
+        admit: ({ connection }) => void (socket = connection as Socket),
+        handle: () => ({ status: 200, body: '' }),
+      };
+      server = await HttpServer.start({ listen: '0', routes: [route] });
+      mock.timers.enable({ apis: ['setInterval'] });
+      const { sent, status } = begin(server.url, 4 * MIB);
+      for (const count of [1, 2]) {
+        sent.write(Buffer.alloc(step));
+        await until(() => (socket?.bytesRead ?? 0) > count * step, 'the bytes have arrived');
+        for (let second = 0; second < 55; second++) mock.timers.tick(1_000);
+      }
+      sent.end(Buffer.alloc(4 * MIB - 2 * step));
+      expect(await status).to.equal(expected);
+    });
 
   it('are read only if the route admits the request, while small ones go straight to the handler', async () => {
     const handled: number[] = [];

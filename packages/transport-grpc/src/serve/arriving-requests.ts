@@ -1,6 +1,7 @@
 import { ServerInterceptingCall, type ServerInterceptingCallInterface, type ServerInterceptor } from '@grpc/grpc-js';
 import { OverloadedError } from '@lolraft/raft-core';
 import type { ClientMemory } from '@lolraft/transport-kit';
+import { ArrivalTimer, TOO_SLOW } from '@lolraft/transport-kit/internal';
 import { constants, type ServerHttp2Stream } from 'node:http2';
 import { CONNECT } from '../methods.js';
 import { failureOf } from '../status.js';
@@ -8,18 +9,16 @@ import { type CallInternals, internalsOf } from './call-internals.js';
 import { MessageBoundaries, PREFIX_BYTES } from './message-boundaries.js';
 import { Mutex } from './mutex.js';
 
-/** The time limit for receiving a request, or one message of a stream. */
-const ARRIVAL_TIMEOUT_MS = 60_000;
 /** The memory of a chunk in addition to its bytes. */
 const CHUNK_OVERHEAD_BYTES = 256;
 const EMPTY = Buffer.alloc(0);
 const NO_MEMORY = 'the node has no memory left for this request: send fewer at once, or try again later';
-const TOO_SLOW = `the request took more than ${String(ARRIVAL_TIMEOUT_MS)} ms to arrive: send it again`;
+const NO_BUDGET: ClientMemory = { openAccount: () => ({ allows: () => true, add: () => undefined }) };
 
 type Account = ReturnType<ClientMemory['openAccount']>;
 
 interface ArrivalDeps {
-  readonly memory: ClientMemory;
+  readonly memory: ClientMemory | undefined;
   readonly now: () => number;
 }
 
@@ -37,13 +36,13 @@ export class ArrivingRequests {
     // Replication must not depend on what clients have left of the budget.
     if (path === CONNECT.path) return new ServerInterceptingCall(call);
     const peer = call.getPeer();
-    const connection = this.#connections.get(peer) ?? new ConnectionMemory(this.#deps.memory);
+    const connection = this.#connections.get(peer) ?? new ConnectionMemory(this.#deps.memory ?? NO_BUDGET);
     this.#connections.set(peer, connection);
     const internals = internalsOf(call);
     const { stream } = internals;
-    const input = new CallInput(call, stream, requestStream, connection, this.#deps);
+    const input = new CallInput(call, stream, requestStream, connection);
     connection.inputs.add(input);
-    this.#decompressInTurn(internals, input);
+    if (this.#deps.memory !== undefined) this.#decompressInTurn(internals, input);
     stream.once('close', () => {
       input.release();
       this.#decompressions.cancel(input);
@@ -84,6 +83,8 @@ export class ArrivingRequests {
 /** The accounts of one connection. */
 class ConnectionMemory {
   readonly inputs = new Set<CallInput>();
+  /** The bytes that its calls have received. */
+  received = 0;
   readonly unfinished: Account;
   /** Never evicted: a call that waits for the node is not the client's fault. */
   readonly complete: Account;
@@ -121,13 +122,13 @@ class CallInput {
   readonly #stream: ServerHttp2Stream;
   readonly #isStreaming: boolean;
   readonly #connection: ConnectionMemory;
-  readonly #now: () => number;
+  readonly #timer = new ArrivalTimer();
   readonly #boundaries = new MessageBoundaries();
   /** For each chunk of the unfinished message, its buffer. */
   #buffers: ArrayBufferLike[] = [];
   #completeBytes = 0;
-  /** When the unfinished request or message began. */
-  #since: number;
+  /** The connection's `received` at this call's last chunk. Calls share the link, so each only has to move. */
+  #progress = 0;
   #isReleased = false;
 
   constructor(
@@ -135,14 +136,11 @@ class CallInput {
     stream: ServerHttp2Stream,
     isStreaming: boolean,
     connection: ConnectionMemory,
-    { now }: ArrivalDeps,
   ) {
     this.#call = call;
     this.#stream = stream;
     this.#isStreaming = isStreaming;
     this.#connection = connection;
-    this.#now = now;
-    this.#since = now();
     // Before the listener of grpc-js, which ignores the chunk if the call is refused here.
     stream.prependListener('data', (chunk: Buffer) => {
       if (!this.#isReleased && !this.#count(chunk)) this.refuse(NO_MEMORY);
@@ -152,6 +150,7 @@ class CallInput {
   /** @returns false if the connection has no memory for the chunk. */
   #count(chunk: Buffer): boolean {
     const { complete } = this.#connection;
+    this.#progress = this.#connection.received += chunk.length;
     const bytes = this.#boundaries.read(chunk);
     if (bytes !== undefined) {
       this.#releaseBuffers();
@@ -159,7 +158,7 @@ class CallInput {
       this.#addComplete(bytes);
     }
     if (!this.#boundaries.isWithinMessage) return true;
-    if (this.#isStreaming && this.#buffers.length === 0) this.#since = this.#now();
+    if (this.#isStreaming && this.#buffers.length === 0) this.#timer.reset();
     if (!this.#connection.hold(chunk.buffer)) return false;
     this.#buffers.push(chunk.buffer);
     return true;
@@ -196,8 +195,8 @@ class CallInput {
   }
 
   checkDeadline(now: number): void {
-    if (!this.waitsForClient) this.#since = now;
-    else if (now - this.#since > ARRIVAL_TIMEOUT_MS) this.refuse(TOO_SLOW);
+    if (!this.waitsForClient) this.#timer.reset();
+    else if (this.#timer.isLate(now, this.#progress)) this.refuse(TOO_SLOW);
   }
 
   /** Closes the stream too: after a status alone, grpc-js keeps the unfinished message as long as the client likes. */

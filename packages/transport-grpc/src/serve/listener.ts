@@ -2,7 +2,6 @@ import {
   Metadata,
   Server,
   ServerCredentials,
-  ServerInterceptingCall,
   status,
   type ServerInterceptor,
   type ServerDuplexStream,
@@ -46,6 +45,7 @@ import { ArrivingRequests } from './arriving-requests.js';
 import { internalsOf } from './call-internals.js';
 import { Calls } from './calls.js';
 import { Health } from './health.js';
+import { KeepAlive } from './keep-alive.js';
 import { ReceiveWindow } from './receive-window.js';
 import { addReflection } from './reflection.js';
 import { nodeOptions, type GrpcSettings } from '../settings.js';
@@ -64,7 +64,7 @@ export class GrpcListener implements CarrierListener {
   readonly #admission: Admission;
   readonly #sockets = new Map<string, Socket>();
   readonly #guards = new WeakMap<Socket, GuardedConnection>();
-  readonly #windows = new Map<Socket, ReceiveWindow>();
+  readonly #sessions = new Map<Socket, { readonly window: ReceiveWindow; readonly keepAlive: KeepAlive }>();
   readonly #listener: SocketServer;
   readonly #tlsServer: TlsServer | undefined;
   readonly #server: Server;
@@ -72,7 +72,7 @@ export class GrpcListener implements CarrierListener {
   readonly #injectors = new Set<ReturnType<Server['createConnectionInjector']>>();
   readonly #renewals: Renewals;
   readonly #calls: Calls;
-  readonly #arriving: ArrivingRequests | undefined;
+  readonly #arriving: ArrivingRequests;
   readonly #health: Health;
   /** The streams that have not completed their handshake, with their deadlines. */
   readonly #handshakeDeadlines = new Map<Channel, number>();
@@ -87,12 +87,12 @@ export class GrpcListener implements CarrierListener {
     this.#calls = new Calls(context, (peer) => this.#guardOf(peer).handlers);
     this.#health = new Health(context.handlers);
     const { clientMemory: memory } = context;
-    this.#arriving = memory && new ArrivingRequests({ memory, now: () => context.now() });
+    this.#arriving = new ArrivingRequests({ memory, now: () => context.now() });
     const interceptor: ServerInterceptor = (method, call) => {
       this.#onHttp2Stream(call.getPeer(), internalsOf(call).stream);
-      return this.#arriving?.interceptor(method, call) ?? new ServerInterceptingCall(call);
+      return this.#arriving.interceptor(method, call);
     };
-    this.#server = new Server({ ...nodeOptions(limits, timings, settings), interceptors: [interceptor] });
+    this.#server = new Server({ ...nodeOptions(limits, settings), interceptors: [interceptor] });
     this.#renewals = new Renewals(tls);
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
@@ -212,7 +212,7 @@ export class GrpcListener implements CarrierListener {
     });
     socket.once('close', () => {
       if (this.#injectors.delete(injector)) injector.destroy();
-      this.#windows.delete(socket);
+      this.#sessions.delete(socket);
       if (this.#sockets.get(name) === socket) this.#sockets.delete(name);
     });
     injector.injectConnection(socket);
@@ -222,7 +222,7 @@ export class GrpcListener implements CarrierListener {
   #onHttp2Stream(peer: string, stream: Http2Stream): void {
     const socket = this.#sockets.get(peer);
     if (socket === undefined || stream.session === undefined) return;
-    (this.#windows.get(socket) ?? this.#onSession(socket, stream.session)).add(stream);
+    (this.#sessions.get(socket)?.window ?? this.#onSession(socket, stream.session)).add(stream);
   }
 
   #onSession(socket: Socket, session: Http2Session): ReceiveWindow {
@@ -235,7 +235,11 @@ export class GrpcListener implements CarrierListener {
       memory: this.#context.clientMemory,
       onOverrun,
     });
-    this.#windows.set(socket, window);
+    const keepAlive = new KeepAlive(socket, (onPong) => {
+      // A ping that fails is like one that gets no response.
+      if (!session.destroyed) session.ping((error) => error === null && onPong());
+    });
+    this.#sessions.set(socket, { window, keepAlive });
     return window;
   }
 
@@ -265,7 +269,7 @@ export class GrpcListener implements CarrierListener {
     const problem = socket === undefined ? undefined : this.#admission.admit(socket, as);
     if (problem !== undefined) return problem;
     this.#handshakeDeadlines.delete(channel);
-    if (as === 'peer' && socket !== undefined) this.#windows.get(socket)?.admitPeer();
+    if (as === 'peer' && socket !== undefined) this.#sessions.get(socket)?.window.admitPeer();
     return undefined;
   }
 
@@ -329,9 +333,13 @@ export class GrpcListener implements CarrierListener {
       this.#context.onRefused('the handshake took too long', remoteOf(socket));
       socket.destroy();
     });
-    this.#arriving?.tick();
-    for (const window of this.#windows.values()) window.tick();
-    for (const peer of this.#calls.unread.stalled()) this.#sockets.get(peer)?.destroy();
+    this.#arriving.tick();
+    for (const [socket, { window, keepAlive }] of this.#sessions) {
+      window.tick();
+      if (keepAlive.isDead(now, this.#context.timings.clientKeepAlive)) socket.destroy();
+    }
+    const stalled = this.#calls.unread.stalled((peer) => this.#sockets.get(peer)?.bytesWritten ?? 0);
+    for (const peer of stalled) this.#sockets.get(peer)?.destroy();
     for (const [channel, deadline] of this.#handshakeDeadlines) {
       if (deadline > now) continue;
       this.#handshakeDeadlines.delete(channel);

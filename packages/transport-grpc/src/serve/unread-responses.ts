@@ -1,15 +1,13 @@
 import type { ClientMemory } from '@lolraft/transport-kit';
+import { ArrivalTimer } from '@lolraft/transport-kit/internal';
 
 /** Responses up to this size are exempt from the budget: `maxStreams` limits them. */
 const SMALL_BYTES = 16 * 1024;
-/** A connection is closed if its client does not finish reading any long response for this many milliseconds. */
-const STALL_MS = 60_000;
 
 interface Unread {
-  readonly account: ReturnType<ClientMemory['openAccount']>;
+  readonly account: ReturnType<ClientMemory['openAccount']> | undefined;
   responses: number;
-  /** When a response was last read, or the first one was sent. */
-  since: number;
+  readonly timer: ArrivalTimer;
 }
 
 /** Counts the long responses of unary calls against the node's budget, until their clients have read them. */
@@ -28,27 +26,27 @@ export class UnreadResponses {
    * @returns false if the connection has no memory for the response.
    */
   hold(peer: string, bytes: number, onEnd: (release: () => void) => void): boolean {
-    if (this.#memory === undefined || bytes <= SMALL_BYTES) return true;
+    if (bytes <= SMALL_BYTES) return true;
     const unread = this.#connections.get(peer) ?? {
-      account: this.#memory.openAccount(),
+      account: this.#memory?.openAccount(),
       responses: 0,
-      since: this.#now(),
+      timer: new ArrivalTimer(),
     };
-    if (!unread.account.allows(bytes)) return false;
+    if (unread.account?.allows(bytes) === false) return false;
     this.#connections.set(peer, unread);
-    unread.account.add(bytes);
+    unread.account?.add(bytes);
     unread.responses++;
     onEnd(() => {
-      unread.account.add(-bytes);
-      unread.since = this.#now();
+      unread.account?.add(-bytes);
+      unread.timer.reset();
       if (--unread.responses === 0) this.#connections.delete(peer);
     });
     return true;
   }
 
-  /** The connections whose clients have not read for too long. */
-  stalled(): string[] {
-    const oldest = this.#now() - STALL_MS;
-    return [...this.#connections].flatMap(([peer, { since }]) => (since < oldest ? [peer] : []));
+  /** The connections whose clients read too little. @param bytesWritten Returns all bytes sent on a connection. */
+  stalled(bytesWritten: (peer: string) => number): string[] {
+    const now = this.#now();
+    return [...this.#connections].flatMap(([peer, { timer }]) => (timer.isLate(now, bytesWritten(peer)) ? [peer] : []));
   }
 }

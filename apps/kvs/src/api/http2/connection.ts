@@ -19,7 +19,7 @@ import type { Headers } from './headers.js';
 import { FIRST_WINDOW, STREAM_WINDOW, StreamInput } from './input.js';
 import { MemoryAccount, MemoryBudget } from '../memory/memory-budget.js';
 import { Http2Stream, type StreamConnection, type StreamHandler } from './stream.js';
-import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
+import { KEEP_ALIVE_MS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
 /**
  * @limit Requests at once on one HTTP/2 connection to etcd's port, including cancelled ones that still run. One more
@@ -77,6 +77,7 @@ export class Http2Connection implements StreamConnection {
   #lastStream = 0;
   /** Bytes of data for which the client has no new credit yet. */
   #uncreditedBytes = 0;
+  #receivedBytes = 0;
   #isClosing = false;
   #isStopping = false;
   #hasFailed = false;
@@ -250,12 +251,13 @@ export class Http2Connection implements StreamConnection {
     for (const { stream, input } of this.#streams.values()) {
       if (stream.isClosed) continue;
       if (stream.checkStall(hasSentData)) this.reset(stream, ErrorCode.Internal);
-      else if (isReading && !stream.isWaiting && input.check() > REQUEST_TIMEOUT_CHECKS)
+      else if (isReading && !stream.isWaiting && input.isLate(this.#receivedBytes))
         this.reset(stream, ErrorCode.Cancel);
     }
   }
 
   readonly #receive = (chunk: Buffer): void => {
+    this.#receivedBytes += chunk.length;
     try {
       this.#decoder.push(chunk);
     } catch (error) {

@@ -1,5 +1,6 @@
 import { ErrorCode, Http2Error } from './frames.js';
 import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from '../memory/memory-budget.js';
+import { RequestTimer } from './request-timer.js';
 import type { StreamHandler } from './stream.js';
 
 /** Bytes that a client may send on a new stream. It is small, since every stream of a connection may use it. */
@@ -22,8 +23,11 @@ export class StreamInput {
   /** The memory of the stream itself, and of the data that a handler without `bufferedBytes` keeps. */
   #keptBytes: number;
   #chargedBytes = 0;
-  /** Checks in a row that found the same message unfinished. */
-  #lateChecks = 0;
+  /** Exists once a check has found the present message unfinished. */
+  #timer: RequestTimer | undefined;
+  #hasMoved = false;
+  /** The connection's bytes when this stream last moved. Streams share the link, so each only has to move. */
+  #progress = 0;
 
   /** @param streamBytes The memory of the stream and its headers. */
   constructor(handler: StreamHandler, account: MemoryAccount, streamBytes: number) {
@@ -55,6 +59,7 @@ export class StreamInput {
     this.#window -= frameBytes;
     if (this.#window < 0) throw new Http2Error(ErrorCode.FlowControl, 'a client exceeds the window of a stream');
     if (data.length === 0) return;
+    this.#hasMoved = true;
     // The last frame is not copied: it is the only one of a small call.
     this.#queue.push(isLast ? data : retainable(data));
     this.#queuedBytes += data.length;
@@ -76,7 +81,7 @@ export class StreamInput {
     const used = handler.read?.(data) ?? this.#deliverAll(data);
     // The handler may have ended the stream.
     if (this.#queuedBytes === 0) return;
-    if (handler.bufferedBytes === 0 || handler.isBusy === true) this.#lateChecks = 0;
+    if (handler.bufferedBytes === 0 || handler.isBusy === true) this.#timer = undefined;
     this.#queuedBytes -= used;
     if (used < data.length) this.#queue[this.#head] = data.subarray(used);
     else this.#queue[this.#head++] = undefined;
@@ -143,11 +148,12 @@ export class StreamInput {
     return this.#end === 'open' && this.#size === 'awaited';
   }
 
-  /** Counts a periodic check. @returns for how many checks in a row the client has left a message unfinished. */
-  check(): number {
-    if (!this.#isUnfinished) this.#lateChecks = 0;
-    else if (this.waitsForClient) this.#lateChecks++;
-    return this.#lateChecks;
+  /** Counts a periodic check. @param connectionBytes All bytes that the connection has received. */
+  isLate(connectionBytes: number): boolean {
+    if (this.#hasMoved) this.#progress = connectionBytes;
+    this.#hasMoved = false;
+    if (!this.#isUnfinished) this.#timer = undefined;
+    return this.waitsForClient && (this.#timer ??= new RequestTimer()).isLate(this.#progress);
   }
 
   /** Drops the queued input. */

@@ -1,6 +1,5 @@
 /** Timeouts count periodic checks, so a blocked event loop is not held against clients. */
 export const CHECK_INTERVAL_MS = 5_000;
-export const REQUEST_TIMEOUT_CHECKS = 60_000 / CHECK_INTERVAL_MS;
 /**
  * Long, since a slow reader shows its progress only after it has read a good part of its window.
  * @limit Checks, 5 s apart, during which a client of etcd's port may read nothing of a pending response. Then its call

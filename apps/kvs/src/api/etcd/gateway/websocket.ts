@@ -2,12 +2,8 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { HttpError } from '@lolraft/node';
 import { type WebSocket, WebSocketServer } from 'ws';
-import {
-  CHECK_INTERVAL_MS,
-  KEEP_ALIVE_MS,
-  REQUEST_TIMEOUT_CHECKS,
-  RESPONSE_TIMEOUT_CHECKS,
-} from '../../http2/timeouts.js';
+import { CHECK_INTERVAL_MS, KEEP_ALIVE_MS, RESPONSE_TIMEOUT_CHECKS } from '../../http2/timeouts.js';
+import { RequestTimer } from '../../http2/request-timer.js';
 import { MemoryAccount, type MemoryBudget } from '../../memory/memory-budget.js';
 import { Peer } from '../../grpc/caller.js';
 import type { Caller, EtcdStream } from '../contract.js';
@@ -102,7 +98,7 @@ class WebSocketCall implements TextOutput {
   /** Accounts for the bytes received since the last complete message. */
   readonly #input: MemoryAccount;
   readonly #output: MemoryAccount;
-  #lateChecks = 0;
+  #timer: RequestTimer | undefined;
   #stalledChecks = 0;
 
   constructor({ webSocket, socket, json, stream, memory }: WebSocketCallDeps) {
@@ -114,7 +110,7 @@ class WebSocketCall implements TextOutput {
     this.#output = new MemoryAccount(memory, 'responses', evict);
     const release = (bytes: number): void => {
       input.add(-Math.min(bytes, input.bytes));
-      if (input.bytes === 0) this.#lateChecks = 0;
+      if (input.bytes === 0) this.#timer = undefined;
     };
     socket.setKeepAlive(true, KEEP_ALIVE_MS);
     socket.prependListener('data', ({ length }: Buffer) => {
@@ -165,10 +161,12 @@ class WebSocketCall implements TextOutput {
   }
 
   checkTimeouts(): void {
-    if (this.#output.bytes > 0) this.#stalledChecks++;
-    else if (this.#input.bytes > 0) this.#lateChecks++;
-    if (this.#stalledChecks > RESPONSE_TIMEOUT_CHECKS || this.#lateChecks > REQUEST_TIMEOUT_CHECKS)
-      this.#webSocket.terminate();
+    const { bytes } = this.#input;
+    const isLate =
+      this.#output.bytes > 0
+        ? ++this.#stalledChecks > RESPONSE_TIMEOUT_CHECKS
+        : bytes > 0 && (this.#timer ??= new RequestTimer()).isLate(bytes);
+    if (isLate) this.#webSocket.terminate();
   }
 
   /** Sends the reason and closes the connection, without waiting for the client to read it. */
