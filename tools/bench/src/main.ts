@@ -11,6 +11,7 @@ import { goClient } from './modes/go-client.js';
 import { goals } from './modes/goals.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
+import { links } from './modes/links.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
 import { print, logProgress } from './modes/output.js';
@@ -55,6 +56,7 @@ async function main(): Promise<void> {
     else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
     else if (options.goals !== undefined) await goals(options, options.goals);
+    else if (options.links !== undefined) await links(options, options.links);
     else if (options.writes !== undefined) await writes(options, options.writes);
     else if (options.overview) await overview(available(options), options);
     else if (options.profile !== undefined) await profile(options.profile, options);

@@ -27,6 +27,11 @@ const GOALS_PARTS = [
 export type GoalsPart = (typeof GOALS_PARTS)[number];
 const DEFAULT_AGAINST = '121e1bc4';
 
+const LINKS_PARTS = ['log', 'snapshot', 'large-write', 'slow-call', 'first-write', 'failover'] as const;
+export type LinksPart = (typeof LINKS_PARTS)[number];
+const LINK_SIDES = ['ws', 'grpc', 'etcd'] as const;
+export type LinkSide = (typeof LINK_SIDES)[number];
+
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
 const MAX_FLAME_FILES = 32;
 
@@ -98,6 +103,10 @@ export interface BenchOptions {
   readonly goals: readonly GoalsPart[] | undefined;
   /** The older build of those comparisons: a commit, or the folder of a built checkout. */
   readonly against: string;
+  /** If set, makes these measurements over links with a delay and a rate. */
+  readonly links: readonly LinksPart[] | undefined;
+  /** What runs behind those links: kvs over a transport, or etcd. */
+  readonly sides: readonly LinkSide[];
   /** Megabytes of values in the parts `sqlite-size` and `sqlite-restore`. */
   readonly sqliteMb: number;
   /** Whether the app in SQLite runs from a bundle. */
@@ -120,7 +129,7 @@ export const USAGE = `npm run bench -- [options]
   --duration SECONDS         length of the measurement (10); with --writes 3, with --goals 0.7
   --warmup SECONDS           load before it, with at least 64 outstanding (2; --app, --module, --writes, --goals: 15)
   --clients N                connections of the client (kvs 1, etcd 8)
-  --rounds N                 repetitions; targets alternate within each (2); with --goals or --archive-days 9
+  --rounds N                 repetitions; targets alternate within each (2); with --goals or --archive-days 9, --links 3
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
@@ -145,6 +154,8 @@ export const USAGE = `npm run bench -- [options]
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --goals PARTS              ratios: all, or a list of ${GOALS_PARTS.join(', ')}
   --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
+  --links [PARTS]            long and slow links: all, or a list of ${LINKS_PARTS.join(', ')}
+  --sides LIST               with --links: all, or a list of ${LINK_SIDES.join(', ')}
   --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
   --sqlite-mb MB             with --writes: the size of the values in sqlite-size and sqlite-restore (2000)
   --sqlite-bundle            with --writes: run the app in SQLite from a bundle
@@ -187,6 +198,8 @@ const OPTIONS = {
   overview: { type: 'boolean' },
   goals: { type: 'string' },
   against: { type: 'string' },
+  links: { type: 'string' },
+  sides: { type: 'string' },
   writes: { type: 'string' },
   'sqlite-bundle': { type: 'boolean' },
   'sqlite-mb': { type: 'string' },
@@ -213,6 +226,7 @@ const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   flame: ['profile'],
   'archive-days': ['concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   goals: ['against', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  links: ['sides', 'rounds', 'data', 'json'],
   writes: ['sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
@@ -223,13 +237,16 @@ function checkCombination(names: readonly string[]): void {
   }
 }
 
-/** Rewrites what `parseArgs` cannot express: the optional value of `--profile`, and the list after `--flame`. */
+/** The values of options that may be given without one. */
+const IMPLIED: Readonly<Record<string, string>> = { '--profile': '', '--links': 'all' };
+
+/** Rewrites what `parseArgs` cannot express: optional values, and the list after `--flame`. */
 function normalize(args: readonly string[]): string[] {
   let option = '';
   return args.map((arg, i) => {
     if (!arg.startsWith('-')) return option === '--flame' && args[i - 1] !== option ? `--flame=${arg}` : arg;
     option = arg;
-    return arg === '--profile' && (args[i + 1] ?? '-').startsWith('-') ? '--profile=' : arg;
+    return arg in IMPLIED && (args[i + 1] ?? '-').startsWith('-') ? `${arg}=${IMPLIED[arg]}` : arg;
   });
 }
 
@@ -246,6 +263,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const writes = values.writes === undefined ? undefined : partsOf('--writes', values.writes, WRITES_PARTS);
   const goals = values.goals === undefined ? undefined : partsOf('--goals', values.goals, GOALS_PARTS);
   if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
+  const links = values.links === undefined ? undefined : partsOf('--links', values.links, LINKS_PARTS);
+  if (values.sides !== undefined && links === undefined) throw new UsageError('--sides needs --links');
   const [duration, rounds] =
     goals === undefined ? [writes === undefined ? 10 : 3, days === undefined ? 2 : 9] : [0.7, 9];
   if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
@@ -274,7 +293,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.clients === undefined
         ? undefined
         : numberIn('--clients', values.clients, { min: 1, max: 1_000, whole: true }),
-    rounds: number('rounds', values.rounds, rounds, { min: 1, max: 1_000, whole: true }),
+    rounds: number('rounds', values.rounds, links === undefined ? rounds : 3, { min: 1, max: 1_000, whole: true }),
     keys: number('keys', values.keys, 10_000, { min: 1, max: 10_000_000, whole: true }),
     data: values.data,
     json: values.json === true,
@@ -327,6 +346,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     overview: values.overview === true,
     writes,
     goals,
+    links,
+    sides: partsOf('--sides', values.sides ?? 'all', LINK_SIDES),
     against: values.against ?? DEFAULT_AGAINST,
     sqliteBundle: values['sqlite-bundle'] === true,
     sqliteMb: number('sqlite-mb', values['sqlite-mb'], 2_000, { min: 1, max: 1_000_000, whole: true }),

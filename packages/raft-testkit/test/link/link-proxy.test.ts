@@ -5,6 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
 import { rejection } from '../../src/conformance/transport/waiting.js';
 import { LinkProxy } from '../../src/link/index.js';
 

@@ -13,6 +13,15 @@ export interface NodeView {
   readonly term: number;
 }
 
+/** How a cluster differs from three directly connected nodes with default settings. */
+export interface ClusterLayout {
+  readonly ids?: readonly string[];
+  /** More flags for each server. */
+  readonly flags?: readonly string[];
+  /** Returns the address that a node advertises for one on which it listens. */
+  readonly advertise?: (address: string) => Promise<string>;
+}
+
 /** Three servers on this machine, started for one measurement. */
 export interface Cluster {
   readonly target: TargetName;

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import type { Cluster, ClusterNode, NodeView } from '../cluster/cluster.js';
+import type { Cluster, ClusterLayout, ClusterNode, NodeView } from '../cluster/cluster.js';
 import { ServerCluster } from '../cluster/server-cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
@@ -16,27 +16,37 @@ export function etcdVersion(): string | undefined {
 }
 
 /** Three members of etcd at its default settings. */
-export async function startEtcd(data: string | undefined): Promise<Cluster> {
+export async function startEtcd(data: string | undefined, layout: ClusterLayout = {}): Promise<Cluster> {
+  const { ids = IDS, flags = [], advertise } = layout;
   const folder = makeDataFolder(data, 'etcd');
-  const ports = await freePorts(IDS.length * 2);
-  const members = IDS.map((id, i) => ({
-    id,
-    client: `127.0.0.1:${String(ports[2 * i])}`,
-    peer: `http://127.0.0.1:${String(ports[2 * i + 1])}`,
-  }));
-  const initial = members.map(({ id, peer }) => `${id}=${peer}`).join(',');
+  const ports = await freePorts(ids.length * 2);
+  const members = await Promise.all(
+    ids.map(async (id, i) => {
+      const client = `127.0.0.1:${String(ports[2 * i])}`;
+      const peer = `http://127.0.0.1:${String(ports[2 * i + 1])}`;
+      const [publicClient = client, publicPeer = peer] = [await advertise?.(client), await advertise?.(peer)];
+      return { id, client, peer, publicClient, publicPeer };
+    }),
+  );
+  const initial = members.map(({ id, publicPeer }) => `${id}=${publicPeer}`).join(',');
   const launch = (id: string): Promise<ServerProcess> => {
-    const { client = '', peer = '' } = members.find((member) => member.id === id) ?? {};
+    const {
+      client = '',
+      peer = '',
+      publicClient = '',
+      publicPeer = '',
+    } = members.find((member) => member.id === id) ?? {};
     const args = [
       ['--name', id],
       ['--data-dir', path.join(folder.path, id)],
       ['--listen-client-urls', `http://${client}`],
-      ['--advertise-client-urls', `http://${client}`],
+      ['--advertise-client-urls', `http://${publicClient}`],
       ['--listen-peer-urls', peer],
-      ['--initial-advertise-peer-urls', peer],
+      ['--initial-advertise-peer-urls', publicPeer],
       ['--initial-cluster', initial],
       // Ignored if the member has data.
       ['--initial-cluster-state', 'new'],
+      flags,
     ].flat();
     return ServerProcess.start(`etcd ${id}`, 'etcd', args, path.join(folder.path, `${id}.log`));
   };

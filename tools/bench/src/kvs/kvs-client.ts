@@ -1,4 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
+import type { ClientTransport } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import type { BenchClient } from '../load/client.js';
 import type { ReadLevel } from '../options.js';
@@ -12,9 +13,13 @@ export class KvsBenchClient implements BenchClient {
    * @param addresses The node addresses, leader first, so that the first calls go there.
    * @param retry A fixed retry delay in milliseconds, instead of exponential backoff.
    */
-  constructor(addresses: readonly string[], connections: number, retry?: number) {
+  constructor(
+    addresses: readonly string[],
+    connections: number,
+    retry?: number,
+    transport: ClientTransport = new WsClientTransport(),
+  ) {
     const backoff = retry === undefined ? {} : { min: retry, max: retry };
-    const transport = new WsClientTransport();
     this.#clients = Array.from(
       { length: connections },
       () => new KvsClient({ transport, endpoints: addresses, backoff }),

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DEFAULT_GROUP, type ClientConnection } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type ClientConnection, type ClientTransport } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import type { NodeView } from '../cluster/cluster.js';
+import type { ClusterLayout, NodeView } from '../cluster/cluster.js';
 import { ServerCluster } from '../cluster/server-cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { EtcdCluster } from '../etcd/etcd-cluster.js';
@@ -25,6 +25,9 @@ export interface KvsClusterOptions {
   readonly longTurns?: number | undefined;
   /** Continuous backup to a folder beside the data directories. */
   readonly archive?: boolean;
+  /** The scheme of the members' addresses. Default: `ws`. */
+  readonly scheme?: string;
+  readonly layout?: ClusterLayout;
 }
 
 export function profileFile(folder: string, id: string): string {
@@ -32,8 +35,8 @@ export function profileFile(folder: string, id: string): string {
 }
 
 /** Three processes of `kvs serve` at its default settings. */
-export async function startKvs(options: KvsClusterOptions): Promise<KvsCluster> {
-  return new KvsCluster(await startServers(options));
+export async function startKvs(options: KvsClusterOptions, transport?: ClientTransport): Promise<KvsCluster> {
+  return new KvsCluster(await startServers(options), 'kvs', transport);
 }
 
 /** Like `startKvs`, but clients use etcd's API. */
@@ -43,21 +46,25 @@ export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdClust
 
 /** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
-  { data, profile, storage, longTurns, archive }: KvsClusterOptions,
+  { data, profile, storage, longTurns, archive, scheme = 'ws', layout = {} }: KvsClusterOptions,
   etcdPorts?: readonly number[],
 ): Promise<Servers> {
   const folder = makeDataFolder(data, 'kvs');
-  const ports = await freePorts(IDS.length);
-  const members = IDS.map((id, i) => ({ id, address: `ws://127.0.0.1:${String(ports[i])}` }));
-  const etcd = IDS.map((id, i) => ({ id, address: `127.0.0.1:${String(etcdPorts?.[i])}` }));
+  const { ids = IDS, flags = [], advertise } = layout;
+  const ports = await freePorts(ids.length);
+  const members = ids.map((id, i) => ({ id, address: `${scheme}://127.0.0.1:${String(ports[i])}` }));
+  const advertised = await Promise.all(
+    members.map(async ({ id, address }) => `${id}=${(await advertise?.(address)) ?? address}`),
+  );
+  const etcd = ids.map((id, i) => ({ id, address: `127.0.0.1:${String(etcdPorts?.[i])}` }));
   const launch = (id: string): Promise<ServerProcess> => {
     const args = [
       ...(profile === undefined ? [] : profilingFlags(profileFile(profile, id))),
       ...(longTurns === undefined ? [] : ['--import', `${LONG_TURNS}?ms=${longTurns}`]),
       ...[KVS, 'serve', '--id', id],
-      ...['--members', members.map((member) => `${member.id}=${member.address}`).join(',')],
+      ...['--members', advertised.join(','), '--listen', `127.0.0.1:${String(ports[ids.indexOf(id)])}`],
       ...['--data-dir', path.join(folder.path, id)],
-      ...['--storage', storage],
+      ...['--storage', storage, ...flags],
       ...(archive === true ? ['--backup-to', path.join(folder.path, 'archive')] : []),
       ...(etcdPorts === undefined ? [] : ['--etcd-listen', etcd.find((node) => node.id === id)?.address ?? '']),
     ];
@@ -70,11 +77,16 @@ async function startServers(
 /** Nodes of lol: of kvs, of a declared app, or of the baseline. */
 export class KvsCluster extends ServerCluster<ClientConnection> {
   readonly target: 'kvs' | 'app' | 'sqlite' | 'baseline';
-  readonly #transport = new WsClientTransport();
+  readonly #transport: ClientTransport;
 
-  constructor(servers: Servers, target: KvsCluster['target'] = 'kvs') {
+  constructor(
+    servers: Servers,
+    target: KvsCluster['target'] = 'kvs',
+    transport: ClientTransport = new WsClientTransport(),
+  ) {
     super(servers);
     this.target = target;
+    this.#transport = transport;
   }
 
   protected connect(address: string): Promise<ClientConnection> {

@@ -3,13 +3,15 @@ import { connectionCases } from './cases/connections.js';
 import { copyCases } from './cases/copies.js';
 import { duplexCases } from './cases/duplex.js';
 import { lifecycleCases } from './cases/lifecycle.js';
+import { linkCases } from './cases/links.js';
 import { messageCases } from './cases/messages.js';
 import { serviceCases } from './cases/services.js';
 import { streamCases } from './cases/streams.js';
 import type { ConformanceGroup } from '../case.js';
 import type { TransportFactory } from './suite.js';
 
-export type { TransportFactory, TransportSettings } from './suite.js';
+export type { LinkShape } from '../../link/shape.js';
+export type { TransportFactory, TransportLink, TransportSettings } from './suite.js';
 
 /**
  * The cases that every `Transport` with its `ClientTransport` passes. Runner-neutral: register each under whatever
@@ -33,5 +35,6 @@ export function transportConformance(factory: TransportFactory): readonly Confor
     serviceCases(factory),
     ...(factory.refusesCopies === true ? [copyCases(factory)] : []),
     ...(factory.duplex === true ? [duplexCases(factory)] : []),
+    ...(factory.link === undefined ? [] : [linkCases(factory)]),
   ];
 }

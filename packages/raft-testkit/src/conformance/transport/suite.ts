@@ -1,4 +1,5 @@
 import type { ClientTransport, Transport } from '@lolraft/raft-core';
+import type { LinkShape } from '../../link/shape.js';
 
 /** Settings that a test case may request for a transport. */
 export interface TransportSettings {
@@ -7,6 +8,15 @@ export interface TransportSettings {
   /** Per-peer queue limits, the same for each message class, so that a test can reach them. */
   readonly maxQueuedMessages?: number;
   readonly maxQueuedBytes?: number;
+}
+
+/** A proxy before one transport, such as a `LinkProxy` of `@lolraft/raft-testkit/link`. */
+export interface TransportLink {
+  /** The address that leads through the proxy. */
+  readonly address: string;
+  /** The bytes delivered so far, towards the transport and back. */
+  readonly bytes: { readonly up: number; readonly down: number };
+  close(): Promise<void>;
 }
 
 /** Gives the suite access to the transport under test. */
@@ -19,6 +29,11 @@ export interface TransportFactory {
   readonly duplex?: boolean;
   /** Whether to test that a copy of a running store is refused (`onOriginalRunning`). Default: false. */
   readonly refusesCopies?: boolean;
+  /**
+   * Starts a proxy with a delay and a rate before `address`. For TCP, pass `LinkProxy.start`. If absent, long and slow
+   * links are not tested.
+   */
+  readonly link?: (address: string, shape: Partial<LinkShape>) => Promise<TransportLink>;
   /**
    * Lists the resources that keep the process alive (`process.getActiveResourcesInfo` on Node). If absent, `close` is
    * not tested for leaks.

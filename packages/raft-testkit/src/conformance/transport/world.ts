@@ -21,8 +21,9 @@ import {
   type Transport,
   type TransportHandlers,
 } from '@lolraft/raft-core';
+import type { LinkShape } from '../../link/shape.js';
 import { check } from '../checks.js';
-import type { TransportFactory, TransportSettings } from './suite.js';
+import type { TransportFactory, TransportLink, TransportSettings } from './suite.js';
 
 export const CLUSTER = clusterId('c'.repeat(32));
 
@@ -207,6 +208,7 @@ export class World {
   readonly #timeout: number;
   readonly #nodes: TestNode[] = [];
   readonly #connections: ClientConnection[] = [];
+  readonly #links: TransportLink[] = [];
 
   constructor(factory: TransportFactory) {
     this.#factory = factory;
@@ -260,13 +262,27 @@ export class World {
     await this.until(`${a.id} and ${b.id} see each other`, () => a.isUp(b) && b.isUp(a));
   }
 
-  async connect(node: TestNode): Promise<ClientConnection> {
+  /** Starts a proxy before the node. */
+  async link(node: TestNode, shape: Partial<LinkShape>): Promise<TransportLink> {
+    check(this.#factory.link !== undefined, 'the factory has no link');
+    const link = await this.#factory.link(node.address, shape);
+    this.#links.push(link);
+    return link;
+  }
+
+  /** The bytes that all links have delivered, in both directions. */
+  get linkBytes(): number {
+    return this.#links.reduce((sum, { bytes }) => sum + bytes.up + bytes.down, 0);
+  }
+
+  async connect(node: TestNode | TransportLink): Promise<ClientConnection> {
     const connection = await this.#factory.createClient().connect(node.address);
     this.#connections.push(connection);
     return connection;
   }
 
   async close(): Promise<void> {
+    await Promise.all(this.#links.map((link) => link.close()));
     await Promise.all(this.#connections.map((connection) => connection.close()));
     await Promise.all(this.#nodes.map((node) => node.close()));
   }
