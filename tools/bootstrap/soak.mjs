@@ -129,6 +129,14 @@ function steps(scale) {
       command: ['node', 'tools/chaos/chaos.mjs', '--expensive', scheme, '--seconds', count(900)],
       resultLines: /everything held|FAILED/,
     })),
+    ...['ws', 'grpc'].map((scheme) => ({
+      name: `chaos-lossy-${scheme}`,
+      what:
+        `chaos over ${scheme} with TLS, in network namespaces with delay and packet loss (needs Linux, root, and ` +
+        'iproute2, nftables, vde-switch and vde-wirefilter of Debian)',
+      command: ['node', 'tools/chaos/chaos.mjs', '--lossy', scheme, '--seconds', count(900)],
+      resultLines: /everything held|FAILED/,
+    })),
     {
       name: 'chaos-nodes',
       what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',

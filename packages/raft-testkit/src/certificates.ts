@@ -25,10 +25,10 @@ const ECDSA_SHA256 = sequence(oid(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02
 const TRUE = der(0x01, Buffer.from([0xff]));
 const DAY = 86_400_000;
 
-function extensions(isAuthority: boolean, uris: readonly string[]): Buffer {
+function extensions(isAuthority: boolean, uris: readonly string[], ip: string): Buffer {
   const constraints = sequence(oid(0x55, 0x1d, 0x13), TRUE, der(0x04, isAuthority ? sequence(TRUE) : sequence()));
   const names = sequence(
-    der(0x87, Buffer.from([127, 0, 0, 1])),
+    der(0x87, Buffer.from(ip.split('.').map(Number))),
     der(0x82, Buffer.from('localhost')),
     ...uris.map((uri) => der(0x86, Buffer.from(uri))),
   );
@@ -69,6 +69,13 @@ export class Authority implements Certificate {
     return { cert: this.#sign(commonName, publicKey, false, days, uris, validFrom), key: pemOf(privateKey) };
   }
 
+  /** Like `issue`, for a node that has this IPv4 address instead of 127.0.0.1. @internal */
+  issueForHost(node: string, ip: string, days: number): Certificate {
+    const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const cert = this.#sign(node, publicKey, false, days, [`lol://node/${node}`], undefined, ip);
+    return { cert, key: pemOf(privateKey) };
+  }
+
   #sign(
     subject: string,
     key: KeyObject,
@@ -76,6 +83,7 @@ export class Authority implements Certificate {
     days: number,
     uris: readonly string[],
     validFrom?: Date,
+    ip = '127.0.0.1',
   ): string {
     const now = Date.now();
     const body = sequence(
@@ -86,7 +94,7 @@ export class Authority implements Certificate {
       sequence(time(validFrom ?? new Date(now - 10 * DAY)), time(new Date(now + days * DAY))),
       name(subject),
       key.export({ type: 'spki', format: 'der' }),
-      extensions(isAuthority, uris),
+      extensions(isAuthority, uris, ip),
     );
     const certificate = sequence(body, ECDSA_SHA256, bits(sign('sha256', body, this.#signer)));
     const lines = certificate.toString('base64').match(/.{1,64}/g) ?? [];

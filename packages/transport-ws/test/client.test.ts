@@ -1,13 +1,13 @@
 import { DEFAULT_GROUP, type RaftError, type WriteRequest } from '@lolraft/raft-core';
 import { encodeServerFrame } from '@lolraft/raft-wire';
 import { until } from '@lolraft/tool-process-kit';
+import { LinkProxy } from '@lolraft/raft-testkit/link';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { WsClientTransport, type WsClientTransportOptions } from '../src/index.js';
 import { Node } from './support/node.js';
-import { Proxy } from './support/proxy.js';
 import { queryRequest } from './support/raw.js';
 
 const KIB = 1024;
@@ -82,7 +82,7 @@ describe('client', () => {
 
   it('notices a node that has fallen silent', async () => {
     const node = await start();
-    const proxy = await Proxy.start(node.port);
+    const proxy = await LinkProxy.start(`ws://127.0.0.1:${node.port}`);
     closing.push(() => proxy.close());
     const options: WsClientTransportOptions = { timings: { keepAlive: { interval: 30, timeout: 150 } } };
     const connection = await new WsClientTransport(options).connect(proxy.address);
@@ -101,7 +101,7 @@ describe('client', () => {
 
   it('bounds its queue to a node that does not read, and reports queued calls as not applied', async () => {
     const node = await start();
-    const proxy = await Proxy.start(node.port);
+    const proxy = await LinkProxy.start(`ws://127.0.0.1:${node.port}`);
     closing.push(() => proxy.close());
     const options: WsClientTransportOptions = { limits: { maxQueuedBytes: 1024 * KIB } };
     const connection = await new WsClientTransport(options).connect(proxy.address);

@@ -1,6 +1,7 @@
 import { type NodeId, nodeId, clusterId, storeId, EntryBatch, EntryKind, type PeerEnvelope } from '@lolraft/raft-core';
 import { encodePeerBatch } from '@lolraft/raft-wire';
 import { until } from '@lolraft/tool-process-kit';
+import { LinkProxy } from '@lolraft/raft-testkit/link';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { setFlagsFromString } from 'node:v8';
@@ -8,7 +9,6 @@ import { runInNewContext } from 'node:vm';
 import { WsTransport, type TimingOptions, type WsTransportOptions } from '../src/index.js';
 import { Child } from './support/child.js';
 import { chunk, heartbeat, Node } from './support/node.js';
-import { Proxy } from './support/proxy.js';
 import { Raw } from './support/raw.js';
 
 /** Short timings, so that tests can wait for timeouts. */
@@ -33,8 +33,8 @@ describe('peers', () => {
     return node;
   }
 
-  async function proxy(target: Node): Promise<Proxy> {
-    const between = await Proxy.start(target.port);
+  async function proxy(target: Node): Promise<LinkProxy> {
+    const between = await LinkProxy.start(`ws://127.0.0.1:${target.port}`);
     others.push(between);
     return between;
   }
@@ -82,7 +82,7 @@ describe('peers', () => {
 
   it('connect even if dials work in only one direction', async () => {
     const [a, b] = [await start('a'), await start('b')];
-    const dead = await Proxy.start(1);
+    const dead = await LinkProxy.start('ws://127.0.0.1:1');
     others.push(dead);
     a.setPeers([b.id, dead.address]);
     b.setPeers([a.id, a.address]);
@@ -206,7 +206,7 @@ describe('peers', () => {
     a.setPeers(['c', between.address]);
     await until(() => a.refused.length > 0, 'it was refused');
     const other = await start('d');
-    const gone = await Proxy.start(1);
+    const gone = await LinkProxy.start('ws://127.0.0.1:1');
     other.setPeers(['e', gone.address]);
     await gone.close();
     await until(() => other.refused.length > 20, 'another has been asked often');
@@ -353,7 +353,7 @@ describe('peers', () => {
     const b = await start('b', { listen, advertise: to });
     b.setPeers([a.id, a.address]);
     await until(() => a.refused.some((reason) => reason.includes(`:${String(port)}`)), 'both addresses have failed');
-    others.push(await Proxy.start(listen, port));
+    others.push(await LinkProxy.start(`ws://127.0.0.1:${listen}`, { port }));
     await until(() => a.found.includes(`b at ${to}`), 'it is found', 30_000);
   });
 

@@ -13,5 +13,8 @@ export class BenchError extends Error {
 /** The text to show for a failure: the message of a `BenchError`, and the stack of any other error. */
 export function failureText(error: unknown): string {
   if (error instanceof BenchError) return error.message;
+  // After a failure, the disposal of a cluster may fail too, with the log of the node that has exited.
+  if (error instanceof Error && 'suppressed' in error && 'error' in error)
+    return `${failureText(error.suppressed)}\n${failureText(error.error)}`;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { UsageError } from '@lolraft/tool-process-kit';
 import { FULL_SIZE } from './expensive/round.js';
 import { runExpensive } from './expensive/run.js';
+import { isIsolated, MissingRequirementError, rerunIsolated } from './links/namespaces.js';
 import { HistoryViolation } from './load/epochs.js';
 import { parseOptions, USAGE } from './options.js';
 import { run, type RunResult } from './run.js';
@@ -18,6 +19,7 @@ function summary(result: RunResult): string {
       `${refused} refused, ${unknown} with an unknown outcome`,
     `${checked} calls, ${counted} counts and ${watched} watched changes checked, ${leases} leases${shards}`,
     `${result.comparisons} comparisons of replicas`,
+    ...result.links.map((link) => `${link.id} lost ${link.lost} of ${link.packets} packets at ${link.roundTrip} ms`),
     `${result.ran.join(', ')}: everything held`,
   ].join('; ');
 }
@@ -29,6 +31,7 @@ async function main(): Promise<number> {
     return 0;
   }
   try {
+    if (options.lossy !== undefined && !isIsolated()) return await rerunIsolated();
     const log = (line: string): void => void process.stderr.write(`${line}\n`);
     if (options.expensive !== undefined) {
       const rounds = JSON.stringify(
@@ -41,6 +44,10 @@ async function main(): Promise<number> {
     process.stdout.write(`${options.json ? JSON.stringify(result) : summary(result)}\n`);
     return 0;
   } catch (error) {
+    if (error instanceof MissingRequirementError) {
+      process.stdout.write(`FAILED: ${error.message}\n`);
+      return 2;
+    }
     process.stdout.write(
       `seed ${String(options.seed)} FAILED: ` +
         `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,

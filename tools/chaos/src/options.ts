@@ -1,4 +1,5 @@
 import { numberIn, parseOptionsOnly, UsageError } from '@lolraft/tool-process-kit';
+import type { Scheme } from './links/network.js';
 import { READS, type ReadKind } from './load/caller.js';
 import { DEFAULTS, type RunOptions, SHARDED_DEFAULTS } from './run.js';
 
@@ -25,10 +26,12 @@ The nodes must have compared their replicas, and none may have reported a diverg
   --expensive ws|grpc
                      another load: the most expensive legal requests of each API, under a small heap; with this
                      transport for the native API. It takes --seconds, --seed, --nodes and --serve
+  --lossy ws|grpc    this transport with TLS, in network namespaces whose links delay and lose packets; needs Linux,
+                     root, and Debian's iproute2, nftables, vde-switch and vde-wirefilter
   --json             the result as one line of JSON
   --help
 
-Exit code: 0 if all checks passed, 1 if one failed, 2 if the arguments were wrong.
+Exit code: 0 if all checks passed, 1 if one failed, 2 if the arguments were wrong or a requirement is missing.
 `;
 
 const OPTIONS = {
@@ -43,13 +46,14 @@ const OPTIONS = {
   'node-versions': { type: 'string' },
   released: { type: 'string' },
   expensive: { type: 'string' },
+  lossy: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
 export interface CliOptions extends RunOptions {
   readonly json: boolean;
-  readonly expensive?: 'ws' | 'grpc';
+  readonly expensive?: Scheme;
 }
 
 /** @throws {UsageError} */
@@ -66,11 +70,16 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
     return text === undefined ? fallback : numberIn(`--${name}`, text, { min, max, whole: true });
   };
   const shards = integer('shards', 0, 1, 1_000);
-  const { expensive } = values;
-  if (expensive !== undefined && expensive !== 'ws' && expensive !== 'grpc')
-    throw new UsageError(`--expensive takes ws or grpc, not ${expensive}`);
-  if (expensive !== undefined && (shards > 0 || (values.released ?? values['node-versions']) !== undefined))
-    throw new UsageError('--expensive does not go with --shards, --released or --node-versions');
+  const schemeOf = (name: 'expensive' | 'lossy'): Scheme | undefined => {
+    const text = values[name];
+    if (text === undefined) return undefined;
+    if (text !== 'ws' && text !== 'grpc') throw new UsageError(`--${name} takes ws or grpc, not ${text}`);
+    if (shards > 0 || (values.released ?? values['node-versions']) !== undefined)
+      throw new UsageError(`--${name} does not go with --shards, --released or --node-versions`);
+    return text;
+  };
+  const [expensive, lossy] = [schemeOf('expensive'), schemeOf('lossy')];
+  if (expensive !== undefined && lossy !== undefined) throw new UsageError('--lossy does not go with --expensive');
   const defaults = shards === 0 ? DEFAULTS : SHARDED_DEFAULTS;
   const reads = values.reads === undefined ? defaults.reads : values.reads.split(',').map(readKind);
   if (shards > 0 && reads.includes('local'))
@@ -88,6 +97,7 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
     nodeVersions: values['node-versions']?.split(',').map(nodeVersion) ?? [],
     ...(values.released !== undefined && { released: values.released }),
     ...(expensive !== undefined && { expensive }),
+    ...(lossy !== undefined && { lossy }),
     json: values.json ?? false,
   };
 }

@@ -4,6 +4,8 @@ import { checkAgreement } from './cluster/agreement.js';
 import { checkComparisons, takeBaseline } from './cluster/comparisons.js';
 import { prepareRuntimes } from './cluster/runtimes.js';
 import { runNemesis } from './faults/nemesis.js';
+import { type LinkReport, LossyNetwork } from './links/lossy-network.js';
+import type { Scheme } from './links/network.js';
 import { Caller, type ReadKind, type Tally } from './load/caller.js';
 import { epochKeys, spread } from './load/epoch-keys.js';
 import { Epochs } from './load/epochs.js';
@@ -36,6 +38,8 @@ export interface RunOptions {
   readonly nodeVersions: readonly number[];
   /** A released commit that some nodes run. */
   readonly released?: string;
+  /** If set, nodes use this transport with TLS, over links that delay and lose packets. */
+  readonly lossy?: Scheme;
 }
 
 export const DEFAULTS: RunOptions = {
@@ -81,6 +85,8 @@ export interface RunResult extends Readonly<Tally> {
   readonly comparisons: number;
   /** The builds and versions of Node.js that ran. */
   readonly ran: readonly string[];
+  /** The measured delay and loss of each link. Empty without `lossy`. */
+  readonly links: readonly LinkReport[];
 }
 
 /** Milliseconds for which the same keys are used. Short enough to check their history in one piece. */
@@ -125,9 +131,11 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
   const logTimed = (line: string): void => {
     log(`${((performance.now() - startedAt) / 1_000).toFixed(1).padStart(8)} s  ${line}`);
   };
+  const network = options.lossy === undefined ? undefined : new LossyNetwork(options.lossy);
   await using cluster = await ChaosCluster.start({
     nodes,
     runtimes,
+    network,
     serve: [
       ...serve,
       ...(options.reads.includes('lease') ? ['--leases', 'true'] : []),
@@ -187,6 +195,7 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
     epochs.check();
     await checkLastValues(cluster, epochs.last);
     logTimed('all responses are checked');
+    const links = (await network?.verify()) ?? [];
     await checkComparisons(cluster, RECOVERY, baseline);
     logTimed('the replicas are compared');
     return {
@@ -202,6 +211,7 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
       looks: store?.ownershipChecks ?? 0,
       comparisons: cluster.comparisons,
       ran: cluster.ran,
+      links,
     };
   } finally {
     await Promise.all(clients.map((client) => client[Symbol.asyncDispose]()));

@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import type { LinkProxy } from '@lolraft/raft-testkit/link';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Links } from '../src/links/links.js';
-import { diallerOf, NodeProxy } from '../src/links/node-proxy.js';
+import { diallerOf, startNodeProxy } from '../src/links/node-proxy.js';
 import { freePorts } from '@lolraft/tool-process-kit';
 
 const head = (agent: string): string => `GET /raft HTTP/1.1\r\nHost: x\r\nUser-Agent: ${agent}\r\n\r\n`;
@@ -25,7 +26,7 @@ class Inbox {
 
 describe('links between nodes', () => {
   let server: Server;
-  let proxy: NodeProxy;
+  let proxy: LinkProxy;
   let links: Links;
   let port: number;
   let accepted: Promise<Socket>;
@@ -37,7 +38,7 @@ describe('links between nodes', () => {
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     [port = 0] = await freePorts(1);
-    proxy = await NodeProxy.start('n2', port, (server.address() as AddressInfo).port, links);
+    proxy = await startNodeProxy('n2', port, (server.address() as AddressInfo).port, links);
   });
 
   afterEach(async () => {

@@ -33,7 +33,7 @@ function kvs(scheme: string, transport: ClientTransport): Side {
     return connection.call(request).finally(() => connection.close());
   };
   // No node takes a snapshot by itself, so a follower that has one has received it.
-  const flags = ['--snapshot-bytes', String(2 ** 40), '--snapshot-trailing', '0'];
+  const flags = ['--snapshot-bytes', String(2 ** 40), '--snapshot-trailing', '1'];
   return {
     flags: { log: flags, snapshot: flags },
     start: (data, layout) => startKvs({ data, profile: undefined, storage: 'wal', scheme, layout }, transport),

@@ -1,24 +1,19 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type ClientTransport, DEFAULT_GROUP, groupId, type NodeStatus, RaftError } from '@lolraft/raft-core';
-import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
-import { GrpcClientTransport } from '@lolraft/transport-grpc';
-import { WsClientTransport } from '@lolraft/transport-ws';
-import { Links } from '../links/links.js';
-import { NodeProxy } from '../links/node-proxy.js';
+import { type Command, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
+import type { Links } from '../links/links.js';
+import { type Endpoint, loopbackNetwork, type Network } from '../links/network.js';
 import type { ShardLocation } from './shard-location.js';
 import { buildFor, engineFor, OWN_RUNTIME, type Runtimes } from './runtimes.js';
 import { type StoredReport, storedReports } from './stored-reports.js';
 
 const STATUS_TIMEOUT = 1_000;
 
-/** One node, with the proxy through which all connections to it go. */
-interface ChaosNode {
+interface ChaosNode extends Endpoint {
   readonly id: string;
   readonly args: readonly string[];
   readonly log: string;
-  readonly address: string;
-  readonly proxy: NodeProxy | undefined;
   server: ServerProcess | undefined;
   paused: boolean;
   starts: number;
@@ -32,16 +27,17 @@ export interface ChaosClusterOptions {
   readonly runtimes?: Runtimes;
   /** More arguments for one node, by its position from 0. */
   readonly serveAt?: (position: number) => readonly string[];
-  /** Default: `ws`. The proxies support only WebSocket, so gRPC links are never cut. */
-  readonly scheme?: 'ws' | 'grpc';
+  /** The cluster closes it. Default: WebSockets on the loopback interface. */
+  readonly network?: Network | undefined;
   /** The size of each node's heap. Default: that of Node.js. */
   readonly heapMib?: number;
 }
 
-/** Real processes of `kvs serve`, with a proxy on every link. */
+/** Real processes of `kvs serve`, on a network whose links can be cut. */
 export class ChaosCluster implements AsyncDisposable {
-  readonly links = new Links();
+  readonly links: Links;
   readonly transport: ClientTransport;
+  readonly #network: Network;
   readonly #engineArgs: readonly string[];
   readonly #nodes = new Map<string, ChaosNode>();
   readonly #folder = makeDataFolder(undefined, 'chaos');
@@ -55,35 +51,31 @@ export class ChaosCluster implements AsyncDisposable {
   /** The groups whose leaders faults target, the most important first. */
   groups: readonly string[] = [DEFAULT_GROUP];
 
-  private constructor({ runtimes = OWN_RUNTIME, scheme, heapMib }: ChaosClusterOptions) {
-    this.transport = scheme === 'grpc' ? new GrpcClientTransport() : new WsClientTransport();
+  private constructor({ runtimes = OWN_RUNTIME, network = loopbackNetwork(), heapMib }: ChaosClusterOptions) {
+    this.#network = network;
+    this.links = network.links;
+    this.transport = network.transport;
     this.#engineArgs = heapMib === undefined ? [] : [`--max-old-space-size=${String(heapMib)}`];
     this.#runtimes = runtimes;
   }
 
   static async start(options: ChaosClusterOptions): Promise<ChaosCluster> {
-    const { nodes, serve, serveAt, scheme = 'ws' } = options;
-    const hasProxies = scheme === 'ws';
+    const { nodes, serve, serveAt } = options;
     const cluster = new ChaosCluster(options);
     try {
-      const ports = await freePorts(2 * nodes);
       const ids = Array.from({ length: nodes }, (_, i) => `n${String(i + 1)}`);
-      const endpoints = ids.map((id, i) => ({ id, public: ports[2 * i] ?? 0, private: ports[2 * i + 1] ?? 0 }));
-      const members = endpoints
-        .map((endpoint) => `${endpoint.id}=${scheme}://127.0.0.1:${String(endpoint.public)}`)
-        .join(',');
-      for (const [position, place] of endpoints.entries()) {
-        const { id } = place;
-        const listen = `127.0.0.1:${String(hasProxies ? place.private : place.public)}`;
+      const endpoints: (readonly [string, Endpoint])[] = [];
+      for (const id of ids) endpoints.push([id, await cluster.#network.attach(id)]);
+      const members = endpoints.map(([id, { address }]) => `${id}=${address}`).join(',');
+      for (const [position, [id, endpoint]] of endpoints.entries()) {
         cluster.#nodes.set(id, {
+          ...endpoint,
           id,
           args: [
-            ...['serve', '--id', id, '--members', members, '--listen', listen],
+            ...['serve', '--id', id, '--members', members, ...endpoint.flags],
             ...['--data-dir', cluster.directoryOf(id), ...serve, ...(serveAt?.(position) ?? [])],
           ],
           log: path.join(cluster.#folder.path, `${id}.log`),
-          address: `${scheme}://127.0.0.1:${String(place.public)}`,
-          proxy: hasProxies ? await NodeProxy.start(id, place.public, place.private, cluster.links) : undefined,
           server: undefined,
           paused: false,
           starts: 0,
@@ -154,12 +146,9 @@ export class ChaosCluster implements AsyncDisposable {
     const build = this.#isUpgraded && start.position > 0 ? this.#runtimes.current : buildFor(this.#runtimes, start);
     this.#ran.add(engine.name).add(build.name);
     const name = `${id} (${build.name}, ${engine.name})`;
-    node.server = await ServerProcess.start(
-      name,
-      engine.file,
-      [...this.#engineArgs, build.file, ...node.args],
-      node.log,
-    );
+    const command: Command = [engine.file, ...this.#engineArgs, build.file, ...node.args];
+    const [program, ...args]: Command = node.launcher === undefined ? command : [...node.launcher, ...command];
+    node.server = await ServerProcess.start(name, program, args, node.log);
   }
 
   /** Kills all nodes, and starts them again. Only the first one may still run the released build. */
@@ -258,7 +247,7 @@ export class ChaosCluster implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     try {
       await Promise.all([...this.#nodes.values()].map(async ({ server }) => server?.stop()));
-      await Promise.all([...this.#nodes.values()].map(async ({ proxy }) => proxy?.close()));
+      await this.#network.close();
     } finally {
       this.#folder.remove();
     }

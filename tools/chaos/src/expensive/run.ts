@@ -4,6 +4,7 @@ import { freePorts, Random } from '@lolraft/tool-process-kit';
 import { checkAgreement } from '../cluster/agreement.js';
 import { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { runNemesis } from '../faults/nemesis.js';
+import { loopbackNetwork } from '../links/network.js';
 import { type Api, RequestFailure, TIMEOUT } from './api.js';
 import { EtcdApi } from './etcd-api.js';
 import { EtcdConnection, grpcEncoding, JSON_ENCODING } from './etcd-connection.js';
@@ -50,7 +51,7 @@ export async function runExpensive(options: ExpensiveOptions, log: (line: string
   const httpMembers = Array.from({ length: nodes }, (_, i) => `n${i + 1}=http://${httpAddress(i)}`).join();
   await using cluster = await ChaosCluster.start({
     nodes,
-    scheme,
+    network: loopbackNetwork(scheme),
     heapMib: HEAP_MIB,
     serve: [...serve, '--http-api', 'true', '--http-members', httpMembers],
     serveAt: (node) => ['--etcd-listen', etcdAddress(node), '--http-listen', httpAddress(node)],

@@ -30,9 +30,8 @@ export class Links {
     this.#changes.emit('change');
   }
 
-  /** Calls back after each change, until the returned function is called. */
-  onChange(listener: () => void): () => void {
+  /** Calls back after each change. */
+  onChange(listener: () => void): void {
     this.#changes.on('change', listener);
-    return () => this.#changes.off('change', listener);
   }
 }

@@ -1,4 +1,4 @@
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { LinkProxy, type ProxiedConnection } from '@lolraft/raft-testkit/link';
 import type { Links } from './links.js';
 
 /** The maximum size of the HTTP upgrade request. */
@@ -12,97 +12,27 @@ export function diallerOf(head: string): string | undefined {
 }
 
 /**
- * A TCP proxy in front of one node. It forwards bytes as the link states allow. Each direction follows its own link,
- * no matter which side dialled.
+ * Starts a proxy on `port` for the node at the port `target`. It forwards bytes as the link states allow. Each
+ * direction follows its own link, no matter which side dialled.
  */
-export class NodeProxy {
-  readonly #node: string;
-  readonly #target: number;
-  readonly #links: Links;
-  readonly #server: Server;
-  readonly #pairs = new Set<() => void>();
-
-  private constructor(node: string, target: number, links: Links) {
-    this.#node = node;
-    this.#target = target;
-    this.#links = links;
-    this.#server = createServer((near) => {
-      this.#accept(near);
-    });
-  }
-
-  /** Listens on `port` of the loopback interface for the node at `target`. */
-  static async start(node: string, port: number, target: number, links: Links): Promise<NodeProxy> {
-    const proxy = new NodeProxy(node, target, links);
-    await new Promise<void>((resolve, reject) => {
-      proxy.#server.once('error', reject);
-      proxy.#server.listen(port, '127.0.0.1', resolve);
-    });
-    return proxy;
-  }
-
-  #accept(near: Socket): void {
-    const end = (): void => {
-      this.#pairs.delete(end);
-      near.destroy();
-    };
-    this.#pairs.add(end);
-    let head = Buffer.alloc(0);
-    near.on('error', end).once('close', end);
-    const read = (chunk: Buffer): void => {
-      head = Buffer.concat([head, chunk]);
-      const text = head.toString('latin1');
-      if (!text.includes(END_OF_HEAD)) {
-        if (head.length > MAX_HEAD_BYTES) end();
-        return;
-      }
-      near.off('data', read).pause();
-      this.#pairs.delete(end);
-      if (!near.destroyed) this.#connect(near, head, diallerOf(text));
-    };
-    near.on('data', read);
-  }
-
-  #connect(near: Socket, head: Buffer, dialler: string | undefined): void {
-    const far = connect(this.#target, '127.0.0.1');
-    near.setNoDelay(true);
-    far.setNoDelay(true);
-    const directions = [
-      { from: near, to: far, state: () => this.#links.state(dialler, this.#node) },
-      { from: far, to: near, state: () => this.#links.state(this.#node, dialler) },
-    ];
-    let ended = false;
-    const end = (): void => {
-      if (ended) return;
-      ended = true;
-      stopListening();
-      this.#pairs.delete(end);
-      near.destroy();
-      far.destroy();
-    };
-    const update = (): void => {
-      for (const { from, to, state } of directions) {
-        const now = state();
-        if (now === 'broken') end();
-        else if (now === 'held' || to.writableNeedDrain) from.pause();
-        else from.resume();
-      }
-    };
-    const stopListening = this.#links.onChange(update);
-    this.#pairs.add(end);
-    for (const { from, to } of directions) {
-      from.on('error', end).once('close', end).once('end', end);
-      from.on('data', (chunk) => {
-        if (!to.write(chunk)) from.pause();
-      });
-      to.on('drain', update);
-    }
-    near.unshift(head);
-    update();
-  }
-
-  async close(): Promise<void> {
-    for (const end of [...this.#pairs]) end();
-    await new Promise((resolve) => this.#server.close(resolve));
-  }
+export async function startNodeProxy(node: string, port: number, target: number, links: Links): Promise<LinkProxy> {
+  const heads = new WeakMap<ProxiedConnection, string>();
+  const update = (connection: ProxiedConnection): void => {
+    const dialler = diallerOf(heads.get(connection) ?? '');
+    const [up, down] = [links.state(dialler, node), links.state(node, dialler)];
+    if (up === 'broken' || down === 'broken') connection.cut();
+    connection.hold('up', up === 'held');
+    connection.hold('down', down === 'held');
+  };
+  const proxy = await LinkProxy.start(`127.0.0.1:${target}`, {
+    port,
+    onUpload(bytes, connection) {
+      const head = heads.get(connection) ?? '';
+      if (head.includes(END_OF_HEAD) || head.length > MAX_HEAD_BYTES) return;
+      heads.set(connection, head + Buffer.from(bytes).toString('latin1'));
+      update(connection);
+    },
+  });
+  links.onChange(() => proxy.open.forEach(update));
+  return proxy;
 }
