@@ -10,6 +10,11 @@ export type { ShardedNode, ShardedStartOptions } from './sharded-app/node.js';
 // Declares an app, and connects to its cluster.
 export * from './client.js';
 
+// Runs and calls a `RaftApp`.
+export { RaftAppClient } from './raft-app/client.js';
+export type { RaftAppContext, RaftAppFactory } from './raft-app/factory.js';
+export type { RaftAppNode, RaftAppStartOptions } from './raft-app/node.js';
+
 // Class apps.
 export type { AppNode, StartOptions } from './legacy/class-app/node.js';
 
@@ -19,6 +24,7 @@ export {
   jsonCodec,
   typedApp,
   type CommandContext,
+  type RaftApp,
   type ValidationInfo,
   type SnapshotSource,
   type StoredSnapshot,

@@ -6,6 +6,8 @@ import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
 import { type DevStartOptions, startDevelopment } from './dev/start.js';
 import { readStartOptions } from './node/read-options.js';
+import { isFactory, type RaftAppFactory, refuseClass } from './raft-app/factory.js';
+import { type RaftAppNode, type RaftAppStartOptions, startRaftApp } from './raft-app/node.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
 
@@ -14,7 +16,9 @@ type OptionsFor<A, Dev> = A extends DeclaredApp
   ? DeclaredStartOptions<A> | ([Dev] extends [never] ? never : DevStartOptions<A>)
   : A extends StartableApp
     ? ShardedStartOptions<A>
-    : StartOptions<ClassApp<A>>;
+    : A extends (...input: never) => unknown
+      ? RaftAppStartOptions<unknown, unknown>
+      : StartOptions<ClassApp<A>>;
 type NodeFor<A> = unknown extends A
   ? AppNode<A & App>
   : A extends DeclaredApp
@@ -33,6 +37,10 @@ export function start<A extends DeclaredApp>(
 ): Promise<DeclaredNode<A>>;
 /** The same for the result of `shardApp`. */
 export function start<S extends StartableApp>(options: OptionsInput<ShardedStartOptions<S>>): Promise<ShardedNode<S>>;
+/** The same for a function that makes a `RaftApp`. Its `codec` gives the types of calls; without one they are bytes. */
+export function start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
+  options: OptionsInput<Omit<RaftAppStartOptions, 'app'>> & { readonly app: RaftAppFactory<C, R, Q, A> },
+): Promise<RaftAppNode<C, R, Q, A>>;
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: OptionsInput<StartOptions<A>>): Promise<AppNode<A>>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
@@ -44,7 +52,7 @@ export function start<A, Dev = never>(
 ): Promise<NodeFor<A>>;
 export async function start(options: {
   readonly app: unknown;
-}): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | AppNode<App>> {
+}): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | RaftAppNode<unknown, unknown> | AppNode<App>> {
   const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };
   if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
   if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
@@ -55,6 +63,10 @@ export async function start(options: {
   if (shards !== undefined) throw new InvalidArgumentError('the option shards needs the result of shardApp as app');
   if (isDeclaredApp(app))
     return await startDeclaredApp(readStartOptions({ ...member, app, cluster: member.cluster ?? app.name }));
+  if (isFactory(app)) {
+    refuseClass(app);
+    return await startRaftApp(readStartOptions({ ...member, app }));
+  }
   return await startClassApp(readStartOptions(options as StartOptions<App>));
 }
 

@@ -62,7 +62,7 @@ describe('the values of options', function () {
       [{ backup: { to: 'arn:aws:s3:::bucket' } }, 'the prefix "arn:" is unknown'],
       [{ backup: { to: 's3://key:secret@bucket' } }, 'without credentials'],
       [{ restore: { from: '/archive', at: '2026-06-31T12:00Z' } }, 'June 2026 has no day 31'],
-      [{ cluster: 'c', app: typedApp({ apply() {}, query() {}, install() {} }, jsonCodec()) }, 'RaftNode.start'],
+      [{ cluster: 'c', app: typedApp({ apply() {}, query() {}, install() {} }, jsonCodec()) }, 'pass a function'],
     ] as [object, string][]) {
       const error = await failure(start({ ...base(), ...options }));
       expect(error).to.be.instanceOf(InvalidArgumentError);

@@ -45,6 +45,7 @@ export {
 export { isDuplicate, isOnlyKnown, isRunningCopy } from './ports/duplicate-peers.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { varintLength, writeVarint } from './internal/varint.js';
+export { codecOf } from './node/app/codec.js';
 export { TYPED_APP_RULES } from './node/app/typed-app.js';
 export { wrapApp } from './node/app/wrap-app.js';
 export { ChunkReader } from './internal/chunk-reader.js';

@@ -9,7 +9,13 @@ import { KINDS, type Store } from './runbooks/kinds.js';
 import { bin } from './support/shell.js';
 
 const APP = await quickProgram(new URL('bad-days/app-main.js', import.meta.url));
-const SERVERS = { kvs: [bin('kvs')], lock: [bin('lock')], app: [APP], 'app with shards': [APP, '--shards'] } as const;
+const SERVERS = {
+  kvs: [bin('kvs')],
+  lock: [bin('lock')],
+  app: [APP],
+  'app with shards': [APP, '--shards'],
+  'app as a RaftApp': [APP, '--raft-app'],
+} as const;
 const AS_PROCESS_1 = ['--map-root-user', '--pid', '--fork', '--kill-child'];
 /** Delays the writes of the log while the file `slow` exists. */
 const SLOW_DISK = `

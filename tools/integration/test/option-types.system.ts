@@ -11,6 +11,8 @@ import { testCluster } from 'lolraft/testing';
 import { pino } from 'pino';
 const app = lol.defineApp({ name: 'a', state: () => ({}), commands: { ping: (_, key: string) => key } });
 declare const sharded: ReturnType<typeof shardApp<typeof app>>;
+declare const raw: lol.RaftApp;
+const typed = async () => ({ ...raw, codec: lol.jsonCodec<number, string, null, boolean>() });
 const base = { id: 'n1', cluster: 'c', members: {} };
 `;
 
@@ -41,6 +43,10 @@ const PROGRAMS: readonly (readonly [program: string, error?: RegExp])[] = [
   ['(options: Parameters<typeof lol.RaftNode.start>[0]): number | undefined => options.limits?.readTimeout'],
   ['(client: ReturnType<typeof lol.connect<any>>) => client.close()'],
   ['async (app: any) => void [(await testCluster(app)).commands, (await lol.start({ ...base, app })).commands]'],
+  ['lol.start({ ...base, app: typed, log: pino() }).then((node): Promise<boolean> => node.read(null))'],
+  ["lol.start({ ...base, app: typed }).then((node) => node.write('1'))", /'string' is not assignable.*'number'/],
+  ['lol.start({ ...base, app: ({ folder }) => ({ ...raw, folder }) }).then((node) => node.write(1))', /Uint8Array/],
+  ["lol.start({ ...base, app: typed, foldr: 'x' })", /'foldr' does not exist/],
   ['testCluster(app, { sead: 1 })', /'sead' does not exist/],
 ];
 

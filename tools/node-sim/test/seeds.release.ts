@@ -16,6 +16,10 @@ describe('more seeds of the simulation of whole nodes', function () {
     expectToPass('--scenario operations --service kvs-shards --actions lossInSplit --seeds 1..6');
   });
 
+  it('keep the writes of a RaftApp through faults and restores', () => {
+    expectToPass('--scenario operations --service raft-app --seeds 1..6');
+  });
+
   it('restore the kept state, although restarts have brought many backups', () => {
     expectToPass('--scenario replicas --service sqlite --fault random --seeds 156');
   });

@@ -20,6 +20,7 @@ import { MemoryStorage } from '@lolraft/storage-memory';
 import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
 import { openBucket } from '../backup/open-bucket.js';
+import { openReplayApp } from '../backup/replay-app.js';
 import { ignoredRestore, restoreSource, verifiedSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
 import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-rule.js';
@@ -86,7 +87,8 @@ export async function serve<Own extends object>(
       file,
       dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,
       openBucket: (options) => openBucket({ ...options, client: { ...s3Client(settings), ...options.client } }),
-      openApp: hasShards ? undefined : app.backup?.openApp,
+      openApp: hasShards ? undefined : (folder) => openReplayApp(app, settings, folder),
+      hasFixedIndex: restoreIndex !== undefined,
       openSent(sent, warnClient) {
         madeFile = sent;
         return verifiedSource(sent, { backup: app.backup, restoreIndex, hasShards, warn: warnClient });

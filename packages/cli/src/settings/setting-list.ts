@@ -226,7 +226,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     flag: '--restore-index <index>',
     description:
       'first index of its log, above every index of the old cluster; same value on each member (default: ' +
-      '2^40 above the snapshot)',
+      'at least 2^40 above the snapshot)',
   },
   {
     key: 'httpListen',

@@ -1,6 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { listBackups, listHistories } from '@lolraft/node/internal';
+import { FsArchive } from '@lolraft/snapshot-fs';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -139,6 +141,28 @@ describe('a cluster that is restored from a file', function () {
     expect(again.index)
       .to.be.above(index)
       .and.below(index + 10);
+  });
+
+  it('replays an archive in parts of its own, and keeps a configured index', async () => {
+    const archive = new FsArchive(path.join(folder, 'archive'));
+    mkdirSync(archive.location);
+    const lost = await start('lost', { backupTo: archive.location });
+    await until(async () => (await listBackups(archive)).length > 0, 'a backup');
+    const last = await write(lost);
+    await until(async () => (await listHistories(archive))[0]!.end.index >= last.index, 'the upload');
+    await lost.close();
+    const directories = new Set<string>();
+    const compose: typeof POT.compose = (settings) => {
+      directories.add(settings.dataDir);
+      return POT.compose(settings);
+    };
+    const listen = `127.0.0.1:${await findFreePorts(1)}`;
+    const own = { members: `n1=ws://${listen}`, listen, bootstrap: 'manual', restoreIndex: 5000 };
+    const backup = { backupTo: archive.location, backupRestoreIfEmpty: 'true' };
+    const { index, value } = await write(await start('new', { ...own, ...backup }, { ...PLAIN, compose }));
+    expect([...value]).to.deep.equal([2]);
+    expect(index).to.be.within(5000, 5010);
+    expect(directories.size).to.equal(2);
   });
 
   it('starts again without the option', async () => {

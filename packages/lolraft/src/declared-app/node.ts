@@ -1,17 +1,13 @@
-import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
 import { type DatabaseDeclaration, dateOfEntry, hasDatabase } from '@lolraft/app/internal';
-import { type ReplayApp, RESTORE_FOLDER } from '@lolraft/node/internal';
+import type { ReplayApp } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
-import { idOf } from '../node/network.js';
+import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
-import { dataDirectoryOf } from '../node/stores.js';
 import { appOverview } from './local-app.js';
 import { appMetrics } from './metrics.js';
 import { appNotes } from './notes.js';
@@ -85,11 +81,8 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   options: CheckedOptions & { readonly app: A },
   development?: Development<A>,
 ): Promise<DeclaredNode<A>> {
-  const isTemporary = options.storage === 'memory';
-  const dataDirectory = dataDirectoryOf(options, idOf(options.id));
-  const folder = isTemporary
-    ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
-    : path.join(dataDirectory, 'state', DEFAULT_GROUP);
+  const folders = new AppFolders(options);
+  const folder = folders.state;
   const app = development?.app ?? hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder });
   if (options.drill === true) app.pauseWork();
   const openApp = (scratch: string): ReplayApp => {
@@ -101,14 +94,14 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const removeImport = async (): Promise<void> => {
     if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
   };
-  const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
+  const node: RunningNode<Uint8Array, Uint8Array> = await startNode(() => app, options, {
     openApp,
     dateOf: dateOfEntry,
     appName: options.app.name,
     versions: () => ({ state: backupVersion, code: options.app.version }),
     importFile: async (file) => {
       if (!hasDatabase(options.app)) return undefined;
-      importFolder = isTemporary ? `${folder}-import` : path.join(dataDirectory, RESTORE_FOLDER, 'import');
+      importFolder = folders.scratch('import');
       await removeImport();
       return (options.app.state.database as DatabaseDeclaration).importFile(options.app, {
         file,
@@ -120,21 +113,12 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       if (development?.isBackupChecked === true) return;
       // This moves a database aside that has lost its log. The backup would replace it.
       await app.install(undefined);
-      // The restore may still be refused, and must leave no database then.
-      const scratch = isTemporary ? `${folder}-check` : path.join(dataDirectory, RESTORE_FOLDER, 'state');
-      const trial = openApp(scratch);
-      try {
-        await trial.app.install(backup);
-        backupVersion = trial.app.comparison?.version?.();
-      } finally {
-        await trial.close();
-        await rm(scratch, { recursive: true, force: true });
-      }
+      backupVersion = await folders.tryBackup(backup, openApp);
     },
     close: async () => {
       await app.close();
       await development?.close();
-      if (isTemporary) await rm(folder, { recursive: true, force: true });
+      await folders.removeTemporary();
     },
     wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0 && development === undefined,
     metrics: appMetrics(options.app, app),

@@ -13,7 +13,7 @@ import { type CheckedBackup, initializesItself } from '@lolraft/node/internal';
 import type { LineLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 
-/** The options of `start` that are common to declared apps and class apps. */
+/** The options of `start` that are common to all kinds of app. */
 export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'settings'> {
   /** Name of this node: 1 to 63 letters, digits, `-` or `_`. A dot counts as `_`. Never use it for another node. */
   readonly id: string;
@@ -51,8 +51,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /**
    * Another transport, such as gRPC, together with `clientTransport`. The node starts and closes it. The manual
    * bootstrap needs a function that makes a new one at each call. Pass `listen`, `tls` and `access` to the transport
-   * instead of `start`. With `tlsCert` or `accessFile`, its `reload` gets each change of the files. Default:
-   * WebSockets.
+   * instead of `start`. Its `reload` gets the policy of `accessFile`, and each change of that file or of `tlsCert`.
+   * Default: WebSockets.
    */
   readonly transport?: Transport | (() => Transport);
   /** How this node calls nodes that listen on `transport`. Default: WebSockets. */

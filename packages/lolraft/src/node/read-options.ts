@@ -70,7 +70,7 @@ const RULES: Rules = {
   },
   app: {
     required: rule(
-      'the result of defineApp or shardApp, or an instance of a class app',
+      'the result of defineApp or shardApp, a function that makes a RaftApp, or an instance of a class app',
       (value) => isObject(value) || hasMethods(value, 'apply'),
     ),
   },

@@ -12,7 +12,7 @@ import {
   type RunOptions,
   textLog,
 } from '@lolraft/node/internal';
-import type { RaftHost, RestoreSource } from '@lolraft/raft-core';
+import type { MaybePromise, RaftHost, RestoreSource } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { recordFolderName } from './folder-name.js';
 import { ClusterIdentity } from './identity.js';
@@ -53,7 +53,7 @@ export interface AppKind
     membership: Membership,
     restore: RestoreSource | undefined,
     network: Network,
-  ): AppParts & Pick<Composition, 'attach'>;
+  ): MaybePromise<AppParts & Pick<Composition, 'attach'>>;
   /** Closes the files of the app, after the node has stopped or has failed to start. */
   close?(): Promise<void>;
 }
@@ -143,7 +143,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
       isDrill: options.drill,
       async compose(membership, restore) {
         if (isNew) await recordFolderName(stores, name);
-        const app = kind.compose(membership, restore, network);
+        const app = await kind.compose(membership, restore, network);
         return {
           app: { ...app, services: (host) => [clusterNameService(name), ...(app.services?.(host) ?? [])] },
           host: {

@@ -2,14 +2,16 @@ import type { Barrier, Check } from '@lolraft/node';
 import { type AppParts, openBackup } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
-  type CodedApp,
+  type AppCodec,
   DEFAULT_GROUP,
   type ErrorCode,
   type MaybePromise,
+  type RaftApp,
   RaftError,
   RaftNode,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { codecOf } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { PROBE_QUERY } from '../probe-query.js';
 import { snapshotsOnClose } from './last-snapshot.js';
@@ -21,12 +23,13 @@ import { type AppKind, type StartedHost, startHost } from './start-host.js';
 export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
   readonly raft: RaftNode<C, R, Q, A>;
   readonly client: RaftClient;
+  readonly codec: AppCodec<C, R, Q, A>;
 }
 
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
-export interface AppLifecycle extends Partial<Pick<AppKind, 'openApp' | 'dateOf' | 'versions' | 'appName'>> {
-  /** Throws if the app must not start from this backup. By default the app's `install` decides. */
-  checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
+export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'versions' | 'appName'> {
+  /** Throws if the app must not start from this backup. */
+  readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<void>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
   readonly importFile?: (file: string) => Promise<string | undefined>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
@@ -42,7 +45,13 @@ export interface AppLifecycle extends Partial<Pick<AppKind, 'openApp' | 'dateOf'
 }
 
 /** Errors that come from the app, so the read has reached it. */
-const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['APP_FAILED', 'APP_ERROR', 'INVALID_ARGUMENT']);
+const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'APP_FAILED',
+  'APP_ERROR',
+  'INVALID_ARGUMENT',
+  'PROTOCOL',
+  'UNKNOWN_ENTRY',
+]);
 
 /** A linearizable read reaches the app only after the node has caught up. It does not matter what the app says. */
 const barrier: Barrier = async (group, options) => {
@@ -53,44 +62,50 @@ const barrier: Barrier = async (group, options) => {
   }
 };
 
-/** `startHost` for an app without shards. */
+/**
+ * `startHost` for an app without shards.
+ * @param serving is called once, when the storage is locked and a restore has closed its instances.
+ */
 export async function startNode<C, R, Q, A>(
-  app: CodedApp<C, R, Q, A>,
+  serving: () => MaybePromise<RaftApp & { readonly codec?: AppCodec<C, R, Q, A> | undefined }>,
   options: CheckedOptions,
-  lifecycle: AppLifecycle = {},
+  lifecycle: AppLifecycle,
 ): Promise<RunningNode<C, R, Q, A>> {
   const { services = [] } = options;
+  let codec!: AppCodec<C, R, Q, A>;
   const kind: AppKind = {
     group: DEFAULT_GROUP,
-    // A class app has only one instance. The restore installs its state again.
-    openApp: lifecycle.openApp ?? (() => ({ app, close: () => undefined })),
+    openApp: lifecycle.openApp,
     dateOf: lifecycle.dateOf,
     versions: lifecycle.versions,
     appName: lifecycle.appName,
-    openBackup: (file) =>
-      openBackup(file, lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app), lifecycle.importFile),
-    compose: () => ({
-      group: () => ({ app }),
-      barrier,
-      notes: lifecycle.notes ?? [],
-      overview: lifecycle.overview,
-      metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
-      services: (host) => [
-        ...(typeof services === 'function' ? services(RaftNode.of(host, app.codec)) : services),
-        ...(app.servicesToMount ?? []),
-      ],
-      attach: (host) =>
-        snapshotsOnClose(
-          host,
-          options,
-          (group) =>
-            group.id === DEFAULT_GROUP && lifecycle.wantsSnapshotOnClose?.(group.status().appliedIndex) === true,
-        ),
-    }),
+    openBackup: (file) => openBackup(file, lifecycle.checkBackup, lifecycle.importFile),
+    async compose() {
+      const app = await serving();
+      codec = codecOf(app);
+      return {
+        group: () => ({ app }),
+        barrier,
+        notes: lifecycle.notes ?? [],
+        overview: lifecycle.overview,
+        metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
+        services: (host) => [
+          ...(typeof services === 'function' ? services(RaftNode.of(host, codec)) : services),
+          ...(app.servicesToMount ?? []),
+        ],
+        attach: (host) =>
+          snapshotsOnClose(
+            host,
+            options,
+            (group) =>
+              group.id === DEFAULT_GROUP && lifecycle.wantsSnapshotOnClose?.(group.status().appliedIndex) === true,
+          ),
+      };
+    },
     close: async () => lifecycle.close?.(),
   };
   const started = await startHost(kind, options);
-  const raft = RaftNode.of(started.host, app.codec);
+  const raft = RaftNode.of(started.host, codec);
   const client = new NodeClient(ownClientOptions(started.host, started.network, options));
   client.homeAddress = raft.address;
   started.onClose(() => client.close());
@@ -99,5 +114,5 @@ export async function startNode<C, R, Q, A>(
   };
   onState(raft.status());
   raft.events.on('state', onState);
-  return { ...started, raft, client };
+  return { ...started, raft, client, codec };
 }

@@ -35,7 +35,7 @@ interface NodeParts extends LocalApp {
       readonly credential: string | undefined;
       readonly usesTls: boolean;
     },
-  ) => ReturnType<AppKind['compose']>;
+  ) => Awaited<ReturnType<AppKind['compose']>>;
   readonly pauseWork: () => void;
   readonly knowsMap: () => boolean;
   readonly endpoints: () => readonly string[];

@@ -8,6 +8,7 @@ import {
   type MaybePromise,
   openResource,
   type RaftApp,
+  type SessionTable,
   systemClock,
 } from '@lolraft/raft-core';
 import {
@@ -68,8 +69,11 @@ export async function replayBundle(
     yield* shown('loading the backup', (await openResource(bundle.backup())).state);
   }
   let { index, term, time } = header;
-  await app.install({ index, term, time, read });
-  const sessions = await readSessionTable(storedSessions, header.configuration, systemClock());
+  const backup = { index, term, time, read };
+  await app.install(backup);
+  const readSessions = (): Promise<SessionTable> =>
+    readSessionTable(storedSessions, header.configuration, systemClock());
+  const sessions = await readSessions();
   const results = new ResultDigest(index, app.comparison, header);
   const differences: Difference[] = [];
   const onDifference = (difference: Difference): void => {
@@ -92,7 +96,7 @@ export async function replayBundle(
     // One command at a time: all members must get the same bytes, and SQLite would divide a batch by the clock.
     for (const [offset, decision] of decisions.entries()) {
       const at = batch.firstIndex + offset;
-      const [response] = decision.type === 'apply' ? await app.apply([commands[next++] as AppliedCommand]) : [];
+      const [response] = decision.type === 'apply' ? await apply(app, commands[next++] as AppliedCommand, slicer) : [];
       sessions.settle(batch.entry(at), decision, response);
       if (response !== undefined) results.add(at, response);
       else compare(results, batch, at, onDifference);
@@ -105,7 +109,8 @@ export async function replayBundle(
       'the restored state has other results than the cluster had, so check these entries with "raftctl archive log": ' +
         differences.map(({ from, to }) => `${from} to ${to}`).join(', '),
     );
-  const state = app.snapshot?.();
+  const state =
+    app.snapshot?.() ?? app.fold?.(backup, commandsOf(bundle.entries(header.index), await readSessions(), signal));
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
     const newHeader = { ...header, index, term, time, results: undefined, checks: undefined };
@@ -113,6 +118,30 @@ export async function replayBundle(
     await writeFile(file, bytes, { mode: 0o600 });
   } finally {
     state.release?.();
+  }
+}
+
+async function apply(app: RaftApp, command: AppliedCommand, slicer: TimeSlicer): Promise<readonly Uint8Array[]> {
+  const steps = app.applyInSteps?.([command]);
+  if (steps === undefined) return await app.apply([command]);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    await slicer.yieldIfDue();
+  }
+}
+
+/** The commands that `apply` saw, which are those that no session has repeated. */
+async function* commandsOf(
+  batches: AsyncIterable<EntryBatch>,
+  sessions: SessionTable,
+  signal: AbortSignal,
+): AsyncGenerator<readonly AppliedCommand[], void> {
+  for await (const batch of batches) {
+    signal.throwIfAborted();
+    const { commands } = classifyBatch(sessions, batch);
+    sessions.forgo(batch.lastIndex);
+    if (commands.length > 0) yield commands;
   }
 }
 

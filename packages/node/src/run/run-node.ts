@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
+  type Archive,
   type ClientTransport,
   DEFAULT_GROUP,
   groupId,
@@ -13,10 +14,11 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type BackupSpool, isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
+import { renumber } from '../backup/renumber.js';
 import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, findMembership, logWaiting, type Membership } from '../cluster/membership.js';
@@ -63,6 +65,8 @@ export interface RunOptions {
     /** Names it in messages. */
     readonly file: string | undefined;
     readonly openSent: OpenSent;
+    /** Whether the operator has chosen the index at which a restored log begins. */
+    readonly hasFixedIndex?: boolean | undefined;
     /** @param fetch returns the path of a backup, which it makes if the source is an archive. */
     open(
       stored: StoredState,
@@ -131,7 +135,8 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         log,
         signal,
       });
-    const { membership, restore, origin } = await findStart(options, stored, files, check);
+    const spool = spoolOf(options, files, opened?.archive);
+    const { membership, restore, origin } = await findStart(options, stored, files, spool, check);
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
@@ -199,6 +204,16 @@ function isManual({ bootstrap, archive, backup }: RunOptions): boolean {
   return bootstrap === 'manual' || initializesItself(archive, backup.file);
 }
 
+/** Undefined if the node cannot receive a backup. */
+function spoolOf(options: RunOptions, files: RestoreFiles, archive: Archive | undefined): BackupSpool | undefined {
+  const { snapshots, groups, backup, log, signal } = options;
+  if (snapshots === undefined || groups.length !== 1) return undefined;
+  const spool = fileSpool(files, backup.openSent);
+  // Shards have no common log, and open the backup themselves.
+  if (backup.openApp === undefined || backup.hasFixedIndex === true) return spool;
+  return { ...spool, renumber: (source) => renumber(source, archive, log, signal) };
+}
+
 interface Start {
   readonly membership: Membership;
   readonly restore: RestoreSource | undefined;
@@ -211,9 +226,10 @@ async function findStart(
   options: RunOptions,
   stored: StoredState,
   files: RestoreFiles,
+  spool: BackupSpool | undefined,
   check: BootstrapCheck | undefined,
 ): Promise<Start> {
-  const { id, cluster, storage, snapshots, clients, credential, backup, log, signal } = options;
+  const { id, cluster, storage, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
   if (options.archive?.restoreIfEmpty === true && backup.file !== undefined)
     log.warn({}, 'restoreIfEmpty has no effect while restore is set: remove restore, or a later loss repeats it');
@@ -221,7 +237,6 @@ async function findStart(
   const given = await backup.open(stored, files.fetch.bind(files));
   files.pause();
   files.checkMigration(files.warn);
-  const spool = snapshots !== undefined && options.groups.length === 1 ? fileSpool(files, backup.openSent) : undefined;
   const transport = options.waitingTransport;
   const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
   const isEmpty = stored.groups.length + (stored.removed?.length ?? 0) === 0;

@@ -5,7 +5,7 @@ import { DEFAULT_GROUP, type ClusterId, type NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
 import type { MountedService, Mounting } from '../ports/mounted-service.js';
-import { type AppCodec, bytesCodec, type Codec } from './app/codec.js';
+import { type AppCodec, codecOf } from './app/codec.js';
 import type { Events, HostEvents } from './events.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './group/administration.js';
 import type {
@@ -28,14 +28,13 @@ import type { CodedApp } from './app/typed-app.js';
 import { closeAdapters } from './host/checked-options.js';
 import { HOST_RULES, restoreRule } from './host/host-rules.js';
 import type { OptionsInput } from '../input/options-input.js';
-import { InvalidArgumentError } from '../model/errors.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
   /** The state machine: a `RaftApp`, such as the result of `typedApp`. Without a `codec`, its calls take bytes. */
   readonly app: CodedApp<C, R, Q, A>;
   /**
    * A backup to bootstrap from, such as `() => createReadStream(file)`. It must be the same on each initial member, and
-   * is ignored after the bootstrap.
+   * is ignored after the bootstrap. The log continues at the backup's index, unless `changeSnapshot` raises that.
    */
   readonly restore?: RestoreSource;
   /** Services of the app; a function is called before the node listens. */
@@ -47,15 +46,6 @@ type StartOptions<C, R, Q, A> = Omit<NodeOptions<C, R, Q, A>, 'app'> & {
   readonly app: RaftApp & Partial<Pick<CodedApp<C, R, Q, A>, 'codec'>>;
 };
 type AnyOptions = StartOptions<unknown, unknown, unknown, unknown>;
-
-const REQUEST_BYTES: Codec<unknown> = {
-  ...bytesCodec,
-  encode(value) {
-    if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-    throw new InvalidArgumentError('the app has no codec, so it takes a Uint8Array: for other values, use typedApp');
-  },
-};
-const BYTES = { command: REQUEST_BYTES, response: bytesCodec, query: REQUEST_BYTES, answer: bytesCodec };
 
 const RULES: OptionRules<AnyOptions> = {
   ...HOST_RULES,
@@ -97,7 +87,7 @@ export class RaftNode<C, R, Q = C, A = R> {
       throw error;
     }
     const { app, restore, services = [], ...hostOptions } = checked;
-    const codec = (app.codec ?? BYTES) as AppCodec<C, R, Q, A>;
+    const codec = codecOf(app) as AppCodec<C, R, Q, A>;
     const group = { app, restore };
     const mounting = (host: RaftHost): readonly MountedService[] => [
       ...(typeof services === 'function' ? services(new RaftNode(host, codec)) : services),

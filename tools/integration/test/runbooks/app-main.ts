@@ -1,7 +1,8 @@
-// A server of the declared app. It reads the settings of the runbooks, with APP_ in place of KVS_.
+// A server of the app. It reads the settings of the runbooks, with APP_ in place of KVS_.
 import { readFileSync } from 'node:fs';
 import { start } from 'lolraft';
 import { shardedTally, tally } from './app.js';
+import { raftTally } from './raft-app.js';
 import { sqliteTally } from './sqlite-app.js';
 
 const setting = (name: string): string | undefined => process.env[`APP_${name}`];
@@ -20,6 +21,7 @@ const options = {
 };
 
 function startApp() {
+  if (setting('RAFT_APP') !== undefined) return start({ ...options, cluster: tally.name, app: raftTally });
   if (setting('SHARDS') !== undefined)
     return start({ ...options, app: shardedTally, shards: { splitAt: ['9', 'i', 'r'] } });
   return sqlite === undefined ? start({ ...options, app: tally }) : start({ ...options, app: sqliteTally, sqlite });

@@ -2,8 +2,9 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import type { ClientTransport } from '@lolraft/raft-core';
 import { prepareSqlite, quickProgram, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { connect } from 'lolraft';
+import { connect, RaftAppClient, RaftClient } from 'lolraft';
 import { shardedTally, tally } from './app.js';
+import { TALLY_CODEC } from './raft-app.js';
 import { sqliteTally } from './sqlite-app.js';
 
 export interface Connection {
@@ -77,6 +78,15 @@ function tallyStore(client: TallyClient): Store {
   };
 }
 
+function openRaftApp(connection: Connection): Store {
+  const client = new RaftAppClient(new RaftClient(connection), TALLY_CODEC);
+  return {
+    write: (n) => client.write(keyOf(n)),
+    has: async (n) => (await client.read(keyOf(n))) === 1,
+    close: () => client.close(),
+  };
+}
+
 export const APP_MAIN = await quickProgram(new URL('app-main.js', import.meta.url));
 
 function forApp(commands: string): string {
@@ -108,6 +118,7 @@ export const KINDS = {
     translate: forApp,
     open: ({ endpoints, ...options }) => tallyStore(connect(sqliteTally, endpoints, options)),
   },
+  'app as a RaftApp': { hasShards: false, env: { APP_RAFT_APP: 'true' }, translate: forApp, open: openRaftApp },
 } as const satisfies Record<string, Kind>;
 
 export type KindName = keyof typeof KINDS;

@@ -26,7 +26,7 @@ export async function simulateOperations(world: World): Promise<void> {
     'memory',
     'memory',
     'memory',
-    'memory',
+    'raft-app',
     'sqlite',
     'sqlite',
     'shards',

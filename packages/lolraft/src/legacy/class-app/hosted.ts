@@ -18,12 +18,14 @@ import type { App, SnapshotApp } from './types.js';
 import { findJsonChange, pathText } from './values.js';
 import { rateLimited, type Warn } from './warnings.js';
 
-export type HostedApp = CodedApp<unknown, unknown> & AppLifecycle;
+export type HostedApp = CodedApp<unknown, unknown> & Partial<Pick<AppLifecycle, 'checkBackup'>>;
 
 /** Errors of the engine. Their messages differ between versions of Node, and responses must not. */
 const ENGINE_ERRORS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError, EvalError];
 /** Matches out-of-memory errors, which may not occur on other nodes. */
 const OUT_OF_MEMORY = /call stack|allocation/i;
+
+const PASS_A_FACTORY = 'pass a function that makes it, as in app: () => new MyRaftApp()';
 
 /** An app with its command and query types erased. */
 interface Untyped {
@@ -38,8 +40,7 @@ interface Untyped {
  * @throws {InvalidArgumentError} if the app is invalid.
  */
 export function hosted(app: App, log: (line: string) => void): HostedApp {
-  if (isCodedApp(app))
-    throw new InvalidArgumentError('app is a RaftApp: run it with RaftNode.start, or pass what typedApp has wrapped');
+  if (isCodedApp(app)) throw new InvalidArgumentError(`app is a RaftApp: ${PASS_A_FACTORY}`);
   checkAppMethods(app, makesSnapshots(app) ? ['apply', 'query', 'install'] : ['apply']);
   const warn = rateLimited(log);
   const untyped = app as unknown as Untyped;
@@ -121,7 +122,9 @@ class Commands {
   #failure(error: unknown, index: number): AppError {
     const engine = ENGINE_ERRORS.find((type) => error instanceof type);
     const detail = (): string => (error instanceof Error ? String(error.stack) : String(error));
-    if (engine !== undefined) this.#warn(engine.name, () => `apply has a bug: at index ${index} ${detail()}`);
+    // A `RaftApp` without a codec has the same methods as a class app, so only its first command shows the mistake.
+    const hint = 'install' in this.#app ? ` (if it is of a RaftApp, ${PASS_A_FACTORY})` : '';
+    if (engine !== undefined) this.#warn(engine.name, () => `apply has a bug${hint}: at index ${index} ${detail()}`);
     else
       this.#warn(
         'throw',

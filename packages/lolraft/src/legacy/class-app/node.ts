@@ -6,6 +6,8 @@ import { AppClient } from './client.js';
 import { hosted } from './hosted.js';
 import type { App } from './types.js';
 
+type ClassNode = Omit<RunningNode<unknown, unknown>, 'codec'>;
+
 export interface StartOptions<A extends App> extends NodeOptions {
   readonly app: A;
 }
@@ -15,9 +17,9 @@ export class AppNode<A extends App> extends AppClient<A> {
   /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<unknown, unknown>;
 
-  readonly #node: RunningNode<unknown, unknown>;
+  readonly #node: ClassNode;
 
-  constructor(node: RunningNode<unknown, unknown>, log: (line: string) => void) {
+  constructor(node: ClassNode, log: (line: string) => void) {
     super(node.client, log);
     this.raft = node.raft;
     this.#node = node;
@@ -52,5 +54,10 @@ export class AppNode<A extends App> extends AppClient<A> {
 export async function startClassApp<A extends App>(options: CheckedOptions & { readonly app: A }): Promise<AppNode<A>> {
   const { log } = options;
   const app = hosted(options.app, log);
-  return new AppNode(await startNode(app, options, app), log);
+  const node = await startNode(() => app, options, {
+    // A class app has only one instance. The restore installs its state again.
+    openApp: () => ({ app, close: () => undefined }),
+    checkBackup: app.checkBackup ?? ((backup) => app.install(backup)),
+  });
+  return new AppNode(node, log);
 }

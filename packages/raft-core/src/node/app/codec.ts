@@ -1,3 +1,5 @@
+import { hasMethods } from '../../input/option-rules.js';
+import { warnOnce } from '../../internal/warn-once.js';
 import { InvalidArgumentError } from '../../model/errors.js';
 import { unwrapResponse } from './app-responses.js';
 
@@ -53,3 +55,23 @@ export function jsonCodec<C, R, Q = C, A = R>(): AppCodec<C, R, Q, A> {
 
 /** Passes bytes through unchanged. */
 export const bytesCodec: Codec<Uint8Array> = { encode: (value) => value, decode: (bytes) => bytes };
+
+const REQUEST_BYTES: Codec<unknown> = {
+  ...bytesCodec,
+  encode(value) {
+    if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+    throw new InvalidArgumentError('the app has no codec, so it takes a Uint8Array: for other values, use typedApp');
+  },
+};
+const BYTES = { command: REQUEST_BYTES, response: bytesCodec, query: REQUEST_BYTES, answer: bytesCodec };
+
+/** The codec of an app, or bytes if it has none. */
+export function codecOf<C, R, Q, A>(app: { readonly codec?: AppCodec<C, R, Q, A> | undefined }): AppCodec<C, R, Q, A> {
+  const bytes = BYTES as AppCodec<C, R, Q, A>;
+  const codec = app.codec ?? bytes;
+  // An app that is only written or only read may lack the other parts.
+  if (hasMethods(codec.command, 'encode') || hasMethods(codec.query, 'encode')) return codec;
+  // A `RaftApp` may have a member of that name for its own purposes.
+  warnOnce("the node ignores the app's codec", 'give it command, response, query and answer, or rename it');
+  return bytes;
+}

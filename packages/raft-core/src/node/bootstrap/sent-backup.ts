@@ -16,6 +16,11 @@ const SPACE_FACTOR = 2;
 export interface BackupSpool {
   /** @throws if the app cannot start from these bytes. */
   store(bytes: AsyncIterable<Uint8Array>, warn: (text: string) => void): Promise<RestoreSource>;
+  /**
+   * Raises the index and term of the result of `store`, perhaps differently at each call. The cluster id does not depend
+   * on that, so an interrupted restore can be repeated.
+   */
+  readonly renumber?: ((source: RestoreSource) => Promise<RestoreSource>) | undefined;
   /** Deletes what `store` has written. */
   clear(): Promise<void>;
 }
@@ -49,8 +54,9 @@ export async function receiveBackup(
   }
   try {
     const warnings: string[] = [];
-    const restore = await spool.store(received(), (text) => warnings.push(text));
-    const digest = await restoreDigest(clock, new Map([[groupId(group), () => abortable(restore(), signal)]]));
+    const stored = await spool.store(received(), (text) => warnings.push(text));
+    const digest = await restoreDigest(clock, new Map([[groupId(group), () => abortable(stored(), signal)]]));
+    const restore = (await spool.renumber?.(stored)) ?? stored;
     const { header, close } = await openResource(restore());
     await close();
     return { restore, digest, index: header.index, space: SPACE_FACTOR * size, warnings };

@@ -1,0 +1,44 @@
+import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
+import type { AppCodec, WriteResult } from '@lolraft/raft-core';
+import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+
+/** Calls a `RaftApp` in the types of its codec. It finds and follows the leader, and retries calls if that is safe. */
+export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
+  /** The underlying Raft client, for other operations such as services, status and membership. */
+  readonly client: RaftClient;
+  readonly #codec: AppCodec<C, R, Q, A>;
+
+  /** @param codec `jsonCodec`, or the `codec` of the app: that of `typedApp` also decodes an `AppError`. */
+  constructor(client: RaftClient, codec: AppCodec<C, R, Q, A>) {
+    this.client = client;
+    this.#codec = codec;
+  }
+
+  /**
+   * Resolves with the command's index and response. It is applied once, however often it has to be sent.
+   * @throws {RaftError} `outcome` says whether the command may have been applied.
+   */
+  async write(command: C, options?: CallerOptions): Promise<WriteResult<R>> {
+    warnOfUnknownOptions('RaftAppClient.write', options, CALLER_OPTIONS);
+    const { index, value } = await this.client.write(this.#codec.command.encode(command), options);
+    return { index, value: this.#codec.response.decode(value) };
+  }
+
+  /**
+   * Resolves with the result of `query`. It includes every acknowledged write, unless the options select a weaker level.
+   * @throws {RaftError}
+   */
+  async read(query: Q, options?: ReadOptions): Promise<A> {
+    const { value } = await this.client.read(this.#codec.query.encode(query), options);
+    return this.#codec.answer.decode(value);
+  }
+
+  /** Ends all calls and connections. */
+  close(): Promise<void> {
+    return this.client.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}
