@@ -35,6 +35,7 @@ import { MEMBERSHIP } from './lists/consensus/membership.js';
 import { METRICS } from './lists/adapters/metrics.js';
 import { MEMORY, ROCKSDB, STORAGE_PORT } from './lists/adapters/storage.js';
 import { REST } from './lists/consensus/rest.js';
+import { RAFT_APP } from './lists/node/raft-app.js';
 import { RESTORE } from './lists/node/restore.js';
 import { SECURITY } from './lists/adapters/security.js';
 import { SERVICES } from './lists/node/services.js';
@@ -100,6 +101,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...LEASE_CLIENT,
   ...LOCK_SERVICE,
   ...LOCK_RUN,
+  ...RAFT_APP,
   ...RESTORE,
   ...KVS,
   ...KVS_STATE,

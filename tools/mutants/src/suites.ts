@@ -130,9 +130,14 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
-  'packages/lolraft': [{ project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ }],
+  'packages/lolraft': [
+    { project: 'packages/lolraft', only: /^raft-app\b/, sources: /\/(raft-app\/|network)/ },
+    { project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ },
+  ],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/node': [
+    { project: 'packages/node', only: /^renumber\b/, sources: /\/renumber/ },
+    { project: 'packages/lolraft', only: /^raft-app\/restore\b/, sources: /\/renumber/ },
     {
       project: 'packages/node',
       only: /^(archived-log|archive-rules|retention|replay-start)\b/,

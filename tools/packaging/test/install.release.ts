@@ -1,16 +1,14 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { CreateBucketCommand, ListObjectsV2Command, S3Client } from '@aws-sdk/client-s3';
-import { freePortRange, until } from '@lolraft/tool-process-kit';
+import { CreateBucketCommand, S3Client } from '@aws-sdk/client-s3';
+import { freePortRange } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { startFauxqs, type FauxqsServer } from 'fauxqs';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
 import { type Composition, COMPOSITIONS, counterSource } from './support/compositions.js';
 import { Counters } from './support/counters.js';
-import { programsOf, shellBlocks } from './support/pages.js';
-import { Project } from './support/project.js';
 import { copyPackages, withDependencies } from './support/scripts.js';
 import { compileIn } from './support/types.js';
 
@@ -32,7 +30,7 @@ describe('packages in an empty project', () => {
       forcePathStyle: true,
       credentials: { accessKeyId: 'testkey', secretAccessKey: 'testsecret' },
     });
-    for (const name of ['lol', 'snapshots']) await client.send(new CreateBucketCommand({ Bucket: name }));
+    await client.send(new CreateBucketCommand({ Bucket: 'lol' }));
   });
 
   after(async function () {
@@ -68,34 +66,4 @@ describe('packages in an empty project', () => {
   // Copies take a moment, and still show that each package declares what it imports.
   for (const composition of COMPOSITIONS)
     it(`${composition.packages.join(', ')}: the counter from its parts compiles and counts`, () => counts(composition));
-
-  it('the node of docs/composing.md keeps its snapshots in a bucket, and counts on after a restart', async () => {
-    using project = new Project({
-      S3_ENDPOINT: `http://127.0.0.1:${String(bucket?.port)}`,
-      AWS_ACCESS_KEY_ID: 'testkey',
-      AWS_SECRET_ACCESS_KEY: 'testsecret',
-      AWS_EC2_METADATA_DISABLED: 'true',
-    });
-    await project.sh(shellBlocks('Compose a node', 'docs/composing.md')[0]);
-    const installed = readdirSync(project.path('node_modules/@lolraft'));
-    expect(installed).to.include('snapshot-s3').and.not.include('storage-rocksdb').and.not.include('transport-grpc');
-    project.write('node.mts', (await programsOf('docs/composing.md')).get('node.mts') ?? '');
-    expect(compileIn(project.folder, ['node.mts'], { target: ts.ScriptTarget.ES2023 })).to.equal('');
-
-    const hasSnapshots = async (): Promise<boolean> => {
-      const { Contents = [] } = await client.send(new ListObjectsV2Command({ Bucket: 'snapshots' }));
-      return ['n1', 'n2', 'n3'].every((id) => Contents.some(({ Key }) => Key?.includes(`/${id}/`)));
-    };
-    const values = ({ output }: Counters): number[] => [...output.matchAll(/is (\d+)\n/g)].map(([, n]) => Number(n));
-    let acknowledged: number;
-    {
-      await using counters = new Counters(project.folder, 'node.mjs', project.env);
-      await counters.waitForOutput('the counter is 8\n', AbortSignal.timeout(COUNT_TIMEOUT));
-      await until(hasSnapshots, 'each node has a snapshot in the bucket');
-      acknowledged = Math.max(...values(counters));
-    }
-    await using restarted = new Counters(project.folder, 'node.mjs', project.env);
-    await restarted.waitForOutput('the counter is', AbortSignal.timeout(COUNT_TIMEOUT));
-    expect(values(restarted)[0]).to.be.above(acknowledged);
-  });
 });

@@ -72,6 +72,21 @@ describe('the restore of a RaftApp', () => {
     expect(await read(node)).to.equal('ab');
   });
 
+  it('begins a gap above an earlier restore that the archive has', async () => {
+    const app = () => new Journal();
+    await archived(await run(app), 'a');
+    await loseDisk();
+    const byClockAlone = (await (await run(app, { drill: true })).write(Buffer.from('b'))).index;
+    await loseDisk();
+    // With another name, this attempt is not the one that the next node continues.
+    const attempt = { cluster: 'attempt', restore: { from: archive() }, backup: { to: archive(), logInterval: 20 } };
+    await archived(nodes.adopt(await start({ ...nodes.options('n1'), ...attempt, app })), 'b');
+    await loseDisk();
+    const { index, value } = await (await run(app)).write(Buffer.from('c'));
+    expect(textOf(value)).to.equal('ac');
+    expect(index).to.be.at.least(byClockAlone + RESTORE_GAP);
+  });
+
   it('repeats no index of an earlier restore of the same bytes', async () => {
     const app = () => new Journal();
     let last = await archived(await run(app), 'a');
