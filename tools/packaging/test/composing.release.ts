@@ -17,7 +17,7 @@ const credentials = { accessKeyId: 'testkey', secretAccessKey: 'testsecret' };
 /** What the page tells its reader to wait for. */
 const AWAIT_ARCHIVE = String.raw`
 written=$(grep -oP 'at index \K\d+' output | tail -1)
-archived() { echo 0; raftctl archive ls "$ARCHIVE" 2>&1 | grep -oP 'entry \K\d+'; }
+archived() { echo 0; raftctl archive ls "$ARCHIVE" 2>&1 | grep -oP ' to \K\d+'; }
 until [ "$(archived | sort -n | tail -1)" -ge "$written" ]; do sleep 1; done`;
 
 describe(PAGE, function () {
@@ -63,7 +63,7 @@ describe(PAGE, function () {
     const blocks = [...shellBlocks('Run it', PAGE), AWAIT_ARCHIVE, list, restore, AWAIT_ARCHIVE, again];
     const script = blocks.join('\n').replaceAll('grpc://127.0.0.1:7001', first);
     project.write('page.sh', `trap 'kill $(jobs -p); wait' EXIT\n${script}`);
-    await project.sh('timeout 600 bash -eu page.sh > output 2>&1 || { cat output; exit 1; }');
+    await project.sh('timeout --foreground 600 bash -eu page.sh > output 2>&1 || { cat output; exit 1; }');
 
     const output = readFileSync(project.path('output'), 'utf8');
     const writes = [...output.matchAll(/the counter is (\d+), at index (\d+)/g)];
