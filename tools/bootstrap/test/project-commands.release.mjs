@@ -29,7 +29,7 @@ describe('the documented commands for single projects', function () {
   it('nx affected runs the tests of a changed project', () => {
     const command = commands.find((each) => each.startsWith('npx nx affected '));
     const output = run(`${command} --files=packages/proto-kit/src/index.ts --exclude="*,!@lolraft/proto-kit"`);
-    expect(output).to.match(/[1-9]\d* passed, 0 failed/);
+    expect(output).to.include('Successfully ran target test for project @lolraft/proto-kit');
   });
 
   it('coverage reports the sources of one package', () => {

@@ -14,7 +14,7 @@ export const NEEDS_TCP = '`server` must listen on a TCP port: the limits of conn
 export function checkServer(server: unknown, { listen, advertise, tls }: FrameTransportOptions): string {
   if (!(server instanceof Server || server instanceof TlsServer))
     throw new InvalidArgumentError(
-      "`server` must be a server of node:http or node:https: pass Fastify's app.server, or what Express's listen returns",
+      "`server` must be a server of node:http or node:https: Fastify's app.server, or what Express's listen returns",
     );
   if (listen !== undefined) throw new InvalidArgumentError('`listen` has no effect with `server`: remove one of them');
   const problem = tlsProblem(server, tls);
