@@ -1,4 +1,3 @@
-import { status } from '@grpc/grpc-js';
 import {
   AbortedError,
   checkOptionNames,
@@ -25,7 +24,6 @@ import {
 } from '@lolraft/transport-kit';
 import { connectRenewing, encodeEarlyCalls, Renewals, socketReason } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
-import { ClosedBeforeTls } from './dial/socket-credentials.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
 import { CLIENT_CODEC } from './stream-codec.js';
 import { DUPLEX_HEADER, PIPELINE } from './methods.js';
@@ -141,12 +139,7 @@ export class GrpcClientTransport implements ClientTransport {
   }
 }
 
-/** Matches grpc-js's texts for network errors, as opposed to protocol errors. */
-const UNREACHABLE = /\bE(?!RR_|PROTO)[A-Z_]{3,}\b|dropped|hang up/;
-
 function failure(message: string, cause: unknown): Error {
-  if (!(cause instanceof StreamRefused) || cause.status !== status.UNAVAILABLE)
-    return new ProtocolError(message, cause);
-  const unreachable = cause.cause instanceof ClosedBeforeTls || UNREACHABLE.test(cause.message);
-  return unreachable ? new UnavailableError(message, 'not_applied', cause) : new ProtocolError(message, cause);
+  const isTransient = cause instanceof StreamRefused && cause.isTransient;
+  return isTransient ? new UnavailableError(message, 'not_applied', cause) : new ProtocolError(message, cause);
 }

@@ -51,8 +51,8 @@ export class NodeCalls {
   }
 
   /**
-   * Sends a call to one node, without retries. It waits for a slow dial, but not beyond the client's `timeout`: a longer
-   * one is meant for the node's work.
+   * Sends a call to one node, without retries. It waits for a slow dial, but not beyond the client's `timeout`: a
+   * longer one is meant for the node's work.
    */
   sendOnce(call: Call, address: string): void {
     const { clock, timeout } = this.#options;

@@ -9,7 +9,12 @@ describe('shared connections', () => {
   it('share a dial only until it is slow', async () => {
     const clock = new VirtualClock();
     let dials = 0;
-    const hanging: ClientTransport = { connect: () => new Promise(() => void dials++) };
+    const hanging: ClientTransport = {
+      connect: () =>
+        new Promise(() => {
+          dials++;
+        }),
+    };
     const shared = new SharedConnections(hanging, clock);
     for (const expected of [1, 2]) {
       void shared.connect('a');

@@ -1,25 +1,25 @@
-import {
-  Client,
-  Metadata,
-  status,
-  type ChannelOptions,
-  type ClientDuplexStream,
-  type StatusObject,
-} from '@grpc/grpc-js';
+import { type ChannelOptions, compressionAlgorithms, status } from '@grpc/grpc-js';
 import type { DialTls, Opening, OpeningEvents } from '@lolraft/transport-kit';
-import type { Socket } from 'node:net';
+import http2, { type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
+import net, { type Socket } from 'node:net';
+import { unescape as percentDecode } from 'node:querystring';
+import tls, { type ConnectionOptions } from 'node:tls';
 import { hostPort, type Destination } from '../address.js';
-import type { StreamCodec } from '../stream-codec.js';
 import type { BytesMethod } from '../methods.js';
+import { MIN_WINDOW } from '../settings.js';
 import { StreamChannel } from '../stream-channel.js';
-import { ROUTE, targetOf, type Route } from './lol-resolver.js';
-import { SocketCredentials } from './socket-credentials.js';
+import type { StreamCodec } from '../stream-codec.js';
+import { MessageStream, type MessageStreamOptions } from './message-stream.js';
+
+const CONTENT_TYPE = 'application/grpc';
+const DROPPED = 'the connection was dropped';
 
 export interface StreamOpeningOptions {
   readonly destination: Destination;
   readonly tls: DialTls;
   readonly method: BytesMethod;
   readonly codec: StreamCodec;
+  /** Only the window, the limit on received messages, the compression and the user agent apply. */
   readonly channel: ChannelOptions;
   /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
@@ -29,128 +29,167 @@ export interface StreamOpeningOptions {
 
 /** Why a stream did not open. */
 export class StreamRefused extends Error {
-  readonly status: status;
+  /** Whether a retry may succeed. False for a failure of TLS, and for another kind of server. */
+  readonly isTransient: boolean;
 
-  /** @param cause The socket error, if any. */
-  constructor({ code, details }: StatusObject, cause: unknown) {
-    // grpc-js appends this label even if it has no note.
-    super(details === '' ? `status ${String(code)}` : details.replace(/\.? Resolution note: *$/, ''), { cause });
+  constructor(message: string, isTransient: boolean, cause?: unknown) {
+    super(message, { cause });
     this.name = 'StreamRefused';
-    this.status = code;
+    this.isTransient = isTransient;
   }
 }
 
-/** One attempt to open a stream on a new connection. It succeeds when the response headers arrive. */
+/**
+ * One attempt to open a stream on a new connection. It succeeds when the response headers arrive.
+ *
+ * It uses `node:http2`, because the client of grpc-js waits a round trip for the server's settings, hides its socket,
+ * and cannot abort a dial.
+ */
 export class StreamOpening implements Opening {
   readonly ended: Promise<void>;
-  readonly #abort = new AbortController();
-  readonly #client: Client;
-  readonly #call: ClientDuplexStream<Uint8Array, Uint8Array>;
-  readonly #sockets = new Set<Socket>();
-  readonly #closeTimeout: number;
+  readonly #options: StreamOpeningOptions;
   readonly #events: OpeningEvents;
-  #resolveEnded: () => void = () => undefined;
-  #socket: Socket | undefined;
-  #socketError: unknown;
+  readonly #socket: Socket;
+  #session: ClientHttp2Session | undefined;
+  #stream: ClientHttp2Stream | undefined;
   #channel: StreamChannel | undefined;
-  #terminated = false;
+  #headers: IncomingHttpHeaders = {};
+  #isTerminated = false;
   #isOver = false;
   #destroyTimer: NodeJS.Timeout | undefined;
-  #headers: Metadata | undefined;
 
   constructor(options: StreamOpeningOptions, events: OpeningEvents) {
-    const { destination, tls, method, codec, channel } = options;
+    this.#options = options;
     this.#events = events;
-    this.#closeTimeout = options.closeTimeout;
-    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
-    const authority = hostPort(destination);
-    const route: Route = { host: destination.host, port: destination.port, signal: this.#abort.signal };
-    const credentials = new SocketCredentials(destination, tls, (socket) => this.#onSocket(socket));
-    this.#client = new Client(targetOf(authority), credentials, { ...channel, [ROUTE]: route });
-    this.#call = this.#client.makeBidiStreamRequest(
-      method.path,
-      method.requestSerialize,
-      method.responseDeserialize,
-      new Metadata(),
-      {},
+    this.#socket = openSocket(options, () => this.#request()).on('error', this.#onError);
+    this.ended = new Promise((resolve) =>
+      this.#socket.once('close', () => {
+        this.#end(DROPPED, true);
+        clearTimeout(this.#destroyTimer);
+        resolve();
+      }),
     );
-    if (options.firstFrame !== undefined) this.#call.write(codec.frame(options.firstFrame));
-    this.#call.once('metadata', (headers) => {
-      this.#headers = headers;
-      this.#onOpen(authority, codec);
-    });
-    this.#call.once('status', (end) => this.#onStatus(end, credentials.tlsError));
-    // The `status` event reports the same failure.
-    this.#call.on('error', () => undefined);
   }
 
   /** Whether the response has this header. Valid once the stream is open. */
   hasHeader(name: string): boolean {
-    return (this.#headers?.get(name).length ?? 0) > 0;
+    return this.#headers[name] !== undefined;
   }
 
-  #onSocket(socket: Socket): void {
-    if (this.#terminated) socket.destroy();
-    this.#socket = socket;
-    this.#sockets.add(socket);
-    socket.once('error', (error) => (this.#socketError ??= error));
-    socket.once('close', () => {
-      this.#sockets.delete(socket);
-      this.#endIfOver();
+  #request(): void {
+    if (this.#socket.destroyed) return;
+    const { destination, method, codec, channel, firstFrame } = this.#options;
+    const windowBytes = channel['grpc-node.flow_control_window'] ?? MIN_WINDOW;
+    const options = messageOptions(channel);
+    // The host of this URL is not used, and a URL cannot hold every host, such as an IPv6 address with a zone.
+    const session = http2.connect(`${destination.secure ? 'https' : 'http'}://localhost`, {
+      createConnection: () => this.#socket,
+      settings: { initialWindowSize: windowBytes, enablePush: false },
+      // The window and the send queue bound the memory.
+      maxSessionMemory: Number.MAX_SAFE_INTEGER,
     });
+    this.#session = session.on('error', this.#onError).once('connect', () => {
+      if (!session.destroyed) session.setLocalWindowSize(windowBytes);
+    });
+    const stream = session.request({
+      ':method': 'POST',
+      ':authority': hostPort(destination),
+      ':path': method.path,
+      'content-type': CONTENT_TYPE,
+      te: 'trailers',
+      'user-agent': channel['grpc.primary_user_agent'] ?? 'lol (client)',
+      'grpc-accept-encoding': 'identity',
+      'grpc-encoding': options.compression,
+    });
+    this.#stream = stream;
+    const messages = new MessageStream(stream, options);
+    let reason = DROPPED;
+    const onEnd = (): void => this.#end(reason, true);
+    stream.on('error', this.#onError).once('end', onEnd).once('close', onEnd);
+    stream.once('trailers', (trailers: IncomingHttpHeaders) => (reason = statusText(trailers)));
+    stream.once('response', (headers) => this.#onResponse(headers, messages));
+    if (firstFrame !== undefined) messages.write(codec.frame(firstFrame));
   }
 
-  #onOpen(remote: string, codec: StreamCodec): void {
-    if (this.#terminated || this.#isOver) return;
-    const call = this.#call;
-    this.#channel = new StreamChannel(
-      call,
-      {
-        remote,
-        socket: this.#socket,
-        ended: this.ended,
-        end: () => {
-          // Without a goodbye message, `end` is only a half-close, so cancel the call too.
-          if (codec.goodbye(0, '') === undefined) call.once('finish', () => call.cancel());
-          call.end();
-        },
-        acknowledgeClose: () => call.end(),
-        terminate: () => this.terminate(),
-      },
-      codec,
-    );
+  #onResponse(headers: IncomingHttpHeaders, messages: MessageStream): void {
+    if (this.#isTerminated || this.#isOver) return;
+    this.#headers = headers;
+    const httpStatus = Number(headers[':status']);
+    if (headers['grpc-status'] !== undefined)
+      this.#end(
+        statusText(headers) || 'the stream has ended at once',
+        headers['grpc-status'] === String(status.UNAVAILABLE),
+      );
+    else if (httpStatus !== 200 || headers['content-type']?.startsWith(CONTENT_TYPE) !== true)
+      this.#end(`the response is not gRPC: HTTP status ${httpStatus}`, false);
+    else this.#open(messages);
+  }
+
+  #open(messages: MessageStream): void {
+    const { destination, codec } = this.#options;
+    // Without a goodbye message, `end` is only a half-close, so cancel the call too.
+    const cancel = codec.goodbye(0, '') === undefined ? () => this.#end('cancelled', true) : undefined;
+    const side = {
+      remote: hostPort(destination),
+      socket: this.#socket,
+      ended: this.ended,
+      end: () => messages.end(cancel),
+      acknowledgeClose: () => messages.end(),
+      terminate: () => this.terminate(),
+    };
+    this.#channel = new StreamChannel(messages, side, codec);
+    messages.startReading();
     this.#events.onOpen(this.#channel);
   }
 
-  #onStatus(end: StatusObject, tlsError: unknown): void {
+  readonly #onError = (error: NodeJS.ErrnoException): void => {
+    const { code = '', message } = error;
+    // Codes of the network are those like ECONNREFUSED. A server that closes resets its new streams.
+    this.#end(message || code, /^E(?!RR_|PROTO)|^ERR_HTTP2_STREAM_/.test(code), error);
+  };
+
+  #end(reason: string, isTransient: boolean, cause?: unknown): void {
+    if (this.#isOver) return;
     this.#isOver = true;
-    this.#client.close();
-    if (this.#channel !== undefined) this.#channel.streamEnded(end.code === status.OK ? '' : end.details);
-    else if (!this.#terminated) {
-      const refused = new StreamRefused(end, tlsError ?? this.#socketError);
-      this.#events.onFailed(refused.message, refused);
-    }
-    if (this.#sockets.size > 0) this.#destroyTimer = setTimeout(() => this.#destroy(), this.#closeTimeout);
-    this.#endIfOver();
-  }
-
-  #endIfOver(): void {
-    if (!this.#isOver || this.#sockets.size > 0) return;
-    clearTimeout(this.#destroyTimer);
-    this.#resolveEnded();
-  }
-
-  #destroy(): void {
-    // The signal destroys sockets that are still connecting, and the loop destroys the others.
-    this.#abort.abort();
-    for (const socket of this.#sockets) socket.destroy();
+    this.#destroyTimer = setTimeout(() => this.terminate(), this.#options.closeTimeout);
+    // Deferred, because this may run within a callback of nghttp2.
+    setImmediate(() => {
+      this.#stream?.resume().close(http2.constants.NGHTTP2_CANCEL);
+      this.#session?.close();
+    });
+    if (this.#channel !== undefined) this.#channel.streamEnded(reason);
+    else if (!this.#isTerminated) this.#events.onFailed(reason, new StreamRefused(reason, isTransient, cause));
   }
 
   terminate(): void {
-    if (this.#terminated) return;
-    this.#terminated = true;
-    this.#call.cancel();
-    this.#client.close();
-    this.#destroy();
+    this.#isTerminated = true;
+    this.#socket.destroy();
   }
+}
+
+/** `onReady` is called once the server's certificate is checked, so that nothing is sent before. */
+function openSocket(
+  { destination, tls: { secureContext, servername } }: StreamOpeningOptions,
+  onReady: () => void,
+): Socket {
+  const { host, port, secure } = destination;
+  if (!secure) return net.connect({ host, port }, onReady);
+  const options: ConnectionOptions = { host, port, ALPNProtocols: ['h2'], ...(secureContext && { secureContext }) };
+  // SNI must not be an IP address (RFC 6066), but the certificate is still checked against `host`.
+  if (servername !== undefined || net.isIP(host) === 0) options.servername = servername ?? host;
+  return tls.connect(options, () => process.nextTick(onReady));
+}
+
+function messageOptions(channel: ChannelOptions): MessageStreamOptions {
+  const algorithm = channel['grpc.default_compression_algorithm'];
+  return {
+    maxReceivedBytes: channel['grpc.max_receive_message_length'] ?? 0,
+    compression: (['gzip', 'deflate'] as const).find((name) => compressionAlgorithms[name] === algorithm),
+  };
+}
+
+/** Empty for the status OK. */
+function statusText({ 'grpc-status': code, 'grpc-message': message = '' }: IncomingHttpHeaders): string {
+  if (code === String(status.OK)) return '';
+  return percentDecode(String(message)) || `status ${String(code)}`;
 }

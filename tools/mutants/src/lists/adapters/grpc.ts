@@ -148,7 +148,7 @@ export const GRPC: readonly Mutant[] = [
     'aborted-grpc-dial-continues',
     'design 5: close ends everything it began',
     'dial/stream-opening',
-    '    this.#abort.abort();\n    for (const socket of this.#sockets) socket.destroy();',
-    '    void this.#abort;',
+    '    this.#socket.destroy();',
+    '',
   ),
 ];
