@@ -15,7 +15,17 @@ import { readMetrics } from '@lolraft/raft-metrics/client';
 import type { OnlineCall } from '../command.js';
 import type { Status } from './service-nodes.js';
 import { isGroupElsewhere } from './shards/group-hosts.js';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { groundsOf, SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+
+/** A host without the default group lists its groups when it refuses a status request. */
+async function groupsInRefusal(client: RaftClient, node: string): Promise<string[]> {
+  try {
+    return [(await client.status(node, { timeout: SURVEY_TIMEOUT_MS })).group];
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    return [...(groundsOf(error)?.facts?.groups ?? [])];
+  }
+}
 
 async function groupsAt(client: RaftClient, node: string): Promise<string[] | RaftError> {
   try {
@@ -24,7 +34,7 @@ async function groupsAt(client: RaftClient, node: string): Promise<string[] | Ra
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
     // A host that is composed by hand may have no metrics.
-    return error instanceof MethodNotFoundError ? [] : error;
+    return error instanceof MethodNotFoundError ? await groupsInRefusal(client, node) : error;
   }
 }
 

@@ -22,6 +22,7 @@ export type Reason =
 export type AnyReason =
   | Reason
   | 'NOT_LOST'
+  | 'OTHER_GROUPS'
   | 'UNKNOWN_CHANGE'
   | 'ACCESS_DENIED'
   | 'NO_CLUSTER'
@@ -45,6 +46,8 @@ export interface ReasonFacts {
   /** With `NOT_INITIALIZED`: a member that refuses the waiting node, and why. */
   readonly peer?: string | undefined;
   readonly refusal?: Failure | undefined;
+  /** With `OTHER_GROUPS`: all groups of the host. Absent if there are too many to send. */
+  readonly groups?: readonly string[] | undefined;
 }
 
 /** What code may decide by. */

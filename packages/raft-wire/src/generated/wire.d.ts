@@ -164,6 +164,9 @@ export namespace lol {
             /** Reason refusalNodeId. */
             refusalNodeId: string;
 
+            /** With OTHER_GROUPS: all groups of the host, separated by spaces. Absent if they take more than 16 KiB. */
+            groups: string;
+
             /**
              * Encodes the specified Reason message. Does not implicitly {@link lol.v1.Reason.verify|verify} messages.
              * @param message Reason message or plain object to encode
@@ -208,6 +211,9 @@ export namespace lol {
 
                 /** Reason refusalNodeId */
                 refusalNodeId?: (string|null);
+
+                /** With OTHER_GROUPS: all groups of the host, separated by spaces. Absent if they take more than 16 KiB. */
+                groups?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

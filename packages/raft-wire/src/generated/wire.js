@@ -89,6 +89,7 @@ class lol_v1_Reason {
     this.refusalMessage = "";
     this.refusalName = "";
     this.refusalNodeId = "";
+    this.groups = "";
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -101,6 +102,7 @@ class lol_v1_Reason {
     if ((v = m.refusalMessage) != null && v !== "") w.uint32(42).string(v);
     if ((v = m.refusalName) != null && v !== "") w.uint32(50).string(v);
     if ((v = m.refusalNodeId) != null && v !== "") w.uint32(58).string(v);
+    if ((v = m.groups) != null && v !== "") w.uint32(66).string(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -116,6 +118,7 @@ class lol_v1_Reason {
         case 42: m.refusalMessage = r.stringVerify(); break;
         case 50: m.refusalName = r.stringVerify(); break;
         case 58: m.refusalNodeId = r.stringVerify(); break;
+        case 66: m.groups = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

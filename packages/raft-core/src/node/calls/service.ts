@@ -1,6 +1,6 @@
 import { onAbort } from '../../internal/abort.js';
 import { ClosedError, InternalError, type RaftError } from '../../model/errors.js';
-import type { GroupId } from '../../model/ids.js';
+import { DEFAULT_GROUP, type GroupId } from '../../model/ids.js';
 import type {
   HostCondition,
   InvokeDuplexRequest,
@@ -24,6 +24,7 @@ import { withCondition } from './host-problems.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
+import { requireDefaultGroup } from './other-groups.js';
 
 const MIN_INTERVAL = 50;
 const MAX_INTERVAL = 60_000;
@@ -40,6 +41,7 @@ export class Service {
   readonly #isClosed: () => boolean;
   readonly #mounts: () => Mounts;
   readonly #condition: () => HostCondition;
+  readonly #groups: () => ReadonlyMap<GroupId, RaftGroup>;
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -49,7 +51,9 @@ export class Service {
     isClosed: () => boolean,
     mounts: () => Mounts,
     condition: () => HostCondition,
+    groups: () => ReadonlyMap<GroupId, RaftGroup>,
   ) {
+    this.#groups = groups;
     this.#condition = condition;
     this.#mounts = mounts;
     this.#group = group;
@@ -79,6 +83,7 @@ export class Service {
   /** Not async: a suspended function would retain the request, and the frame it arrived in, until the call ends. */
   #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
     if (request.type === 'invoke') return this.#mounts().call(request, context);
+    if (request.type === 'status' && request.group === DEFAULT_GROUP) requireDefaultGroup(this.#groups());
     const group = this.#group(request.group);
     switch (request.type) {
       case 'session': {

@@ -187,6 +187,7 @@ export class RaftHost {
       () => this.#closed,
       () => this.#mounts,
       this.condition,
+      () => this.#groups.running,
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {
