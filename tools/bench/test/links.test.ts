@@ -4,7 +4,10 @@ import { describe, it } from 'mocha';
 import { type Figures, PARTS, resultOf } from '../src/links/parts.js';
 import { type LinksPart, parseOptions } from '../src/options.js';
 
-const results = (part: LinksPart, figures: Figures): string[] => PARTS[part].rows.map((row) => resultOf(row, figures));
+/** The distinct results of a part's rows. */
+const results = (part: LinksPart, figures: Figures): string[] => [
+  ...new Set(PARTS[part].rows.map((row) => resultOf(row, figures))),
+];
 
 describe('the benchmark of links', () => {
   it('runs all parts and sides, or the named ones', () => {

@@ -27,6 +27,8 @@ export interface KvsClusterOptions {
   readonly archive?: boolean;
   /** The scheme of the members' addresses. Default: `ws`. */
   readonly scheme?: string;
+  /** What stops the nodes at the end. Default: SIGTERM. */
+  readonly signal?: 'SIGTERM' | 'SIGKILL';
   readonly layout?: ClusterLayout;
 }
 
@@ -46,7 +48,7 @@ export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdClust
 
 /** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
-  { data, profile, storage, longTurns, archive, scheme = 'ws', layout = {} }: KvsClusterOptions,
+  { data, profile, storage, longTurns, archive, scheme = 'ws', signal = 'SIGTERM', layout = {} }: KvsClusterOptions,
   etcdPorts?: readonly number[],
 ): Promise<Servers> {
   const folder = makeDataFolder(data, 'kvs');
@@ -71,7 +73,7 @@ async function startServers(
     return ServerProcess.start(`kvs ${id}`, process.execPath, args, path.join(folder.path, `${id}.log`));
   };
   const clientEndpoints = etcdPorts === undefined ? members : etcd;
-  return Servers.start({ members: clientEndpoints, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
+  return Servers.start({ members: clientEndpoints, launch, signal, onStopped: () => folder.remove() });
 }
 
 /** Nodes of lol: of kvs, of a declared app, or of the baseline. */

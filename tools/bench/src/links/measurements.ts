@@ -25,7 +25,7 @@ async function secondsOf(what: string, work: () => Promise<unknown>): Promise<nu
   return (performance.now() - start) / 1000;
 }
 
-/** The MB/s of values at which a restarted follower catches up. */
+/** The MB/s of values at which a restarted follower catches up: until it has received them, and serves them. */
 export function catchUp(by: CatchUp): Measure {
   const [megabytes, valueBytes] = [100, 100_000];
   return async (side, { data }) => {
@@ -33,7 +33,9 @@ export function catchUp(by: CatchUp): Measure {
     const { leader, follower } = await cluster.roles();
     const client = await cluster.connect(leader);
     await client.put(SMALL, SMALL);
-    await until(() => side.hasKey(follower.address, SMALL), 'the follower has the first key', TIMEOUT);
+    const applied = (key: Buffer): Promise<void> =>
+      until(() => side.hasKey(follower.address, key), 'the follower has the key', TIMEOUT);
+    await applied(SMALL);
     await cluster.servers.end(follower.id, 'SIGKILL');
     const put = (): Promise<void> => client.put(randomBytes(16), randomBytes(valueBytes));
     for (let i = 0; i < megabytes; i++) await Promise.all(Array.from({ length: MB / valueBytes }, put));
@@ -50,13 +52,11 @@ export function catchUp(by: CatchUp): Measure {
     await cluster.servers.restart(follower.id);
     // The start of the process does not count.
     await crossed(valueBytes);
-    const seconds = await secondsOf('the catch-up', async () => {
-      await crossed(megabytes * MB);
-      await until(() => side.hasKey(follower.address, KEY), 'the follower has the last key', TIMEOUT);
-    });
+    const transfer = await secondsOf('the transfer', () => crossed(megabytes * MB));
+    const apply = await secondsOf('a read of the last key', () => applied(KEY));
     const used: CatchUp = (await side.hasReceivedSnapshot(follower.address)) ? 'snapshot' : 'log';
     if (used !== by) throw new Error(`the follower caught up by ${used}, not by ${by}`);
-    return [megabytes / seconds];
+    return [megabytes / transfer, megabytes / (transfer + apply)];
   };
 }
 

@@ -20,9 +20,14 @@ function atMost(what: string, limit: number): Row {
   return { what, goal: String(limit), isMet: (figure) => Math.round(figure * 10) / 10 <= limit };
 }
 
+const SERVED = nearEtcd('the same, until the follower serves it');
+
 export const PARTS: Readonly<Record<LinksPart, { readonly measure: Measure; readonly rows: readonly Row[] }>> = {
-  log: { measure: catchUp('log'), rows: [nearEtcd('catch-up by log at 100 Mbit/s and 150 ms, MB/s')] },
-  snapshot: { measure: catchUp('snapshot'), rows: [nearEtcd('catch-up by snapshot at 100 Mbit/s and 150 ms, MB/s')] },
+  log: { measure: catchUp('log'), rows: [nearEtcd('catch-up by log at 100 Mbit/s and 150 ms, MB/s received'), SERVED] },
+  snapshot: {
+    measure: catchUp('snapshot'),
+    rows: [nearEtcd('catch-up by snapshot at 100 Mbit/s and 150 ms, MB/s received'), SERVED],
+  },
   'large-write': {
     measure: largeWrite,
     rows: [

@@ -1,5 +1,11 @@
 import { decodeResponse, encodeQuery, getKey } from '@lolraft/kvs-client';
-import { type ClientTransport, DEFAULT_GROUP, type ServiceRequest, type ServiceResponse } from '@lolraft/raft-core';
+import {
+  type ClientTransport,
+  DeadlineExceededError,
+  DEFAULT_GROUP,
+  type ServiceRequest,
+  type ServiceResponse,
+} from '@lolraft/raft-core';
 import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import type { Cluster, ClusterLayout } from '../cluster/cluster.js';
@@ -9,6 +15,9 @@ import { KvsBenchClient } from '../kvs/kvs-client.js';
 import { startKvs } from '../kvs/kvs-cluster.js';
 import type { BenchClient } from '../load/client.js';
 import type { LinkSide } from '../options.js';
+
+/** Milliseconds. It allows for a snapshot on a slow disk. */
+const CALL_TIMEOUT = 60_000;
 
 export type CatchUp = 'log' | 'snapshot';
 
@@ -30,22 +39,29 @@ function kvs(scheme: string, transport: ClientTransport): Side {
   const group = DEFAULT_GROUP;
   const call = async (address: string, request: ServiceRequest): Promise<ServiceResponse> => {
     const connection = await transport.connect(address);
-    return connection.call(request).finally(() => connection.close());
+    return connection.call(request, { timeout: CALL_TIMEOUT }).finally(() => connection.close());
   };
   // No node takes a snapshot by itself, so a follower that has one has received it.
   const flags = ['--snapshot-bytes', String(2 ** 40), '--snapshot-trailing', '1'];
   return {
     flags: { log: flags, snapshot: flags },
-    start: (data, layout) => startKvs({ data, profile: undefined, storage: 'wal', scheme, layout }, transport),
+    start: (data, layout) =>
+      startKvs({ data, profile: undefined, storage: 'wal', signal: 'SIGKILL', scheme, layout }, transport),
     connect: (addresses) => Promise.resolve(new KvsBenchClient(addresses, 1, undefined, transport)),
     async compact(leader) {
       await call(leader, { type: 'takeSnapshot', group });
     },
     async hasKey(address, key) {
       const payload = encodeQuery(getKey(key));
-      const response = await call(address, { type: 'query', group, level: { type: 'local', minIndex: 0 }, payload });
-      const result = response.type === 'query' ? decodeResponse(response.value).result : undefined;
-      return result?.type === 'range' && result.kvs.length > 0;
+      try {
+        const response = await call(address, { type: 'query', group, level: { type: 'local', minIndex: 0 }, payload });
+        const result = response.type === 'query' ? decodeResponse(response.value).result : undefined;
+        return result?.type === 'range' && result.kvs.length > 0;
+      } catch (error) {
+        // A read waits while its node installs a snapshot, but only for `limits.readTimeout`.
+        if (error instanceof DeadlineExceededError) return false;
+        throw error;
+      }
     },
     async hasReceivedSnapshot(address) {
       const response = await call(address, { type: 'status', group });
