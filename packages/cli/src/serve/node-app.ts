@@ -34,8 +34,8 @@ export interface NodeApp<Own extends object = object> {
   readonly backup?: AppBackup;
   /**
    * Makes the app's parts of this node, without starting them. Import the app's code here, so that commands that run no
-   * node do not load it. The restore of an archive first calls it with a temporary `dataDir`, and replays the log in the
-   * app of `group`. It does not attach those parts.
+   * node do not load it. The restore of an archive first calls it with a temporary `dataDir`, and replays the log in
+   * the app of `group`. It does not attach those parts.
    */
   compose(settings: Settings & Own): MaybePromise<Composition>;
 }

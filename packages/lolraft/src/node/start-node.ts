@@ -29,7 +29,7 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
 export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'versions' | 'appName'> {
   /** Throws if the app must not start from this backup. */
-  readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<void>;
+  readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<unknown>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
   readonly importFile?: (file: string) => Promise<string | undefined>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */

@@ -25,7 +25,7 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
   }
 
   /**
-   * Resolves with the result of `query`. It includes every acknowledged write, unless the options select a weaker level.
+   * Resolves with the result of `query`. It includes every acknowledged write, unless you select a weaker level.
    * @throws {RaftError}
    */
   async read(query: Q, options?: ReadOptions): Promise<A> {

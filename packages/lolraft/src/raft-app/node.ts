@@ -58,7 +58,7 @@ export async function startRaftApp<C, R, Q, A>(
   let serving: Instance<C, R, Q, A> | undefined;
   const node = await startNode(async () => (serving = await openApp(folders.state)).app, options, {
     openApp,
-    checkBackup: async (backup) => void (await folders.tryBackup(backup, openApp)),
+    checkBackup: (backup) => folders.tryBackup(backup, openApp),
     async close() {
       await serving?.close();
       await folders.removeTemporary();

@@ -17,8 +17,8 @@ export interface BackupSpool {
   /** @throws if the app cannot start from these bytes. */
   store(bytes: AsyncIterable<Uint8Array>, warn: (text: string) => void): Promise<RestoreSource>;
   /**
-   * Raises the index and term of the result of `store`, perhaps differently at each call. The cluster id does not depend
-   * on that, so an interrupted restore can be repeated.
+   * Raises the index and term of the result of `store`, perhaps differently at each call. The cluster id does not
+   * depend on that, so an interrupted restore can be repeated.
    */
   readonly renumber?: ((source: RestoreSource) => Promise<RestoreSource>) | undefined;
   /** Deletes what `store` has written. */

@@ -13,6 +13,13 @@ const TOKENS = 'lock: tokens grow, also over a restore';
 
 /** Faults in bootstrapping a cluster from a backup, and in commands that need a newer cluster version. */
 export const RESTORE: readonly Mutant[] = [
+  core(
+    'a-refused-replica-with-first-entries-is-not-blank',
+    'rule 19: a store that no record names can be renewed',
+    'node/group/group',
+    'bound !== undefined && bound !== identity.store',
+    'false',
+  ),
   kit(
     'a-restored-cluster-gives-indexes-of-the-old-one-again',
     TOKENS,
