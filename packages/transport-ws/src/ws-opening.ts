@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { WebSocket, type ClientOptions } from 'ws';
 import { SUBPROTOCOL } from './address.js';
 import { WsChannel } from './ws-channel.js';
+import { firstFramesHeader } from './first-frames.js';
 
 export interface WsOpeningOptions {
   readonly maxFrameBytes: number;
@@ -16,6 +17,8 @@ export interface WsOpeningOptions {
    * wire. Between two nodes it protects nothing, so peers use a zero key, which costs nothing.
    */
   readonly mask: boolean;
+  /** See `ClientOpening`. */
+  readonly firstFrames?: readonly Uint8Array[];
 }
 
 /** One attempt to reach an address, up to the upgrade to a WebSocket. */
@@ -28,7 +31,7 @@ export class WsOpening implements Opening {
       perMessageDeflate: false,
       maxPayload: options.maxFrameBytes,
       closeTimeout: options.closeTimeout,
-      headers: { 'User-Agent': options.dialler },
+      headers: { 'User-Agent': options.dialler, ...firstFramesHeader(options.firstFrames) },
       // The masking key stays zero if `generateMask` does not fill it.
       ...(options.mask ? {} : { generateMask: () => undefined }),
       ...options.tls,

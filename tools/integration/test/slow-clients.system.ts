@@ -51,7 +51,7 @@ describe('a client on a slow link', () => {
   }
 
   // TCP, the one request, and the session's commit take a round trip each, and the write two. A follower adds two.
-  for (const scheme of ['grpc'] as const)
+  for (const scheme of ['ws', 'grpc'] as const)
     it(`is ready to write after one request to a follower, and one to the leader (${scheme})`, async () => {
       const { leader, follower } = await startNodes(scheme);
       const links = new Map<string, LinkProxy>();
