@@ -77,6 +77,8 @@ export class SimStorage implements RaftStorage {
   }
 
   write(writes: readonly GroupWrite[]): Promise<void> {
+    // The pending microtasks of a killed process still run. Their write would keep the disk busy for ever.
+    if (!this.#process.alive) return new Promise(() => undefined);
     const refusal = this.#refusal();
     return refusal === undefined ? this.#disk.write(this.#process, writes) : Promise.reject(refusal);
   }
