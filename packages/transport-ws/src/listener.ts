@@ -16,7 +16,7 @@ import { MountedServer } from './mount/mounted-server.js';
 import { OwnServer } from './own-server.js';
 import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
 import { WsChannel } from './ws-channel.js';
-import { deliverFirstFrames } from './first-frames.js';
+import { firstFramesOf } from './first-frames.js';
 
 /** A node's listener. It checks and limits the WebSocket upgrades to lol's subprotocol. */
 export class Listener implements CarrierListener {
@@ -93,8 +93,9 @@ export class Listener implements CarrierListener {
       this.#reject(request, socket, 400, 'Bad Request', `expected subprotocol ${SUBPROTOCOL}`);
     } else {
       this.#webSockets.handleUpgrade(request, socket, head, (ws) => {
-        this.#context.onOpen(new WsChannel(ws, socket, remoteOf(socket)));
-        deliverFirstFrames(request, ws);
+        const channel = new WsChannel(ws, socket, remoteOf(socket));
+        this.#context.onOpen(channel);
+        channel.deliverEarly(firstFramesOf(request.headers));
       });
     }
   }

@@ -17,6 +17,8 @@ export class WsChannel implements Channel {
   /** The number of the last challenge, and the highest one that a pong has echoed. */
   #challenges = 0;
   #echoed = 0;
+  /** Messages still to come that `deliverEarly` has delivered. */
+  #duplicates = 0;
 
   constructor(ws: WebSocket, socket: Socket, remote: string) {
     this.#ws = ws;
@@ -25,7 +27,8 @@ export class WsChannel implements Channel {
     // A write to a TLS socket always completes asynchronously.
     this.freesFrames = !('encrypted' in socket);
     ws.on('message', (data, isBinary) => {
-      if (isBinary) this.#events?.onFrame(data as Buffer);
+      if (this.#duplicates > 0) this.#duplicates--;
+      else if (isBinary) this.#events?.onFrame(data as Buffer);
       else this.#events?.onViolation('a text message');
     });
     ws.on('pong', (data) => {
@@ -50,6 +53,12 @@ export class WsChannel implements Channel {
 
   attach(events: ChannelEvents): void {
     this.#events = events;
+  }
+
+  /** Delivers copies of the first messages, and drops the originals. Call it after `attach`, in the same turn. */
+  deliverEarly(frames: readonly Uint8Array[]): void {
+    this.#duplicates = frames.length;
+    for (const frame of frames) if (this.isOpen) this.#events?.onFrame(frame);
   }
 
   get security(): ChannelSecurity | undefined {
