@@ -1,4 +1,3 @@
-import type { ChannelOptions } from '@grpc/grpc-js';
 import {
   dialTls,
   type Carrier,
@@ -16,7 +15,7 @@ import { StreamOpening } from './dial/stream-opening.js';
 import { LINK_CODEC } from './stream-codec.js';
 import { CONNECT } from './methods.js';
 import { GrpcListener } from './serve/listener.js';
-import { dialOptions, type GrpcSettings } from './settings.js';
+import { type DialOptions, dialOptions, type GrpcSettings } from './settings.js';
 
 /** Channels over bidirectional gRPC streams. */
 export class GrpcCarrier implements Carrier {
@@ -24,7 +23,7 @@ export class GrpcCarrier implements Carrier {
   readonly secure = 'grpcs';
   readonly #settings: GrpcSettings;
   readonly #closeTimeout: number;
-  readonly #channel: ChannelOptions;
+  readonly #channel: DialOptions;
   #tls: DialTls;
 
   /** @throws {InvalidArgumentError} if the TLS options are invalid. */
@@ -45,8 +44,13 @@ export class GrpcCarrier implements Carrier {
   }
 
   open(address: string, dialler: string, events: OpeningEvents): Opening {
-    const channel = { ...this.#channel, 'grpc.primary_user_agent': dialler };
-    const options = { method: CONNECT, codec: LINK_CODEC, channel, closeTimeout: this.#closeTimeout };
+    const options = {
+      method: CONNECT,
+      codec: LINK_CODEC,
+      channel: this.#channel,
+      dialler,
+      closeTimeout: this.#closeTimeout,
+    };
     return new StreamOpening({ ...options, destination: parseAddress(address), tls: this.#tls }, events);
   }
 

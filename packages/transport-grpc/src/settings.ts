@@ -1,6 +1,5 @@
-import { compressionAlgorithms, type ChannelOptions } from '@grpc/grpc-js';
+import type { ChannelOptions } from '@grpc/grpc-js';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { LINK_MESSAGE_BYTES } from '@lolraft/raft-wire';
 import type { TransportLimits } from '@lolraft/transport-kit';
 
 /** Options specific to gRPC. */
@@ -51,34 +50,20 @@ export function resolveSettings(options: GrpcOptions): GrpcSettings {
 /** The allowance for a message's envelope. */
 const MESSAGE_OVERHEAD_BYTES = 64 * 1024;
 
-function common(maxMessageBytes: number): ChannelOptions {
+/** The options of a node's server. Messages between peers fit one frame, but client calls may be larger. */
+export function nodeOptions({ maxMessageBytes }: TransportLimits, { maxStreams }: GrpcSettings): ChannelOptions {
   return {
     'grpc.max_receive_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
     'grpc.max_send_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
     'grpc.enable_channelz': 0,
-  };
-}
-
-/** The options of a node's server. Messages between peers fit one frame, but client calls may be larger. */
-export function nodeOptions({ maxMessageBytes }: TransportLimits, { maxStreams }: GrpcSettings): ChannelOptions {
-  return {
-    ...common(maxMessageBytes),
     'grpc.max_concurrent_streams': maxStreams,
   };
 }
 
-/** The options of a channel with a single connection and no retries. To reconnect, create a new channel. */
-export function dialOptions(maxMessageBytes: number, { windowBytes, compression }: GrpcSettings): ChannelOptions {
-  return {
-    ...common(Math.max(maxMessageBytes, LINK_MESSAGE_BYTES)),
-    // Only the client of grpc-js reads this. `ReceiveWindow` does the same for the server.
-    'grpc-node.flow_control_window': windowBytes,
-    'grpc.use_local_subchannel_pool': 1,
-    'grpc.enable_retries': 0,
-    'grpc.enable_http_proxy': 0,
-    'grpc.service_config_disable_resolution': 1,
-    ...(compression !== undefined && {
-      'grpc.default_compression_algorithm': compressionAlgorithms[compression],
-    }),
-  };
+export interface DialOptions extends Pick<GrpcSettings, 'windowBytes' | 'compression'> {
+  readonly maxReceivedBytes: number;
+}
+
+export function dialOptions(maxMessageBytes: number, { windowBytes, compression }: GrpcSettings): DialOptions {
+  return { windowBytes, compression, maxReceivedBytes: maxMessageBytes + MESSAGE_OVERHEAD_BYTES };
 }

@@ -4,19 +4,15 @@ import type { Duplex } from 'node:stream';
 import { promisify } from 'node:util';
 import { deflate, gzip } from 'node:zlib';
 import { PREFIX_BYTES } from '../serve/message-boundaries.js';
-import type { GrpcSettings } from '../settings.js';
+import type { DialOptions } from '../settings.js';
 import type { BytesStream } from '../stream-channel.js';
 
 const COMPRESSORS = { gzip: promisify(gzip), deflate: promisify(deflate) };
 
-export interface MessageStreamOptions extends Pick<GrpcSettings, 'compression'> {
-  readonly maxReceivedBytes: number;
-}
-
 /** gRPC's length-prefixed messages on the dialling side of a stream. Invalid input destroys it with an error. */
 export class MessageStream extends EventEmitter implements BytesStream {
   readonly #stream: Duplex;
-  readonly #options: MessageStreamOptions;
+  readonly #options: Omit<DialOptions, 'windowBytes'>;
   #chunks: Buffer[] = [];
   #bufferedBytes = 0;
   /** The length of the arriving message. Undefined until its prefix is complete. */
@@ -24,7 +20,7 @@ export class MessageStream extends EventEmitter implements BytesStream {
   /** Keeps compressed messages in order. Never rejects. */
   #compressing: Promise<unknown> = Promise.resolve();
 
-  constructor(stream: Duplex, options: MessageStreamOptions) {
+  constructor(stream: Duplex, options: Omit<DialOptions, 'windowBytes'>) {
     super();
     this.#stream = stream;
     this.#options = options;

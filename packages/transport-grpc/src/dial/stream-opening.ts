@@ -1,4 +1,4 @@
-import { type ChannelOptions, compressionAlgorithms, status } from '@grpc/grpc-js';
+import { status } from '@grpc/grpc-js';
 import type { DialTls, Opening, OpeningEvents } from '@lolraft/transport-kit';
 import http2, { type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
 import net, { type Socket } from 'node:net';
@@ -6,12 +6,14 @@ import { unescape as percentDecode } from 'node:querystring';
 import tls, { type ConnectionOptions } from 'node:tls';
 import { hostPort, type Destination } from '../address.js';
 import type { BytesMethod } from '../methods.js';
-import { MIN_WINDOW } from '../settings.js';
+import type { DialOptions } from '../settings.js';
 import { StreamChannel } from '../stream-channel.js';
 import type { StreamCodec } from '../stream-codec.js';
-import { MessageStream, type MessageStreamOptions } from './message-stream.js';
+import { MessageStream } from './message-stream.js';
 
 const CONTENT_TYPE = 'application/grpc';
+/** A proxy responds with these while its node restarts. gRPC maps them to `UNAVAILABLE`. */
+const UNAVAILABLE_STATUSES: ReadonlySet<number> = new Set([429, 502, 503, 504]);
 const DROPPED = 'the connection was dropped';
 
 export interface StreamOpeningOptions {
@@ -19,8 +21,9 @@ export interface StreamOpeningOptions {
   readonly tls: DialTls;
   readonly method: BytesMethod;
   readonly codec: StreamCodec;
-  /** Only the window, the limit on received messages, the compression and the user agent apply. */
-  readonly channel: ChannelOptions;
+  readonly channel: DialOptions;
+  /** The user agent. Default: that of a client. */
+  readonly dialler?: string;
   /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
   /** Sent with the request headers, without waiting for those of the response. */
@@ -78,9 +81,8 @@ export class StreamOpening implements Opening {
 
   #request(): void {
     if (this.#socket.destroyed) return;
-    const { destination, method, codec, channel, firstFrame } = this.#options;
-    const windowBytes = channel['grpc-node.flow_control_window'] ?? MIN_WINDOW;
-    const options = messageOptions(channel);
+    const { destination, method, codec, channel, firstFrame, dialler = 'lol (client)' } = this.#options;
+    const { windowBytes, compression } = channel;
     // The host of this URL is not used, and a URL cannot hold every host, such as an IPv6 address with a zone.
     const session = http2.connect(`${destination.secure ? 'https' : 'http'}://localhost`, {
       createConnection: () => this.#socket,
@@ -97,12 +99,12 @@ export class StreamOpening implements Opening {
       ':path': method.path,
       'content-type': CONTENT_TYPE,
       te: 'trailers',
-      'user-agent': channel['grpc.primary_user_agent'] ?? 'lol (client)',
+      'user-agent': dialler,
       'grpc-accept-encoding': 'identity',
-      'grpc-encoding': options.compression,
+      'grpc-encoding': compression,
     });
     this.#stream = stream;
-    const messages = new MessageStream(stream, options);
+    const messages = new MessageStream(stream, channel);
     let reason = DROPPED;
     const onEnd = (): void => this.#end(reason, true);
     stream.on('error', this.#onError).once('end', onEnd).once('close', onEnd);
@@ -121,7 +123,7 @@ export class StreamOpening implements Opening {
         headers['grpc-status'] === String(status.UNAVAILABLE),
       );
     else if (httpStatus !== 200 || headers['content-type']?.startsWith(CONTENT_TYPE) !== true)
-      this.#end(`the response is not gRPC: HTTP status ${httpStatus}`, false);
+      this.#end(`the response is not gRPC: HTTP status ${httpStatus}`, UNAVAILABLE_STATUSES.has(httpStatus));
     else this.#open(messages);
   }
 
@@ -178,14 +180,6 @@ function openSocket(
   // SNI must not be an IP address (RFC 6066), but the certificate is still checked against `host`.
   if (servername !== undefined || net.isIP(host) === 0) options.servername = servername ?? host;
   return tls.connect(options, () => process.nextTick(onReady));
-}
-
-function messageOptions(channel: ChannelOptions): MessageStreamOptions {
-  const algorithm = channel['grpc.default_compression_algorithm'];
-  return {
-    maxReceivedBytes: channel['grpc.max_receive_message_length'] ?? 0,
-    compression: (['gzip', 'deflate'] as const).find((name) => compressionAlgorithms[name] === algorithm),
-  };
 }
 
 /** Empty for the status OK. */

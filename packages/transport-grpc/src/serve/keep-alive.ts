@@ -1,10 +1,9 @@
 import { IdleDetector, type KeepAliveOptions } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
+import { MIN_BYTES_PER_MS } from '@lolraft/transport-kit/internal';
 
 /** About the most that the buffers of TCP hold. */
 const MAX_BYTES_AHEAD = 4 * 1024 * 1024;
-/** The slowest link that `ArrivalTimer` accepts. */
-const MIN_BYTES_PER_MS = (1024 * 1024) / 60_000;
 
 type Counters = Pick<Socket, 'bytesRead' | 'bytesWritten'>;
 

@@ -1,6 +1,8 @@
 /** @limit Milliseconds in which an unfinished message of a client must end, or advance by 1 MiB. */
 const ARRIVAL_PERIOD = 60_000;
 const ARRIVAL_BYTES = 1024 * 1024;
+/** The slowest link that is accepted. */
+export const MIN_BYTES_PER_MS = ARRIVAL_BYTES / ARRIVAL_PERIOD;
 
 export const TOO_SLOW = 'a message has moved less than 1 MiB in a minute: send smaller ones, or use a faster link';
 
