@@ -3,9 +3,10 @@ import { RaftClient } from '@lolraft/raft-client';
 import { nodeId, RaftError, systemClock, UnavailableError, waitFor } from '@lolraft/raft-core';
 import { resolveMember } from '@lolraft/raft-core/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** The timeout of one request, the total time for retries, and the delay between retries. */
-const CALL = { timeout: 2_000 };
+const CALL = { timeout: SURVEY_TIMEOUT_MS };
 const RETRY_TIMEOUT_MS = 5_000;
 const RETRY_DELAY_MS = 200;
 

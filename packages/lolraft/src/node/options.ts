@@ -91,7 +91,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * seen its first leader wait until the cluster is up. Default: `'10s'`.
    */
   readonly timeout?: number;
-  /** Time after which a query is sent again. Raise it for slower queries. Default: `'3s'`. */
+  /** Time after which a query is sent again. Default: only if its node is stuck, or no longer leads. */
   readonly attemptTimeout?: number;
   /**
    * Address at which others reach this node. A cluster of one node with the automatic bootstrap may use port 0:

@@ -12,10 +12,10 @@ import {
 import { errorMessage, onAbort } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import { fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
-/** Milliseconds that a peer has to respond to a single probe, and to one that is retried. */
-const PROBE_TIMEOUT = 1_000;
-const ATTEMPT_TIMEOUT = 3_000;
+/** Milliseconds between two searches for members that have moved. */
+const POLL_INTERVAL = 1_000;
 const RETRY_DELAY = 250;
 /** Milliseconds between warnings that no member responds. */
 const WARNING_INTERVAL = 5_000;
@@ -69,7 +69,7 @@ function reasonOf(error: unknown): string {
 
 /** The nodes that respond now. At a first start, it is normal that some do not. */
 export async function probePeers(options: SearchOptions): Promise<Peer[]> {
-  const all = await withProbes(options, PROBE_TIMEOUT, (probes) =>
+  const all = await withProbes(options, SURVEY_TIMEOUT_MS, (probes) =>
     Promise.all(probes.map((each) => each.catch(reasonOf))),
   );
   return all.filter((each) => typeof each !== 'string');
@@ -86,8 +86,11 @@ export async function findCluster(options: SearchOptions, timeout: number, log: 
   const end = clock.now() + timeout;
   log.info({ members: addresses }, 'looking up the cluster to join');
   for (let loggedAt = clock.now(); ; ) {
+    const left = end - clock.now();
+    // Later attempts get longer, so that a slow dial succeeds in the end.
+    const limit = Math.min(left, Math.max(SURVEY_TIMEOUT_MS, (timeout - left) / 2));
     try {
-      return await withProbes(options, Math.min(ATTEMPT_TIMEOUT, end - clock.now()), (probes) => Promise.any(probes));
+      return await withProbes(options, limit, (probes) => Promise.any(probes));
     } catch (error) {
       const details = (error as AggregateError).errors.map(reasonOf).join('; ');
       if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
@@ -108,7 +111,7 @@ export async function findCluster(options: SearchOptions, timeout: number, log: 
  */
 export async function followMovedMembers(host: RaftHost, options: SearchOptions): Promise<void> {
   for (;;) {
-    await waitFor(systemClock(), PROBE_TIMEOUT, options.signal);
+    await waitFor(systemClock(), POLL_INTERVAL, options.signal);
     if (options.signal?.aborted === true) return;
     const groups = host
       .status()
