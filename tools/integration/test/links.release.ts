@@ -14,7 +14,7 @@ const FACTORIES: Readonly<Record<string, TransportFactory>> = {
 for (const [name, factory] of Object.entries(FACTORIES)) {
   describe(`long and slow links over ${name}`, () => {
     const required = transportConformance(factory).map(({ title }) => title);
-    const cases = transportConformance({ ...factory, link: LinkProxy.start })
+    const cases = transportConformance({ ...factory, link: (address, shape) => LinkProxy.start(address, shape) })
       .filter(({ title }) => !required.includes(title))
       .flatMap((group) => group.cases);
     let runs: Promise<void>[];

@@ -41,7 +41,7 @@ export class LinkProxy {
    * @param target `HOST:PORT`, with or without a scheme and a path. Nothing needs to listen there yet.
    * @throws {InvalidArgumentError}
    */
-  static async start(this: void, target: string, options: LinkProxyOptions = {}): Promise<LinkProxy> {
+  static async start(target: string, options: LinkProxyOptions = {}): Promise<LinkProxy> {
     const [, scheme = '', ipv6, host = ipv6, digits, path = ''] = ADDRESS.exec(target) ?? [];
     const port = Number(digits);
     if (host === undefined || port < 1 || port > 65_535) {
