@@ -63,6 +63,7 @@ const CORE: readonly Stage[] = [
     sources: /\/(renewal|promotion|removal|identity|membership)\.ts$/,
   },
   { project: 'packages/raft-core', only: /^consensus\/recovery\b/, sources: /\/recovery\// },
+  { project: 'packages/raft-core', only: /^node\/group\/blank\b/, sources: /\/group\/group\.ts$/ },
   { project: 'packages/raft-core', except: /^docs\b/ },
   { project: 'packages/raft-testkit', except: /^sim\/(seeds|determinism)\b/ },
   { project: 'tools/integration', only: /^memory\b/ },

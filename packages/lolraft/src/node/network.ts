@@ -52,13 +52,7 @@ export function networkOf(options: CheckedOptions): Network {
       access,
     });
   const hasFiles = (options.tlsCert ?? options.accessFile) !== undefined;
-  const newTransport = (): Transport => {
-    if (!hasFiles) return create();
-    const transport = security.keepCurrent(reloadable(create()));
-    // A user's transport that was made without the policy would admit everybody until the file changes.
-    if (own !== undefined && options.accessFile !== undefined) transport.reload({ access: security.access });
-    return transport;
-  };
+  const newTransport = (): Transport => (hasFiles ? security.keepCurrent(reloadable(create())) : create());
   return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport, security };
 }
 
