@@ -29,6 +29,7 @@ export interface StreamSide {
 export class StreamChannel implements Channel {
   readonly remote: string;
   readonly ended: Promise<void>;
+  reportsPongs = true;
   readonly #stream: BytesStream;
   readonly #side: StreamSide;
   readonly #codec: StreamCodec;
@@ -136,11 +137,10 @@ export class StreamChannel implements Channel {
 
   /** An older build sends no sequence, but at most one pong for each ping. */
   #onPong(sequence: number | undefined): void {
+    this.reportsPongs = sequence !== undefined;
     if (sequence === undefined) this.#pongs++;
-    else if (sequence > this.#pongs && sequence <= this.#pings) {
-      this.#pongs = sequence;
-      this.#events?.onPong?.();
-    }
+    else if (sequence > this.#pongs && sequence <= this.#pings) this.#pongs = sequence;
+    this.#events?.onPong?.();
   }
 
   /** At most one pong is unsent, so that a peer that pings and does not read fills no memory. */

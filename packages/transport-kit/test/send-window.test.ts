@@ -86,9 +86,15 @@ describe('the send window of a peer', () => {
     expect(path.pings).to.be.below(250);
   });
 
-  it('has no limit if the peer sends no pong', () => {
-    const window = new SendWindow(() => () => false);
+  it('has a limit before the first pong, but not if none comes', () => {
+    let now = 0;
+    const window = new SendWindow(
+      () => () => false,
+      () => now,
+    );
     window.onSent(2 ** 30);
+    expect(window.capacity()).to.equal(0);
+    now = 3_000;
     expect(window.capacity()).to.equal(Infinity);
   });
 });

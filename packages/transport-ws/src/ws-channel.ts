@@ -11,6 +11,7 @@ export class WsChannel implements Channel {
   readonly ended: Promise<void>;
   readonly socket: Socket;
   readonly freesFrames: boolean;
+  readonly reportsPongs = true;
   readonly #ws: WebSocket;
   #events: ChannelEvents | undefined;
   #error: string | undefined;

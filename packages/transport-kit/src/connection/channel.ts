@@ -18,10 +18,7 @@ export interface ChannelEvents {
   onFrame(frame: Uint8Array): void;
   /** Some unsent data has been written to the network. */
   onDrain(): void;
-  /**
-   * The remote side has responded to a `challenge`, and thereby to all earlier ones. If a channel never calls this,
-   * heartbeats may wait behind entries in the buffers of a slow link.
-   */
+  /** A pong has arrived. Required with `Channel.reportsPongs`. */
   onPong?(): void;
   /** The remote side has violated the carrier's protocol. Its further input must be ignored. */
   onViolation(reason: string): void;
@@ -62,6 +59,11 @@ export interface Channel {
    * ping never counts. Without this method, each new process of a peer is treated as a restart.
    */
   challenge?(): () => boolean;
+  /**
+   * Whether the latest `challenge` always gets a response, which also meets the earlier ones, and calls `onPong`.
+   * Otherwise heartbeats may wait behind entries in the buffers of a slow link. It may turn false for an older peer.
+   */
+  readonly reportsPongs?: boolean;
   /** Pauses or resumes reading. Pausing applies backpressure to the remote side. */
   pause(paused: boolean): void;
   /** Flushes, sends the reason, and closes once the remote side acknowledges. Input is delivered until then. */

@@ -105,7 +105,8 @@ export class Connection implements Flushable, ChannelEvents {
   /** @internal Keeps the queue before messages of the class `control` short: see `SendWindow`. */
   limitInFlight(): void {
     const challenge = this.channel.challenge?.bind(this.channel);
-    if (challenge !== undefined && this.isOpen) this.#window = new SendWindow(challenge);
+    if (challenge !== undefined && this.channel.reportsPongs === true && this.isOpen)
+      this.#window = new SendWindow(challenge);
   }
 
   /** Schedules `onFlush` and a write of the queue for the end of this turn. */
@@ -213,6 +214,7 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   onPong(): void {
+    if (this.channel.reportsPongs !== true) this.#window = undefined;
     this.#window?.onPong();
     this.#pump();
   }

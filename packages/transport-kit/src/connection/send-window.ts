@@ -9,6 +9,8 @@ const QUEUE_DELAY = 200;
 const MAX_GROWTH = 5;
 /** Milliseconds for which a measured rate is trusted. The link may be congested by the next transfer. */
 const SAMPLE_LIFETIME = 2_000;
+/** Milliseconds without any pong after which there is no limit. */
+const FIRST_PONG_TIMEOUT = 2_000;
 /** Fewer than `MAX_GROWTH`, so that the window also grows if it is never full. That makes pings rare. */
 const PINGS_PER_WINDOW = 4;
 
@@ -26,7 +28,7 @@ interface Span {
 /**
  * Limits the unacknowledged bytes of entries and snapshots to what the link carries in a round trip and `QUEUE_DELAY`.
  * A heartbeat overtakes the queue of this process, but not the buffers of the kernel and the network, which take
- * megabytes. There is no limit until the first pong, so a peer or channel without numbered pongs never blocks.
+ * megabytes.
  */
 export class SendWindow {
   readonly #challenge: () => () => boolean;
@@ -49,11 +51,17 @@ export class SendWindow {
   }
 
   get #size(): number {
-    return this.#baseDelay === Infinity ? Infinity : (this.#samples[0]?.bytes ?? INITIAL_BYTES);
+    return this.#samples[0]?.bytes ?? INITIAL_BYTES;
+  }
+
+  /** A proxy that drops pings must not stop replication. */
+  get #lacksPongs(): boolean {
+    return this.#baseDelay === Infinity && this.#now() - (this.#spans[0] as Span).pingedAt > FIRST_PONG_TIMEOUT;
   }
 
   /** The most bytes that the next frame may have; 0 until a pong frees some. */
   capacity(): number {
+    if (this.#lacksPongs) return Infinity;
     const now = this.#now();
     while (now - (this.#samples[0]?.at ?? now) > SAMPLE_LIFETIME) this.#samples.shift();
     if (this.#unpinged > 0 && now - this.#unpingedAt > QUEUE_DELAY) this.#endSlowSpan(now);
@@ -64,7 +72,7 @@ export class SendWindow {
 
   /** Call it after the frame was written. */
   onSent(bytes: number): void {
-    if (this.#baseDelay === Infinity) return;
+    if (this.#lacksPongs) return;
     if (this.#unpinged === 0) this.#unpingedAt = this.#now();
     this.#unpinged += bytes;
     this.#inFlight += bytes;

@@ -41,19 +41,7 @@ async function fillsLongLink(world: World, open: OpenRoute): Promise<void> {
 async function heartbeatsOvertake(world: World, open: OpenRoute<PeerRoute>): Promise<void> {
   const rate = 500_000;
   const { sender, receiver, transfer } = await open(world, { roundTrip: 40, rate }, 4 * rate);
-  // A transport may need one round trip to find out what its peer supports.
-  for (const [from, to] of [
-    [sender, receiver],
-    [receiver, sender],
-  ] as const) {
-    from.send(to, heartbeat(0));
-    await world.until('the first heartbeat arrives', () => to.arrived.length > 0);
-  }
-  const arrived = (): string[] =>
-    receiver
-      .messagesFrom(sender)
-      .slice(1)
-      .map(({ type }) => type);
+  const arrived = (): string[] => receiver.messagesFrom(sender).map(({ type }) => type);
   const entry = markHandled(transfer());
   for (const round of [1, 2]) {
     await world.until('a part of the entry has crossed the link', () => world.linkBytes > (round - 0.5) * rate);
