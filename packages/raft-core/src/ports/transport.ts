@@ -295,13 +295,13 @@ export interface ClientConnection {
   close(): Promise<void>;
 }
 
-/** @internal A small call that is sent with the handshake. It may reach the node although the dial fails. */
+/** A small call that is sent with the handshake. It may reach the node although the dial fails. */
 export interface EarlyCall {
   readonly request: ServiceRequest;
   readonly options: Pick<CallOptions, 'credential' | 'forwarded'>;
 }
 
-/** @internal What the clients of lol pass to `ClientTransport.connect`. */
+/** What the clients of lol pass to `ClientTransport.connect`. */
 export interface ClientDialOptions {
   readonly signal?: AbortSignal;
   /** The caller aborts the dial in time, so the transport's default time limit does not apply. */
