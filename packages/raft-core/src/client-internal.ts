@@ -96,4 +96,4 @@ export { printable, printableLog } from './internal/printable.js';
 export * from './input/index.js';
 export { warnOnce } from './internal/warn-once.js';
 export { Dialler, SLOW_DIAL_MS, SlowDialError, SURVEY_TIMEOUT_MS } from './node/calls/dialler.js';
-export type { ClientDialOptions, EarlyCall } from './ports/transport.js';
+export type { ClientDialOptions, EarlyCall } from './ports/client-dial.js';

@@ -1,6 +1,7 @@
 import { ClosedError, UnavailableError } from '../../model/errors.js';
 import type { Clock, Timer } from '../../ports/clock.js';
-import type { ClientConnection, ClientTransport, EarlyCall } from '../../ports/transport.js';
+import type { ClientConnection, ClientTransport } from '../../ports/transport.js';
+import type { EarlyCall } from '../../ports/client-dial.js';
 
 /** Milliseconds after which a dial is slow, and its caller may try something else. */
 export const SLOW_DIAL_MS = 2_000;
