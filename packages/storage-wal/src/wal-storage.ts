@@ -84,6 +84,11 @@ export class WalStorage implements RaftStorage {
     return this.#store.torn;
   }
 
+  /** @internal A node keeps the files here that the offline tools need. */
+  get storeDirectory(): string {
+    return this.#store.directory.root;
+  }
+
   async load(): Promise<StoredState> {
     this.#checkUsable();
     const notes = await readNotesFile(this.#path);

@@ -125,7 +125,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
       waitingTransport: typeof options.transport === 'object' ? undefined : network.newTransport,
       backup: {
         file: restoreName(options),
-        dataDirectory: stores.folder,
+        dataDirectory: stores.directory,
         openBucket,
         openApp: kind.openApp,
         dateOf: kind.dateOf,

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -14,6 +14,8 @@ export interface Stores {
   readonly snapshots: SnapshotStore;
   /** The folder of the storage; undefined if that is in memory, or the program's own. */
   readonly folder: string | undefined;
+  /** The same, but also for a storage of lol that the program has opened. */
+  readonly directory: string | undefined;
   /** Names the storage in messages. */
   readonly name: string;
   /** Deletes the temporary snapshots of a storage in memory. Call it after both stores are closed. */
@@ -37,7 +39,18 @@ export async function openStores(options: CheckedOptions, id: string): Promise<S
   const isTemporary = choice === 'memory' && options.snapshots === undefined;
   const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');
   const hasFolder = choice !== 'memory' && typeof choice !== 'object';
+  const { storeDirectory: directory } = storage as { readonly storeDirectory?: string };
+  if (
+    directory !== undefined &&
+    !hasFolder &&
+    (options.folder ?? options.snapshots) === undefined &&
+    !isSameFolder(directory, folder)
+  )
+    options.log(
+      `the log is in ${directory}, but its snapshots are in ${folder}. A node needs both: see the option folder`,
+    );
   return {
+    directory: hasFolder ? folder : directory,
     storage,
     snapshots: options.snapshots ?? new FsSnapshots(snapshotFolder),
     folder: hasFolder ? folder : undefined,
@@ -51,4 +64,8 @@ export async function openStores(options: CheckedOptions, id: string): Promise<S
 async function storageOf(choice: CheckedOptions['storage'], folder: string): Promise<RaftStorage> {
   if (choice === 'memory') return new MemoryStorage();
   return typeof choice === 'object' ? choice : await openStorage(folder, { storage: choice });
+}
+
+function isSameFolder(existing: string, other: string): boolean {
+  return existsSync(other) && realpathSync(existing) === realpathSync(other);
 }

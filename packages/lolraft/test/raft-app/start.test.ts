@@ -15,6 +15,8 @@ import {
 } from '../../src/index.js';
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
 import { Journal, textOf } from './support.js';
+import { openStorage } from '@lolraft/data-directory';
+import { readArchiveLocation } from '@lolraft/node/internal';
 
 describe('start with the factory of a RaftApp', () => {
   const nodes = testNodes();
@@ -42,6 +44,16 @@ describe('start with the factory of a RaftApp', () => {
       expect(await failure(each.write(-1))).to.be.instanceOf(AppError);
     }
   });
+
+  for (const name of ['wal', 'rocksdb'] as const)
+    it(`records its archive for a recovery in a storage (${name}) that the program has opened`, async () => {
+      const [directory, to] = [`${base().folder}-log`, `${base().folder}-archive`];
+      const storage = await openStorage(directory, { storage: name });
+      const node = nodes.adopt(await start({ ...base(), app: () => new Journal(), storage, backup: { to } }));
+      await node.close();
+      expect(await readArchiveLocation(directory)).to.equal(to);
+      await (await openStorage(directory)).close();
+    });
 
   it('becomes ready although the app cannot decode the probe', async () => {
     const query = (): never => {
