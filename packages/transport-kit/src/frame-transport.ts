@@ -278,9 +278,14 @@ export class FrameTransport implements Transport {
     const { tls, access } = options;
     if (tls !== undefined) {
       const previous = this.#tls;
-      if (previous === undefined) throw new InvalidArgumentError('TLS cannot be switched on while the node runs');
+      if (previous === undefined)
+        throw new InvalidArgumentError(
+          'TLS cannot be switched on later: pass `tls` to the constructor of the transport',
+        );
       if ((tls.require ?? 'peers') !== (previous.require ?? 'peers') || tls.nodeName !== previous.nodeName)
-        throw new InvalidArgumentError('`require` and `nodeName` cannot change while the node runs');
+        throw new InvalidArgumentError(
+          '`require` and `nodeName` cannot change later: set them in `tls` of the constructor of the transport',
+        );
     }
     // Validate before changing anything.
     const applyPolicy = access === undefined ? undefined : this.#gate.prepare(access);

@@ -4,6 +4,7 @@ import { WebSocket, type ClientOptions } from 'ws';
 import { SUBPROTOCOL } from './address.js';
 import { WsChannel } from './ws-channel.js';
 import { firstFramesHeader } from './first-frames.js';
+import { isTransientStatus } from '@lolraft/transport-kit/client/internal';
 
 export interface WsOpeningOptions {
   readonly maxFrameBytes: number;
@@ -27,6 +28,7 @@ export class WsOpening implements Opening {
   readonly #ws: WebSocket;
 
   constructor(url: URL, options: WsOpeningOptions, events: OpeningEvents) {
+    let status: number | undefined;
     const settings: ClientOptions & { closeTimeout: number } = {
       perMessageDeflate: false,
       maxPayload: options.maxFrameBytes,
@@ -35,11 +37,15 @@ export class WsOpening implements Opening {
       // The masking key stays zero if `generateMask` does not fill it.
       ...(options.mask ? {} : { generateMask: () => undefined }),
       ...options.tls,
+      finishRequest: (request) =>
+        void request.prependOnceListener('response', ({ statusCode }) => (status = statusCode)).end(),
     };
     const ws = new WebSocket(url, SUBPROTOCOL, settings);
     this.#ws = ws;
     this.ended = new Promise((resolve) => ws.once('close', () => resolve()));
-    const onError = (error: Error): void => events.onFailed(error.message, error);
+    // A failure without a cause counts as an unreachable node.
+    const onError = (error: Error): void =>
+      events.onFailed(error.message, isTransientStatus(status) ? undefined : error);
     ws.on('error', onError);
     let socket: Socket | undefined;
     ws.once('upgrade', (response) => (socket = response.socket));

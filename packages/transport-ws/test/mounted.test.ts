@@ -165,6 +165,29 @@ describe("a transport on its user's server", () => {
     expect(await admits(node, 'd', other.issue('d'))).to.equal(true);
   });
 
+  it('renews the certificate of the server, unless that has its own', async () => {
+    const next = new Authority('next');
+    for (const own of [undefined, authority.issue('a')]) {
+      const node = await start({ server: await listening(secure({ ...own })), tls });
+      node.transport.reload({ tls: { ...next.issue('a'), ca: next.cert } });
+      expect(await call(node, { ca: (own ? authority : next).cert })).to.equal('query');
+    }
+  });
+
+  it('counts as unavailable while a proxy responds with 502', async () => {
+    for (const [status, name] of [
+      [502, 'UnavailableError'],
+      [404, 'ProtocolError'],
+    ] as const) {
+      const port = await freePort();
+      await listening(
+        createServer((_, response) => response.writeHead(status).end()),
+        port,
+      );
+      expect(await failureOf(new WsClientTransport().connect(`ws://127.0.0.1:${port}`))).to.include(name);
+    }
+  });
+
   it('tells its authority from another of the same name', async () => {
     const server = await listening(secure());
     const node = await start({ server, tls });

@@ -10,10 +10,9 @@ import type { DialOptions } from '../settings.js';
 import { StreamChannel } from '../stream-channel.js';
 import type { StreamCodec } from '../stream-codec.js';
 import { MessageStream } from './message-stream.js';
+import { isTransientStatus } from '@lolraft/transport-kit/client/internal';
 
 const CONTENT_TYPE = 'application/grpc';
-/** A proxy responds with these while its node restarts. gRPC maps them to `UNAVAILABLE`. */
-const UNAVAILABLE_STATUSES: ReadonlySet<number> = new Set([429, 502, 503, 504]);
 const DROPPED = 'the connection was dropped';
 
 export interface StreamOpeningOptions {
@@ -123,7 +122,7 @@ export class StreamOpening implements Opening {
         headers['grpc-status'] === String(status.UNAVAILABLE),
       );
     else if (httpStatus !== 200 || headers['content-type']?.startsWith(CONTENT_TYPE) !== true)
-      this.#end(`the response is not gRPC: HTTP status ${httpStatus}`, UNAVAILABLE_STATUSES.has(httpStatus));
+      this.#end(`the response is not gRPC: HTTP status ${httpStatus}`, isTransientStatus(httpStatus));
     else this.#open(messages);
   }
 

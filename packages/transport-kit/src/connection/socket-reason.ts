@@ -11,7 +11,7 @@ const REASONS: readonly (readonly [AnyReason, RegExp])[] = [
   ['CONNECTION_RESET', /ECONNRESET|hang up/],
 ];
 
-/** Why a socket did not open. EPROTO and the errors of grpc-js have the precise code only in their text. */
+/** Why a socket did not open. EPROTO has the precise code only in its text. */
 export function socketReason(error: unknown): Grounds | undefined {
   if (!(error instanceof Error)) return undefined;
   const find = (text: string): Grounds | undefined => {
@@ -20,4 +20,9 @@ export function socketReason(error: unknown): Grounds | undefined {
   };
   const code = 'code' in error ? String(error.code) : '';
   return find(code) ?? socketReason(error.cause) ?? find(error.message);
+}
+
+/** Whether a proxy responds with this HTTP status while its node is down, so that a later dial may succeed. */
+export function isTransientStatus(status: number | undefined): boolean {
+  return status === 429 || status === 502 || status === 503 || status === 504;
 }

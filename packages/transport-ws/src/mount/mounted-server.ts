@@ -5,6 +5,7 @@ import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';
 import { CertificateTrust } from './certificate-trust.js';
 import { divertUpgrades } from './divert-upgrades.js';
 import { NEEDS_TCP } from './server-options.js';
+import { renewServer } from './renew-server.js';
 
 /** The user's server. A connection is the user's until it requests an upgrade to lol's path. */
 export class MountedServer implements UpgradeSource {
@@ -14,12 +15,15 @@ export class MountedServer implements UpgradeSource {
   /** One for each open connection of the transport. */
   readonly #ends = new Set<Promise<unknown>>();
   #trust: CertificateTrust | undefined;
+  #tls: TlsOptions | undefined;
+  #listenTimer: NodeJS.Timeout | undefined;
   #unmount: (() => void) | undefined;
 
   constructor(server: Server, context: ListenerContext, events: UpgradeEvents) {
     this.#server = server;
     this.#context = context;
     this.#events = events;
+    this.#tls = context.tls;
     this.#trust = context.tls && new CertificateTrust(context.tls);
   }
 
@@ -31,6 +35,9 @@ export class MountedServer implements UpgradeSource {
     this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
     this.#server.on('listening', this.#warnIfExposed);
     this.#warnIfExposed();
+    this.#listenTimer = setTimeout(() => {
+      if (!this.#server.listening) this.#context.onRefused('`server` does not listen: call its `listen`', 'listener');
+    }, this.#context.timings.handshakeTimeout).unref();
     return Promise.resolve(0);
   }
 
@@ -50,12 +57,14 @@ export class MountedServer implements UpgradeSource {
     this.#events.onUpgrade(request, socket, head, refusal);
   }
 
-  /** The server's own certificates are left to its user. */
   reload(tls: TlsOptions): void {
+    if (this.#tls !== undefined) renewServer(this.#server, this.#tls, tls);
+    this.#tls = tls;
     this.#trust = new CertificateTrust(tls);
   }
 
   async close(): Promise<void> {
+    clearTimeout(this.#listenTimer);
     this.#unmount?.();
     this.#server.off('listening', this.#warnIfExposed);
     await Promise.all(this.#ends);

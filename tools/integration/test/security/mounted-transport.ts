@@ -1,8 +1,8 @@
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
-import { type ReloadOptions, type TlsOptions, WsTransport, type WsTransportOptions } from '@lolraft/transport-ws';
+import { type TlsOptions, WsTransport, type WsTransportOptions } from '@lolraft/transport-ws';
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
-import { createServer as createTlsServer, Server as TlsServer, type ServerOptions } from 'node:https';
+import { createServer as createTlsServer, type Server as TlsServer, type ServerOptions } from 'node:https';
 
 const pemsOf = ({ cert, key, ca }: TlsOptions): ServerOptions => ({ cert, key, ca }) as ServerOptions;
 
@@ -25,11 +25,6 @@ export class MountedTransport extends WsTransport {
     const { port, hostname } = new URL(this.address);
     await once(this.#server.listen(Number(port), hostname), 'listening');
     await super.start(identity, handlers);
-  }
-
-  override reload(options: ReloadOptions): void {
-    super.reload(options);
-    if (options.tls && this.#server instanceof TlsServer) this.#server.setSecureContext(pemsOf(options.tls));
   }
 
   override async close(): Promise<void> {
