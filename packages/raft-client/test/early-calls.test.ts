@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { type ClientTransport, NotLeaderError, type ServiceResponse } from '@lolraft/raft-core';
+import { type ClientTransport, NotLeaderError, UnavailableError, type ServiceResponse } from '@lolraft/raft-core';
 import type { ClientDialOptions, EarlyCall } from '@lolraft/raft-core/client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -39,6 +39,24 @@ describe('calls that are sent with the handshake', () => {
     await client.write(payload('x'));
     await clock.settle();
     expect([cluster.sessions.size, cluster.applied]).to.eql([1, ['x']]);
+  });
+
+  it('leave at most one session open if the dials of an address keep failing', async () => {
+    const cluster = new FakeCluster('a');
+    let failures = 4;
+    const connect: ClientTransport['connect'] = async (address, options) => {
+      const connection = await sendingEarly(cluster).connect(address, options);
+      if (failures-- <= 0) return connection;
+      await Promise.all(connection.early!.values());
+      await connection.close();
+      throw new UnavailableError('the response was lost', 'not_applied');
+    };
+    const { clock, client } = start(
+      { transport: { sendsEarly: true, connect }, endpoints: ['a'], session: true },
+      cluster,
+    );
+    await Promise.all([client.write(payload('x')), clock.advance(3_000)]);
+    expect(cluster.sessions.size).to.equal(2);
   });
 
   it('do not keep a stand-in from opening the session', async () => {

@@ -53,6 +53,8 @@ export class LeaderSearch {
   /** The highest term with a known leader since the search began. */
   #term = 0;
   #cluster: { readonly id: string; readonly address: string } | undefined;
+  /** The addresses whose handshake has carried a request to open a session. */
+  readonly #offeredOpen = new Set<string>();
   #running = false;
   #stopped = false;
   /** The membership watch on the last leader found. It may outlast that node's leadership. */
@@ -210,7 +212,7 @@ export class LeaderSearch {
   async #connect(address: string): Promise<Link> {
     const { links } = this.#options;
     try {
-      const early = this.#earlyCalls();
+      const early = this.#earlyCalls(address);
       const link = await (this.#shouldRedial(address) ? links.renew(address, early) : links.connect(address, early));
       this.#standIn.dialled(address, true);
       return link;
@@ -221,11 +223,13 @@ export class LeaderSearch {
   }
 
   /** The calls to send with a handshake. No call of the user is among them: the node's cluster is not known yet. */
-  #earlyCalls(): EarlyCall[] {
+  #earlyCalls(address: string): EarlyCall[] {
     const { credential, unsentOpen } = this.#options;
     const options = credential === undefined ? {} : { credential };
     const status = { request: this.#statusRequest, options };
-    const open = unsentOpen();
+    // A dial that fails may leave its session open until it expires. So only a new client's first dials try it.
+    const open = this.#leaderTerm === 0 && !this.#offeredOpen.has(address) ? unsentOpen() : undefined;
+    if (open !== undefined) this.#offeredOpen.add(address);
     // No follower forwards a call that is marked as forwarded, so only the leader opens a session.
     return open === undefined ? [status] : [status, { request: open, options: { ...options, forwarded: true } }];
   }
