@@ -580,11 +580,14 @@ class InitWaiter {
     const { clients, credential } = this.#options;
     const controller = new AbortController();
     const abort = (): void => controller.abort();
-    const timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
+    let timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
     this.#end.signal.addEventListener('abort', abort);
     let connection: ClientConnection | undefined;
     try {
       connection = await clients.connect(address, { signal: controller.signal });
+      // The member is alive. On a long link, the dial alone takes most of the timeout.
+      timer.cancel();
+      timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
       return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
     } finally {
       timer.cancel();

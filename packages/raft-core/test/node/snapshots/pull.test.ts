@@ -207,7 +207,7 @@ describe('pulling a resource', () => {
     rig.expectComplete();
   });
 
-  it('S10: retransmits at most three windows, at the start, on a link slower than its timeout', async () => {
+  it('S10: retransmits at most three chunks, at the start, on a link slower than its timeout', async () => {
     for (const perChunk of [600, 1_500, 2_500, 4_000]) {
       const rig = new Rig();
       await rig.start();
@@ -219,7 +219,7 @@ describe('pulling a resource', () => {
         if (next !== undefined) await rig.deliver(chunkFor(next));
       }
       rig.expectComplete();
-      expect(carried, `${String(perChunk)} ms a chunk`).to.be.at.most(CHUNKS + 3 * 8);
+      expect(carried, `${String(perChunk)} ms a chunk`).to.be.at.most(CHUNKS + 3);
     }
   });
 
@@ -379,6 +379,6 @@ describe('the window of a pull', () => {
   });
 
   it('stays small after an older build has dropped pulls', async () => {
-    expect((await rounds(8, 150, 16)).slice(-3)).to.deep.equal([8, 8, 8]);
+    expect((await rounds(10, 150, 16)).slice(-3)).to.deep.equal([8, 8, 8]);
   });
 });

@@ -142,7 +142,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'lost-chunk-is-not-requested-again',
     'S4',
     'node/snapshots/transfer/pull',
-    'for (const each of lost) this.#request(each, now);',
+    'this.#request(overdue.at(-1) as ChunkRequest, now);',
     'for (const each of lost) each.at = now;',
   ),
   one(

@@ -55,6 +55,8 @@ export class Pull {
   readonly #rate: number;
   readonly #requests: ChunkRequest[] = [];
   #window = MIN_WINDOW;
+  /** See `#probe`. */
+  #overdue: readonly ChunkRequest[] = [];
   #growsFrom = -Infinity;
   #next: number;
   #written: number;
@@ -124,6 +126,7 @@ export class Pull {
     }
     request.bytes = chunk.bytes;
     this.#lastChunkAt = this.#deps.clock.now();
+    if (request === this.#overdue.at(-1)) this.#requestLost(this.#lastChunkAt);
     this.#resize(request, this.#lastChunkAt);
     this.#write();
     this.#advance();
@@ -148,12 +151,7 @@ export class Pull {
       return;
     }
     const lost = this.#requests.filter((request) => request.bytes === undefined && now >= this.#lostAt(request));
-    for (const each of lost) this.#request(each, now);
-    if (lost.length > 0) {
-      if (this.#requests.length > MIN_WINDOW) this.#growsFrom = now + GROWTH_PAUSE * this.#retransmitTimeout;
-      this.#window = MIN_WINDOW;
-      this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
-    }
+    if (lost.length > 0) this.#probe(lost, now);
     while (this.#requests.length < this.#window && this.#next < this.#source.size && now >= this.#notBefore) {
       const length = Math.min(MAX_CHUNK_BYTES, this.#source.size - this.#next);
       const request = { offset: this.#next, length, since: now, at: now, bytes: undefined };
@@ -163,6 +161,24 @@ export class Pull {
       this.#request(request, now);
     }
     this.#arm(now);
+  }
+
+  /**
+   * Requests only the last of the overdue chunks again, because a slow link may still be carrying them. If it arrives
+   * before the others, those are lost.
+   */
+  #probe(overdue: readonly ChunkRequest[], now: number): void {
+    this.#overdue = overdue;
+    for (const each of overdue) each.at = now;
+    this.#request(overdue.at(-1) as ChunkRequest, now);
+    if (this.#requests.length > MIN_WINDOW) this.#growsFrom = now + GROWTH_PAUSE * this.#retransmitTimeout;
+    this.#window = MIN_WINDOW;
+    this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
+  }
+
+  #requestLost(now: number): void {
+    for (const each of this.#overdue) if (each.bytes === undefined) this.#request(each, now);
+    this.#overdue = [];
   }
 
   /**
