@@ -81,6 +81,12 @@ export async function findMembership(
     const text = `no member has a cluster yet, or none responds. If all are empty, ${first} looks for a backup`;
     return await waitForCluster(rule, wait, log, { text: archive?.restoreIfEmpty === true ? text : undefined });
   }
+  if (archive?.restoreIfEmpty === true && configured.initial !== 'new')
+    log.warn(
+      {},
+      'this node is set to join an existing cluster, so it restores no backup. ' +
+        'If all members are empty, remove its cluster id or join',
+    );
   if (archive === undefined || configured.initial !== 'new') return configured;
   const addresses = rule.members.filter((member) => member.id !== id).map(({ address }) => address);
   const exists = async (): Promise<boolean> =>

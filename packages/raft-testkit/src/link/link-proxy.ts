@@ -1,10 +1,11 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import { type ProxiedConnection, proxyConnection } from './proxied-connection.js';
 import type { LinkDirection, LinkShape } from './shape.js';
 
 const LOOPBACK = '127.0.0.1';
+const SHAPE = { roundTrip: true, rate: true, dialDelay: true } as const;
 const MAX_DELAY_MS = 3_600_000;
 const ADDRESS = /^([a-z][\w+.-]*:\/\/)?(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})(\/.*)?$/i;
 
@@ -42,12 +43,14 @@ export class LinkProxy {
    * @throws {InvalidArgumentError}
    */
   static async start(target: string, options: LinkProxyOptions = {}): Promise<LinkProxy> {
+    checkOptionNames('LinkProxy.start', options, { ...SHAPE, port: true, onUpload: true });
     const [, scheme = '', ipv6, host = ipv6, digits, path = ''] = ADDRESS.exec(target) ?? [];
     const port = Number(digits);
     if (host === undefined || port < 1 || port > 65_535) {
       throw new InvalidArgumentError('the target of a link must be an address such as ws://127.0.0.1:7001');
     }
-    const proxy = new LinkProxy(options);
+    const { port: _port, onUpload: _onUpload, ...shape } = options;
+    const proxy = new LinkProxy(shape);
     proxy.#server.on('connection', (socket) => proxy.#accept(socket, { host, port }, options));
     await once(proxy.#server.listen(options.port ?? 0, LOOPBACK), 'listening');
     proxy.#port = (proxy.#server.address() as AddressInfo).port;
@@ -81,6 +84,7 @@ export class LinkProxy {
 
   /** Changes the named properties, also for open connections. @throws {InvalidArgumentError} */
   set(change: Partial<LinkShape>): void {
+    checkOptionNames('LinkProxy.set', change, SHAPE);
     const { roundTrip = this.#shape.roundTrip, rate = this.#shape.rate, dialDelay = this.#shape.dialDelay } = change;
     for (const [name, delay] of Object.entries({ roundTrip, dialDelay })) {
       if (!Number.isFinite(delay) || delay < 0 || delay > MAX_DELAY_MS) {
