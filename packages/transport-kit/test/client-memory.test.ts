@@ -95,6 +95,8 @@ describe('a budget for all clients', () => {
     expect(served.connection.isOpen).to.equal(true);
     served.onUnfinished(5 * 2 ** 20 + 1);
     served.tick(7 * 59_000, KEEP_ALIVE);
+    await new Promise(setImmediate);
+    expect(served.connection.isOpen).to.equal(false);
     await client.closed;
   });
 

@@ -13,12 +13,14 @@ export function renewServer(server: Server, previous: TlsOptions, { cert, key, p
   if (!(server instanceof TlsServer)) return;
   // Node keeps the options of the context on the server, and resets each one that is not passed again.
   const present = Object.fromEntries(Object.entries(server)) as SecureContextOptions;
-  if (pemsOf(present.cert)[0] !== pemsOf(previous.cert)[0]) return;
+  // A server may have a certificate and a key for each algorithm, in the same order.
+  const position = [present.cert].flat().findIndex((each) => pemsOf(each)[0] === pemsOf(previous.cert)[0]);
+  if (position < 0) return;
   server.setSecureContext({
     ...present,
-    cert: Buffer.from(cert),
-    key: Buffer.from(key),
-    passphrase,
+    ticketKeys: server.getTicketKeys(),
+    cert: [present.cert ?? []].flat().with(position, Buffer.from(cert)),
+    key: [present.key ?? []].flat().with(position, { pem: Buffer.from(key), passphrase }),
     ca: present.ca && [...new Set([...pemsOf(present.ca), ...pemsOf(ca)])],
   });
 }

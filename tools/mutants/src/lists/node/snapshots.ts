@@ -143,7 +143,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'S4',
     'node/snapshots/transfer/pull',
     'this.#request(overdue.at(-1) as ChunkRequest, now);',
-    'for (const each of lost) each.at = now;',
+    '',
   ),
   one(
     'chunks-are-written-as-they-come',
