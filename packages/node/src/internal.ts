@@ -1,7 +1,7 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export { openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
-export { checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
+export { bucketOf, checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
 export { type CheckedBackup, checkRestoreEarly, readBackup } from './archive/options.js';
 export {
   type Backup,

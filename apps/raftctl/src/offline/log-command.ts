@@ -29,7 +29,7 @@ export function logCommand(calls: Calls): Command {
       new Command('verify')
         .description('check the whole directory, and say what is wrong')
         .argument('<dir>', 'data directory')
-        .option('--snapshots <dir>', 'folder of its snapshots (default: snapshots in the data directory)')
+        .option('--snapshots <dir>', 'folder or bucket of its snapshots (default: snapshots in the data directory)')
         .addHelpText('after', '\nExit codes: 0 if all is well, 1 if something is wrong.\n')
         .action(calls.offline(lazy(async () => (await import('./log-verify.js')).logVerify))),
     )

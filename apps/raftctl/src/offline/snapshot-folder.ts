@@ -1,13 +1,16 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { bucketSnapshots } from '@lolraft/cli/backup';
+import { InvalidArgumentError, type SnapshotStore } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 
 /**
- * The snapshot store of a data directory: the named folder, or else its `snapshots` subfolder if that exists.
+ * The snapshot store of a data directory: the named folder or bucket, or else its `snapshots` subfolder if that exists.
  * @throws {InvalidArgumentError} if the named path is not a folder.
  */
-export async function snapshotFolder(directory: string, named: string | undefined): Promise<FsSnapshots | undefined> {
+export async function snapshotFolder(directory: string, named: string | undefined): Promise<SnapshotStore | undefined> {
+  const bucket = await bucketSnapshots(named);
+  if (bucket !== undefined) return bucket;
   const folder = named ?? path.join(directory, 'snapshots');
   const isFolder = await stat(folder).then(
     (found) => found.isDirectory(),

@@ -9,3 +9,5 @@ export { readFile, withFileError } from './read-file.js';
 export { STANDARD_OUTPUT } from './stream-target.js';
 /** @internal */
 export { openBucket } from './open-bucket.js';
+/** @internal */
+export { bucketSnapshots } from './bucket-snapshots.js';

@@ -1,4 +1,5 @@
 // An empty node consults its archive before it creates a cluster.
+import { parametersHint } from '@lolraft/raft-client/internal';
 import { access } from 'node:fs/promises';
 import path from 'node:path';
 import {
@@ -73,11 +74,9 @@ export class BootstrapCheck {
 
   #advice(finding: string): string {
     const { location } = this.#options.archive;
-    // They may have credentials, so the log omits them.
-    const parameters = location.startsWith('s3:') ? ' with the parameters of your URL, such as endpoint' : '';
     return (
       `the archive ${location} ${finding}, so no empty cluster is created. If a member still has the data, start it. ` +
-      `To restore, run "raftctl init --from ${location}"${parameters}, or set restore. ` +
+      `To restore, run "raftctl init --from ${location}"${parametersHint(location)}, or set restore. ` +
       'To begin anew, give backup another folder or prefix'
     );
   }

@@ -39,7 +39,8 @@ export async function openArchive(
   return { archive, [Symbol.dispose]: () => archive.close?.() };
 }
 
-function bucketOf({ bucket, prefix, query }: Extract<Location, { type: 's3' }>): BucketOptions {
+/** @throws {InvalidArgumentError} */
+export function bucketOf({ bucket, prefix, query }: Extract<Location, { type: 's3' }>): BucketOptions {
   const { endpoint, region, pathStyle, ...others } = Object.fromEntries(new URLSearchParams(query));
   // The message omits the URL, which may have credentials by mistake.
   if (Object.keys(others).length > 0 || !['true', 'false', undefined].includes(pathStyle))

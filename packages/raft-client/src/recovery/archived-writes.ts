@@ -54,8 +54,8 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
   if (check.dropArchived === true) return [`${finding}. They stay in its history ${history}`];
   return refuseRecovery(
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
-      `${history}" (docs/runbooks/backup-and-restore.md). That drops all writes after that date. ` +
-      'To recover without the archived writes, add --drop-archived',
+      `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
+      'That drops all writes after that date. To recover without the archived writes, add --drop-archived',
   );
 }
 
@@ -66,4 +66,9 @@ function notCompared(why: string): string {
 /** A longer log of an earlier term ends with entries that were never committed. A later era uses indexes again. */
 function isAhead({ term, index }: ArchivedPosition, survivor: ArchiveCheck['survivors'][number]): boolean {
   return term > survivor.lastTerm || (index > survivor.lastIndex && eraOf(term) === eraOf(survivor.lastTerm));
+}
+
+/** The location of a bucket omits its parameters, which may have credentials. A command needs them. */
+export function parametersHint(location: string): string {
+  return location.startsWith('s3:') ? ' with the parameters of your URL, such as endpoint' : '';
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { commaList, EXIT, table } from '@lolraft/cli';
-import { InvalidArgumentError, nodeId } from '@lolraft/raft-core';
+import { InvalidArgumentError, nodeId, type SnapshotStore } from '@lolraft/raft-core';
+import { bucketSnapshots } from '@lolraft/cli/backup';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../../command.js';
 import { confirmDataLoss } from '../confirm-data-loss.js';
@@ -67,7 +68,10 @@ export async function recoverCluster(call: Call<RecoverFlags>, directory: string
   }
   const snapshots = await snapshotFolder(directory, options.snapshots);
   try {
-    const openSnapshots = (at: string): FsSnapshots => new FsSnapshots(newSnapshots ?? path.join(at, 'snapshots'));
+    // The keys of a bucket begin with the cluster id, so the new cluster can use the same one.
+    const bucket = await bucketSnapshots(newSnapshots ?? options.snapshots);
+    const openSnapshots = (at: string): SnapshotStore =>
+      bucket ?? new FsSnapshots(newSnapshots ?? path.join(at, 'snapshots'));
     const warn = (text: string): void => call.terminal.note(`!! ${text}`);
     const archive = { location: options.archive, dropArchived: options.dropArchived, warn };
     const recovered = await recover(

@@ -25,7 +25,8 @@ that --members names besides the survivor start as learners: start them with emp
 A damaged directory needs --damaged. Then everything before the first damage is used, and the command says what is missing. Look at the
 other members first: an undamaged directory has more.
 
-If the snapshots are in a bucket, copy its objects into a folder first, and name that with --snapshots.
+If the snapshots are in a bucket, give --snapshots a URL like that of an archive: s3://BUCKET/PREFIX?endpoint=URL.
+The new cluster's snapshots then go there too.
 `;
 
 export function recoverCommand(calls: Calls): Command {
@@ -50,10 +51,10 @@ export function recoverCommand(calls: Calls): Command {
       '--members <list>',
       'members of the new cluster, as id=address,... (default: only the survivor, at its address)',
     )
-    .option('--snapshots <dir>', 'folder of its snapshots (default: snapshots in its data directory)')
+    .option('--snapshots <dir>', 'folder or bucket of its snapshots (default: snapshots in its data directory)')
     .option(
       '--new-snapshots <dir>',
-      'folder for snapshots of the new cluster (default: snapshots in the new directory)',
+      'folder or bucket for snapshots of the new cluster (default: snapshots in the new directory)',
     )
     .option('--damaged', 'recover what is left in a damaged directory, and say what is missing')
     .option('--yes-i-know', 'do not ask for confirmation')
