@@ -223,6 +223,19 @@ describe('pulling a resource', () => {
     }
   });
 
+  it('recovers from each of several cuts as quickly as from the first', async () => {
+    const rig = new Rig();
+    await rig.start();
+    for (let cut = 0; cut < 5; cut++) {
+      rig.inbox = [];
+      await rig.clock.advance(1_000);
+      expect(rig.inbox, 'the probe').to.have.length(1);
+      await rig.deliver(...rig.inbox.splice(0).map(chunkFor));
+    }
+    await rig.run((pull) => [chunkFor(pull)]);
+    rig.expectComplete();
+  });
+
   it('keeps to its rate, with bursts of at most one second', async () => {
     const rate = 2 * MAX_CHUNK_BYTES;
     const rig = new Rig({ rate });

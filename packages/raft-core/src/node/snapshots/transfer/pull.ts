@@ -177,7 +177,10 @@ export class Pull {
   }
 
   #requestLost(now: number): void {
-    for (const each of this.#overdue) if (each.bytes === undefined) this.#request(each, now);
+    const lost = this.#overdue.filter(({ bytes }) => bytes === undefined);
+    for (const each of lost) this.#request(each, now);
+    // The timeout was not too short, so the next loss need not wait longer.
+    if (lost.length > 0) this.#retransmitTimeout = RETRANSMIT_MS;
     this.#overdue = [];
   }
 
