@@ -30,7 +30,7 @@ class Path {
     for (const end = this.now + duration; this.now < end; this.now++) {
       for (; this.#pongs[0]! <= this.now; this.#pongs.shift()) this.window.onPong();
       for (waiting += offered; waiting > 0; ) {
-        const bytes = Math.min(waiting, this.window.capacity(), 256 * 1024);
+        const bytes = Math.min(waiting, this.window.capacity(waiting), 256 * 1024);
         if (bytes === 0) break;
         waiting -= bytes;
         this.#busyUntil = Math.max(this.now, this.#busyUntil) + bytes / (this.mbits * 125);
@@ -93,8 +93,8 @@ describe('the send window of a peer', () => {
       () => now,
     );
     window.onSent(2 ** 30);
-    expect(window.capacity()).to.equal(0);
+    expect(window.capacity(1)).to.equal(0);
     now = 3_000;
-    expect(window.capacity()).to.equal(Infinity);
+    expect(window.capacity(1)).to.equal(Infinity);
   });
 });

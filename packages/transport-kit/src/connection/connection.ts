@@ -190,7 +190,7 @@ export class Connection implements Flushable, ChannelEvents {
     let wrote = false;
     while (channel.unsent <= HIGH_WATER_MARK) {
       const window = this.#windowOfNextFrame;
-      const frame = this.#writer.nextFrame(window?.capacity(), this.allocate);
+      const frame = this.#writer.nextFrame(window?.capacity(this.pendingBytes()), this.allocate);
       if (frame === undefined) {
         if (this.#closeRequest !== undefined) channel.close(this.#closeRequest.code, this.#closeRequest.reason);
         break;

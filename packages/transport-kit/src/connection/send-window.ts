@@ -59,12 +59,16 @@ export class SendWindow {
     return this.#baseDelay === Infinity && this.#now() - (this.#spans[0] as Span).pingedAt > FIRST_PONG_TIMEOUT;
   }
 
-  /** The most bytes that the next frame may have; 0 until a pong frees some. */
-  capacity(): number {
+  /**
+   * The most bytes that the next frame may have; 0 until a pong frees some.
+   * @param queued The bytes that wait. If all fit, none is split, because the receiver would have to copy its pieces.
+   */
+  capacity(queued: number): number {
     if (this.#lacksPongs) return Infinity;
     const now = this.#now();
     while (now - (this.#samples[0]?.at ?? now) > SAMPLE_LIFETIME) this.#samples.shift();
     if (this.#unpinged > 0 && now - this.#unpingedAt > QUEUE_DELAY) this.#endSlowSpan(now);
+    if (this.#inFlight + queued <= this.#size) return Infinity;
     if (this.#inFlight < this.#size) return Math.floor(this.#size / PINGS_PER_WINDOW);
     if (this.#unpinged > 0) this.#ping(now);
     return 0;
