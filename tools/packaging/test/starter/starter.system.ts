@@ -200,6 +200,7 @@ describe('the starter', function () {
       // Ann's page does not learn that Bob has taken the seat, so she can still click it.
       await moveTo(bob, bobsWay, nextLeader);
       annsWay.loseResponses();
+      annsWay.isClosed = true;
       await bob.click('C3');
       await bob.has(20, 'B1, C3');
       await ann.click('C3');

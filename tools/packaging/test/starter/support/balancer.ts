@@ -8,8 +8,10 @@ export class Balancer implements Disposable {
   preferred = 'n1';
   /** What the nodes have sent since `loseResponses`, and the browser has not received. */
   lost = '';
+  /** Whether new connections fail, until `moveTo`. A page that gets no responses reconnects after some seconds. */
+  isClosed = false;
   readonly #nodes: Nodes;
-  readonly #server = createServer((browser) => this.#forward(browser));
+  readonly #server = createServer((browser) => (this.isClosed ? browser.destroy() : this.#forward(browser)));
   readonly #open = new Map<Socket, Socket>();
 
   constructor(nodes: Nodes) {
@@ -25,6 +27,7 @@ export class Balancer implements Disposable {
   /** Ends the open connections, so that the page reconnects to this node. */
   moveTo(id: string): void {
     this.preferred = id;
+    this.isClosed = false;
     for (const browser of this.#open.keys()) browser.destroy();
   }
 
