@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import { bucketSnapshots } from '@lolraft/cli/backup';
 import { InvalidArgumentError, type SnapshotStore } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
+import { bucketSnapshots } from './bucket-snapshots.js';
 
 /**
  * The snapshot store of a data directory: the named folder or bucket, or else its `snapshots` subfolder if that exists.

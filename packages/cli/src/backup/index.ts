@@ -9,5 +9,3 @@ export { readFile, withFileError } from './read-file.js';
 export { STANDARD_OUTPUT } from './stream-target.js';
 /** @internal */
 export { openBucket } from './open-bucket.js';
-/** @internal */
-export { bucketSnapshots } from './bucket-snapshots.js';

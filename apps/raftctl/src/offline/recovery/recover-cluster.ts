@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { commaList, EXIT, table } from '@lolraft/cli';
 import { InvalidArgumentError, nodeId, type SnapshotStore } from '@lolraft/raft-core';
-import { bucketSnapshots } from '@lolraft/cli/backup';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../../command.js';
 import { confirmDataLoss } from '../confirm-data-loss.js';
@@ -9,6 +8,7 @@ import { recover, type Recovered, type RecoveredMember } from './recover.js';
 import { groupText } from '../replicas.js';
 import { shardLines } from './recovered-shards.js';
 import { snapshotFolder } from '../snapshot-folder.js';
+import { bucketSnapshots } from '../bucket-snapshots.js';
 
 interface RecoverFlags {
   readonly into?: string;
