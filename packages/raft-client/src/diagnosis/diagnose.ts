@@ -83,7 +83,9 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
       oldCopies.has(node.id) ? [oldCopyProblem(node, best)] : replicaProblems(node, best, leader !== undefined),
     ),
     // Only a leader can promote a learner, and knows whether that is under way.
-    ...(leader === best.id ? [...learnerProblems(best), ...recoveryProblems(best)] : []),
+    ...(leader === best.id
+      ? [...learnerProblems(best), ...incomingProblems(best, statuses), ...recoveryProblems(best)]
+      : []),
   ];
   const working = members.filter((member) => leader !== undefined && stateOf(member) === 'up' && follows(member, best));
   const quorum = {
@@ -217,5 +219,14 @@ function learnerProblems(leader: NodeStatus): Problem[] {
       byCommand(`raftctl promote ${id}${groupFlag(leader)}`, 'if it should, run'),
       { subject: id, detail: `voters: ${voters} of ${members.length} members` },
     ),
+  );
+}
+
+/** The old voters need a majority of their own until the end of a joint configuration is committed. */
+function incomingProblems(leader: NodeStatus, statuses: readonly NodeStatus[]): Problem[] {
+  const views = leader.membership.committed ? [leader] : statuses;
+  const incoming = views.flatMap(({ membership }) => membership.members.filter(({ role }) => role === 'incoming'));
+  return [...new Set(incoming.map(({ id }) => id))].map((id) =>
+    errorOf('promoting', `${id} is becoming a voter`, byHand('keep all members running'), { subject: id }),
   );
 }
