@@ -218,6 +218,8 @@ describe('the second deploy', function () {
     await service.node.commands.pay('a');
     let fee = 5;
     const pay: typeof v1.commands.pay = (state, id) => {
+      // A difference in the replay of `a` is reported with another message, if a comparison was logged after it.
+      if (id === 'a') return v1.commands.pay(state, id);
       state.balance += fee;
       fee = 0;
       return v1.commands.pay(state, id);
