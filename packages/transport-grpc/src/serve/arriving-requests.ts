@@ -70,7 +70,10 @@ export class ArrivingRequests {
       const bytes = await this.#decompressions.run(input, () => decompress(message, encoding));
       return bytes !== undefined && input.resize(message.length - PREFIX_BYTES, bytes.length) ? bytes : EMPTY;
     };
-    call.decompressMessage = (message, encoding) => (encoding === 'identity' ? decompress : inTurn)(message, encoding);
+    const byEncoding: typeof decompress = (message, encoding) =>
+      (encoding === 'identity' ? decompress : inTurn)(message, encoding);
+    // Not a function literal: see `ReceiveWindow.add`.
+    call.decompressMessage = byEncoding;
   }
 
   /** Ends the calls whose requests are late. */

@@ -42,7 +42,7 @@ import {
 } from '../methods.js';
 import { StreamChannel } from '../stream-channel.js';
 import { ArrivingRequests } from './arriving-requests.js';
-import { internalsOf } from './call-internals.js';
+import { cachePeer, internalsOf } from './call-internals.js';
 import { Calls } from './calls.js';
 import { Health } from './health.js';
 import { KeepAlive } from './keep-alive.js';
@@ -89,7 +89,7 @@ export class GrpcListener implements CarrierListener {
     const { clientMemory: memory } = context;
     this.#arriving = new ArrivingRequests({ memory, now: () => context.now() });
     const interceptor: ServerInterceptor = (method, call) => {
-      this.#onHttp2Stream(call.getPeer(), internalsOf(call).stream);
+      this.#onHttp2Stream(cachePeer(call), internalsOf(call).stream);
       return this.#arriving.interceptor(method, call);
     };
     this.#server = new Server({ ...nodeOptions(limits, settings), interceptors: [interceptor] });

@@ -53,11 +53,13 @@ export class ReceiveWindow {
     };
     // A paused stream emits no event for a chunk that it buffers.
     const push = stream.push.bind(stream);
-    stream.push = (chunk: unknown) => {
+    const pushAndCount = (chunk: unknown): boolean => {
       const hasCapacity = push(chunk);
       count();
       return hasCapacity;
     };
+    // V8 puts a function literal that is assigned to a property in the old generation, where it keeps the call alive.
+    stream.push = pushAndCount;
     stream.prependListener('data', count).on('close', count);
   }
 
