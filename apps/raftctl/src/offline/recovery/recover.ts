@@ -251,7 +251,8 @@ async function copySnapshot(
   if (snapshot === undefined) return { ...record, configuration, configurationIndex: 0 };
   if (from === undefined)
     throw new InvalidArgumentError(
-      `the log of group ${owner.group} begins with a snapshot at ${record.index}: name the folder or bucket with --snapshots`,
+      `the log of group ${owner.group} begins with a snapshot at ${record.index}: ` +
+        'name the folder or bucket with --snapshots',
     );
   const source = (): AsyncIterable<Uint8Array> => openSnapshotBytes(from, snapshot.tag);
   const copied = await importSnapshot(to, systemClock(), owner, configuration, source, { allowsCheckpoint: true });
