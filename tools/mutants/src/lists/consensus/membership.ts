@@ -596,6 +596,13 @@ const NODES: readonly Mutant[] = [
     "if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);",
     '',
   ),
+  mutantsOf('packages/raft-client/src/diagnosis')(
+    'status-passes-before-a-joint-configuration-has-ended',
+    'a cluster is not healthy while its old voters need a majority of their own',
+    'diagnose',
+    '? [leader] : statuses;',
+    '? [leader] : statuses.filter(({ id }) => id === leader.id);',
+  ),
 ];
 
 export const MEMBERSHIP: readonly Mutant[] = [...CHANGES, ...REMOVAL, ...TRANSFER, ...NODES];
