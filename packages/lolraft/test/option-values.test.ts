@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { openStorage } from '@lolraft/data-directory';
 import { InvalidArgumentError, type RaftApp } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
@@ -104,6 +105,30 @@ describe('the values of options', function () {
     } finally {
       process.chdir(home);
     }
+  });
+
+  it('warn if the default folder puts the snapshots outside the folder of an opened storage', async () => {
+    const warnings = async (directory: string, folder?: string): Promise<string[]> => {
+      await (await start({ ...base(), folder, storage: await openStorage(directory) })).close();
+      return lines.splice(0).filter((line) => line.includes('A node needs both'));
+    };
+    const defaultFolder = path.join('data', 'counter', 'n1');
+    const home = process.cwd();
+    process.chdir(nodes.folder);
+    try {
+      expect(await warnings(defaultFolder)).to.deep.equal([]);
+      expect(await warnings('log', 'chosen')).to.deep.equal([]);
+      expect((await warnings('elsewhere')).join()).to.include(`elsewhere, but its snapshots are in ${defaultFolder}`);
+    } finally {
+      process.chdir(home);
+    }
+  });
+
+  it('warn that restoreIfEmpty restores nothing with a cluster id', async () => {
+    const backup = { to: path.join(nodes.folder, 'archive'), restoreIfEmpty: true };
+    mkdirSync(backup.to);
+    await (await start({ ...base(), backup, clusterId: 'c'.repeat(32) })).close();
+    expect(lines.join()).to.include('so it restores no backup');
   });
 
   it('may be times with units', async () => {

@@ -16,6 +16,14 @@ describe('the archive as a survivor', () => {
       expect(refused).to.throw(/init --from \/a --cluster c-0.*--drop-archived/);
   });
 
+  it('says that the command for a bucket needs the parameters of its URL', () => {
+    const empty = { survivors: [], servesEmpty: true, dropArchived: false };
+    expect(() => checkArchivedWrites({ ...archived, location: 's3://b/a' }, empty)).to.throw(
+      '--cluster c-0" with the parameters of your URL',
+    );
+    expect(() => checkArchivedWrites(archived, empty)).to.throw('--cluster c-0" (docs/');
+  });
+
   it('only warns with consent, or if it cannot compare', () => {
     expect(check(5, 99, { dropArchived: true }).join()).to.include('stay in its history c-0');
     for (const reading of [{ failure: 'denied' }, { ...archived, positions: undefined }])

@@ -76,6 +76,12 @@ export class Authority implements Certificate {
     return { cert, key: pemOf(privateKey) };
   }
 
+  /** Like `issueFor`, with an RSA key. @internal */
+  issueRsa(commonName: string): Certificate {
+    const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+    return { cert: this.#sign(commonName, publicKey, false, 1, []), key: pemOf(privateKey) };
+  }
+
   #sign(
     subject: string,
     key: KeyObject,

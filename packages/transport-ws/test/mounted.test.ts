@@ -8,6 +8,7 @@ import { createServer, type IncomingMessage, request, type RequestListener, type
 import * as https from 'node:https';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { connect as connectTls } from 'node:tls';
 import { WebSocket, WebSocketServer } from 'ws';
 import { type ClientTlsOptions, WsClientTransport, WsTransport, type WsTransportOptions } from '../src/index.js';
 import { Node } from './support/node.js';
@@ -59,6 +60,13 @@ describe("a transport on its user's server", () => {
     const node = await start({ server, advertise: `ws://127.0.0.1:${port}` });
     await listening(server, port);
     expect(await call(node)).to.equal('query');
+  });
+
+  it('warns if the server does not listen', async () => {
+    const advertise = `ws://127.0.0.1:${await freePort()}`;
+    const node = await start({ server: createServer(echo), advertise, timings: { handshakeTimeout: 40 } });
+    await until(() => node.refused.length > 0, 'the warning');
+    expect(node.refused).to.deep.equal(['`server` does not listen: call its `listen`']);
   });
 
   it('works beside a WebSocket endpoint that refuses other paths, and closes only its own connections', async () => {
@@ -172,6 +180,31 @@ describe("a transport on its user's server", () => {
       node.transport.reload({ tls: { ...next.issue('a'), ca: next.cert } });
       expect(await call(node, { ca: (own ? authority : next).cert })).to.equal('query');
     }
+  });
+
+  it("keeps the server's certificate for another algorithm at each renewal", async () => {
+    const rsa = authority.issueRsa('web');
+    const server = await listening(secure({ cert: [rsa.cert, tls.cert], key: [rsa.key, tls.key] }));
+    const node = await start({ server, tls });
+    const served = async (sigalgs: string): Promise<string> => {
+      const socket = connectTls({ host: '127.0.0.1', port: node.port, ca: tls.ca, sigalgs });
+      cleanups.push(() => socket.destroy());
+      await once(socket, 'secureConnect');
+      return String(socket.getPeerX509Certificate());
+    };
+    for (const next of [authority.issue('a'), authority.issue('a')]) {
+      node.transport.reload({ tls: { ...tls, ...next } });
+      expect([await served('RSA-PSS+SHA256'), await served('ECDSA+SHA256')]).to.deep.equal([rsa.cert, next.cert]);
+    }
+  });
+
+  it("keeps the server's present ticket keys at a renewal", async () => {
+    const server = await listening(secure({ ticketKeys: Buffer.alloc(48, 1) }));
+    const node = await start({ server, tls });
+    const rotated = Buffer.alloc(48, 2);
+    server.setTicketKeys(rotated);
+    node.transport.reload({ tls: { ...tls, ...authority.issue('a') } });
+    expect(server.getTicketKeys()).to.deep.equal(rotated);
   });
 
   it('counts as unavailable while a proxy responds with 502', async () => {
