@@ -276,6 +276,8 @@ export const PeerTopic = {
   Renewal: 4,
   /** Whether the receiver is connected to the store with this id. It responds with a payload only if so. */
   IsConnected: 5,
+  /** Asks the leader's app to read the sender's description again. It has no response. */
+  DescriptionChanged: 6,
 } as const;
 
 /** Largest payload of a `PeerRequest` or `PeerResponse`, in bytes. */

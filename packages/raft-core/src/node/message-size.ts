@@ -30,3 +30,11 @@ export function checkFitsInMessage(
   checkAtMost('maxEntryBytes', maxEntryBytes, largestCommand(maxMessageBytes));
   checkAtMost('maxAppendBytes', maxAppendBytes, maxMessageBytes);
 }
+
+/** The largest payload of an entry that a host accepts. */
+export function maxPayloadBytes(host: {
+  readonly limits: { readonly maxEntryBytes: number };
+  readonly maxMessageBytes: Parameters<typeof largestCommand>[0];
+}): number {
+  return Math.min(host.limits.maxEntryBytes, largestCommand(host.maxMessageBytes));
+}

@@ -9,6 +9,24 @@ export interface DescribedMember {
   describe(): Promise<Uint8Array | undefined>;
 }
 
+/** @internal Lets an app choose among the voters. It never affects an election. */
+export interface SuccessorPolicy {
+  /** Whether this leader may hand over to a voter with a higher priority. Never rejects. */
+  allows(target: NodeId): Promise<boolean>;
+  /** The voter that a stopping leader tries first. Never rejects. */
+  choose(): Promise<NodeId | undefined>;
+  /** A member has called `LeadershipControl.notifyLeader`. */
+  notified(): void;
+}
+
+/** @internal See `AppHost.controlLeadership`. */
+export interface LeadershipControl {
+  /** Drains the app's work, and hands over. @throws {RaftError} */
+  transfer(target: NodeId): Promise<unknown>;
+  /** The message may be lost. */
+  notifyLeader(): void;
+}
+
 /** The interface that a group offers to its app's background work on this node: see `RaftApp.attachToHost`. */
 export interface AppHost {
   readonly node: NodeId;
@@ -59,6 +77,12 @@ export interface AppHost {
    * work until `resumed` fires, and resolves within a bounded time. Never rejects.
    */
   onHandover?(drain: (resumed: AbortSignal) => Promise<void>): void;
+
+  /** @internal For an app whose builds differ in what they can lead. It needs `onHandover` too. */
+  controlLeadership?(policy: SuccessorPolicy): LeadershipControl;
+
+  /** @internal The size of the largest payload that `write` accepts. */
+  maxPayloadBytes?(): number;
 
   /** @internal Whether this node leads only while no other node can. Unlike a blocked node, it serves requests. */
   avoidLeading?(avoids: boolean): void;

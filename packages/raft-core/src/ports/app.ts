@@ -3,6 +3,7 @@ import type { AppVersions } from '../model/service.js';
 import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 import type { AppHost } from './app-host.js';
 import type { DurableState } from './durable-state.js';
+import type { Evaluator } from './evaluator.js';
 import type { MountedService } from './mounted-service.js';
 
 export type * from './app-data.js';
@@ -153,6 +154,9 @@ export interface RaftApp {
    * enter the log instead, so the leader can add what replicas cannot compute, such as the date. Throw to refuse.
    */
   prepareEntry?(payload: Uint8Array): Uint8Array;
+
+  /** @internal For an app whose entries hold what a command has changed. It needs `prepareEntry` too. */
+  readonly entryEvaluator?: Evaluator;
 
   /**
    * Called at the first leader of a group that was restored from a backup, or made by a forced recovery. Returns a

@@ -124,6 +124,12 @@ export class SessionRegistry {
     return this.#sessions.get(session)?.state.applied.get(sequence);
   }
 
+  /** @internal See `SessionTable.skips`. */
+  skips(session: number, sequence: number): boolean {
+    const state = this.#sessions.get(session)?.state;
+    return state === undefined || sequence <= state.floor || state.applied.get(sequence) !== undefined;
+  }
+
   /** @throws {UnknownEntryError} on an operation that this build does not know. */
   classify(entry: SessionEntry): EntryDecision {
     this.#expire(entry.time);

@@ -85,6 +85,11 @@ export class SessionTable {
     return this.#sessions?.cache.bytes ?? 0;
   }
 
+  /** @internal Whether a command would be skipped now, as a duplicate or for its session. */
+  skips(session: number, sequence: number): boolean {
+    return this.#sessions?.registry.skips(session, sequence) ?? true;
+  }
+
   /** @throws {UnknownEntryError} */
   judge(entry: SessionEntry): EntryDecision {
     this.#currentIndex = entry.index;

@@ -86,6 +86,7 @@ export class ShardApp implements RaftApp {
       beforeLocalRead: (before) => (request) => (beginsFrame(request) ? undefined : before(request)),
       snapshot: (snapshot) => () => shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, snapshot()),
       fold: 'unsupported',
+      entryEvaluator: 'unsupported',
       prepareEntry: (prepare) => (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload)),
       comparison: (comparison) => shardComparison(comparison, () => this.#ownership.freeze()),
       // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.

@@ -7,8 +7,9 @@ import { AppFailedError, NotLeaderError, RaftError } from '../../model/errors.js
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
-import type { AppHost, DescribedMember } from '../../ports/app-host.js';
+import type { AppHost, DescribedMember, SuccessorPolicy } from '../../ports/app-host.js';
 import type { CallerOptions, ReadOptions } from '../calls/call-options.js';
+import { maxPayloadBytes } from '../message-size.js';
 import { waitAtMost } from '../wait-for.js';
 import type { Administration } from '../group/administration.js';
 import type { Applier } from '../group/applier.js';
@@ -43,6 +44,7 @@ const NO_PAYLOAD = new Uint8Array(0);
 
 /** Connects the background work of an app with its group. Only a group whose app has `attachToHost` has one. */
 export class Attachment {
+  successors: SuccessorPolicy | undefined;
   readonly #deps: AttachmentDeps;
   readonly #stop = new AbortController();
   readonly #work: LeaderWork[] = [];
@@ -76,6 +78,11 @@ export class Attachment {
         this.#drains.push(drain);
         consensus.setAppDrains();
       },
+      controlLeadership: (policy) => {
+        this.successors = policy;
+        return { transfer: (target) => this.#transfer(target), notifyLeader: () => this.#notifyLeader() };
+      },
+      maxPayloadBytes: () => maxPayloadBytes(host),
       avoidLeading: (avoids) => this.avoidLeading('app', avoids),
       logStatus: () => {
         const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
@@ -148,11 +155,24 @@ export class Attachment {
   async #transferByPriority(target: NodeId): Promise<void> {
     const deps = this.#deps;
     try {
-      await this.whileDrained({}, async () => deps.failure ?? deps.administration.transfer(target, {}));
+      if (this.successors === undefined || (await this.successors.allows(target))) await this.#transfer(target);
     } catch (error) {
       // The leader tries again later.
       if (!(error instanceof RaftError)) deps.stop(new AppFailedError(deps.applier.applied, error));
     }
+  }
+
+  #transfer(target: NodeId): Promise<unknown> {
+    const deps = this.#deps;
+    return this.whileDrained({}, async () => deps.failure ?? deps.administration.transfer(target, {}));
+  }
+
+  #notifyLeader(): void {
+    const { group, host, consensus } = this.#deps;
+    const { leader, role, options } = consensus.state;
+    const request = { topic: PeerTopic.DescriptionChanged, payload: NO_PAYLOAD };
+    if (role === 'leader') this.successors?.notified();
+    else if (leader !== undefined) void host.requests.request(leader, group, request, options.electionTimeoutMin);
   }
 
   #drain(resumed: AbortSignal): Promise<unknown> {

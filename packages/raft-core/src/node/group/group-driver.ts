@@ -365,6 +365,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     if (topic === PeerTopic.Renewal) return this.failure === undefined ? grantRenewal(this, from) : undefined;
     if (topic === PeerTopic.IsConnected)
       return this.failure === undefined ? confirmConnection(this.consensus, payload) : undefined;
+    if (topic === PeerTopic.DescriptionChanged) this.#attachment?.successors?.notified();
     if (topic !== PeerTopic.StateCheck) return undefined;
     this.comparison.writer.isScanWanted = true;
     this.wake();

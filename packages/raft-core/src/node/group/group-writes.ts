@@ -38,6 +38,7 @@ import { largestCommand } from '../message-size.js';
 import type { Comparison } from '../comparison/comparison.js';
 import type { HostServices } from '../host/host-services.js';
 import type { HostLimits } from '../limits.js';
+import { Evaluation } from './evaluation.js';
 import { Proposals, type PendingProposal, type WriteCaller, type WriteResult } from './proposals.js';
 import { SessionCapacity } from './session-capacity.js';
 
@@ -56,6 +57,7 @@ export interface WriteDeps {
   readonly failure?: RaftError | undefined;
   /** Schedules the group for the end of the turn. */
   wake(): void;
+  stop(error: RaftError): void;
 }
 
 /**
@@ -74,7 +76,8 @@ function applyLags(
 /** The writes of one group: admits or refuses commands, proposes them once per turn, and settles each call. */
 export class GroupWrites {
   readonly #deps: WriteDeps;
-  readonly #proposals = new Proposals();
+  readonly #proposals: Proposals;
+  readonly #evaluation: Evaluation | undefined;
   readonly #meter: CallMeter;
   readonly #forwarded: ApplyWaiters;
   readonly sessionRoom: SessionCapacity;
@@ -82,7 +85,12 @@ export class GroupWrites {
 
   constructor(deps: WriteDeps) {
     const { group, host } = deps;
+    const evaluator = deps.app.entryEvaluator;
     this.#deps = deps;
+    this.#proposals = new Proposals(evaluator !== undefined);
+    this.#evaluation =
+      evaluator &&
+      new Evaluation(deps, evaluator, this.#proposals, (...payloads) => this.#refuseEvaluated(...payloads));
     this.#forwarded = new ApplyWaiters(host.clock);
     this.#meter = new CallMeter(() => host.now(), {
       isWatched: () => host.events.isWatched('writesDone') || host.events.isWatched('writeFailed'),
@@ -198,6 +206,11 @@ export class GroupWrites {
     } catch (error) {
       return commandRefused(error);
     }
+  }
+
+  #refuseEvaluated(evaluated: Uint8Array, before: Uint8Array): RaftError | undefined {
+    if (evaluated.length <= before.length) return undefined;
+    return this.#refuseAnywhere(evaluated, {}, undefined) ?? this.#takeSpace(evaluated.subarray(before.length));
   }
 
   /** Opens, keeps or closes a session, through the log. */
@@ -372,7 +385,21 @@ export class GroupWrites {
     stepConsensus: (proposals: EntryDraft) => readonly Effect[] | undefined,
     failure: RaftError | undefined,
   ): readonly Effect[] {
-    const queued = this.#recheckClusterVersion(this.#proposals.takeQueued());
+    const evaluation = this.#evaluation;
+    if (evaluation === undefined)
+      return this.#proposeDraft(this.#recheckClusterVersion(this.#proposals.takeQueued()), stepConsensus, failure);
+    if (failure !== undefined) this.#proposals.failQueued(() => notApplied(failure));
+    else if (!this.#isLeader) this.#proposals.failQueued(() => new NotLeaderError(this.#leaderElsewhere));
+    const batch = this.hasQueued ? evaluation.takeBatch() : [];
+    const effects = batch.length === 0 ? [] : this.#proposeDraft(batch, stepConsensus, failure);
+    evaluation.proposed();
+    return effects;
+  }
+
+  #proposeDraft(
+    queued: readonly PendingProposal[],
+    ...[stepConsensus, failure]: Parameters<GroupWrites['propose']>
+  ): readonly Effect[] {
     const { draft } = this.#proposals;
     const effects = stepConsensus(draft);
     draft.clear();
@@ -434,6 +461,7 @@ export class GroupWrites {
       else caller.resolve(result);
     });
     this.#forwarded.applied(firstIndex + results.length - 1);
+    if (this.#evaluation !== undefined && this.hasQueued) this.#deps.wake();
     this.#meter.flush();
     this.sessionRoom.look();
   }
@@ -456,6 +484,7 @@ export class GroupWrites {
   /** Fails the writes above `committed`, because the disk has been full for too long. */
   withoutRoom(committed: number): void {
     this.#proposals.failAppendedAbove(committed, () => unknownOutcome(new StorageFullError(DISK_FULL_MESSAGE)));
+    if (this.#evaluation !== undefined) this.#proposals.failQueued(() => new StorageFullError(DISK_FULL_MESSAGE));
   }
 
   /** Fails all pending writes when the group stops. */

@@ -2,6 +2,7 @@ import { unstoredTime } from '../../consensus/log/log-time.js';
 import { isVoter } from '../../consensus/quorum.js';
 import { EntryKind } from '../../model/entry.js';
 import { RaftError } from '../../model/errors.js';
+import type { NodeId } from '../../model/ids.js';
 import type { Attachment } from '../app/attachment.js';
 import type { Comparison } from '../comparison/comparison.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from '../comparison/deps.js';
@@ -50,6 +51,8 @@ export class Handover {
   async #handOver(isFinal: boolean): Promise<void> {
     const { comparison, consensus, snapshots } = this.#deps;
     const { state } = consensus;
+    const policy = state.role === 'leader' ? this.#deps.appWork?.successors : undefined;
+    const successor = policy && (await policy.choose());
     const prepared = this.#deps.prepareHandover();
     if (prepared !== undefined) await prepared;
     this.holdsWrites ||= isFinal && followsLeader(this.#deps);
@@ -60,7 +63,7 @@ export class Handover {
       comparison.writer.isFlushing = false;
     }
     if (this.#wouldLoseTime) await this.#storeTime();
-    await this.#transfer();
+    await this.#transfer(successor);
     if (!isFinal || snapshots === undefined || !comparison.mayLoseResults || comparison.refusal !== undefined) return;
     let isSettled = false;
     void snapshots.storeState().then(() => {
@@ -87,18 +90,20 @@ export class Handover {
   }
 
   /** If the target is stopping too, tries the next one. */
-  async #transfer(): Promise<void> {
+  async #transfer(first: NodeId | undefined): Promise<void> {
     const { state } = this.#deps.consensus;
     const end = this.#deps.host.now() + state.options.electionTimeoutMin;
+    let target = first;
     for (let others = state.configuration.voters.length - 1; others > 0; others--) {
       const timeout = end - this.#deps.host.now();
       if (this.#deps.failure !== undefined || state.role !== 'leader' || timeout <= 0) return;
       try {
-        await this.#deps.administration.transfer(undefined, { timeout });
+        await this.#deps.administration.transfer(target, { timeout });
         return;
       } catch (error) {
         // If no transfer succeeds, the other voters elect a leader after this node has stopped.
         if (!(error instanceof RaftError)) throw error;
+        target = undefined;
       }
     }
   }

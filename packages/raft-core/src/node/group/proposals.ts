@@ -22,6 +22,8 @@ export interface PendingProposal extends Pick<Proposal, 'session' | 'sequence'> 
   readonly clusterVersion: number;
   /** The size that counts against `maxPendingWriteBytes`. */
   readonly bytes: number;
+  /** The entry, as long as it waits for `Evaluation` outside of the draft. */
+  unevaluated: Proposal | undefined;
 }
 
 /** Proposals that were appended together. `callers[i]` belongs to index `firstIndex + i` until it is settled. */
@@ -44,6 +46,12 @@ export class Proposals {
   #onCommit: number[] = [];
   #count = 0;
   #bytes = 0;
+  readonly #isEvaluated: boolean;
+
+  /** @param isEvaluated whether `Evaluation` fills the draft. The payloads must not change until then. */
+  constructor(isEvaluated = false) {
+    this.#isEvaluated = isEvaluated;
+  }
 
   get count(): number {
     return this.#count;
@@ -70,7 +78,7 @@ export class Proposals {
     clusterVersion: number,
   ): void {
     const bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
-    this.draft.add(proposal);
+    if (!this.#isEvaluated) this.draft.add(proposal);
     this.#queued.push({
       caller,
       acknowledge,
@@ -78,6 +86,7 @@ export class Proposals {
       bytes,
       session: proposal.session,
       sequence: proposal.sequence,
+      unevaluated: this.#isEvaluated ? proposal : undefined,
     });
     this.#count++;
     this.#bytes += bytes;
@@ -88,6 +97,11 @@ export class Proposals {
     const queued = this.#queued;
     this.#queued = [];
     return queued;
+  }
+
+  /** Puts writes of `takeQueued` back at the front of the queue. */
+  requeue(writes: readonly PendingProposal[]): void {
+    this.#queued = writes.concat(this.#queued);
   }
 
   /** Records that these writes were appended from `firstIndex` on. */

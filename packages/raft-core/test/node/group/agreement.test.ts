@@ -262,6 +262,7 @@ describe('a command that older builds do not know', () => {
       consensus: { state: core } as unknown as Consensus,
       applier: {} as unknown as Applier,
       wake: () => undefined,
+      stop: () => undefined,
     });
     const write = (text: string) =>
       new Promise((resolve, reject) => writes.write(command(text), {}, undefined, undefined, { resolve, reject }));
