@@ -108,6 +108,10 @@ export function sqlite<T extends object = Database>(
   const database: SqliteDeclaration = {
     schema: textOf(statements),
     history,
+    migrations: (history?.files ?? [{ name: 'schema', sql: schema as string }]).map((file) => ({
+      name: file.name,
+      checksum: fingerprintsOf(statementsOfFile(file)).at(-1),
+    })),
     wrap: wrap as SqliteDeclaration['wrap'],
     fingerprint: fingerprints.at(-1) as string,
     statementsAfter: (fingerprint) =>

@@ -164,9 +164,9 @@ describe('a migration', () => {
       defineApp({ ...sqlApp(ROWS), version: 2, previous: v1, migrate: () => undefined }),
     );
     const { machine } = test.replica;
-    machine.initialize(old.replica.machine.latest.manifest);
+    machine.calls.initialize(old.replica.machine.latest.manifest);
     mkdirSync(path.join(test.folder, 'app.db'));
-    expect(() => machine.upgradeTo(machine.latest.manifest, 1)).to.throw(StorageFailedError, 'check the disk');
+    expect(() => machine.calls.upgradeTo(machine.latest.manifest, 1)).to.throw(StorageFailedError, 'check the disk');
   });
 
   it('reports a full disk, also if the app throws its own error', () => {

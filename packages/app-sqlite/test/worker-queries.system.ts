@@ -151,12 +151,12 @@ describe('statements in the worker thread', function () {
     await using old = new TestReplica(app);
     await using test = new TestReplica(defineApp({ ...app, version: 2, previous: app, migrate: () => undefined }));
     const { machine } = test.replica;
-    machine.initialize(old.replica.machine.latest.manifest);
+    machine.calls.initialize(old.replica.machine.latest.manifest);
     const beforeTrial = twice(test, 'SELECT 1');
-    machine.tryMigration(machine.latest);
+    machine.calls.tryMigration(machine.latest);
     expect(await beforeTrial).to.deep.equal([[1]]);
     const beforeMigration = twice(test, 'SELECT 1');
-    machine.upgradeTo(machine.latest.manifest, 1);
+    machine.calls.upgradeTo(machine.latest.manifest, 1);
     expect(await beforeMigration).to.equal('UNAVAILABLE');
   });
 

@@ -25,7 +25,7 @@ export interface EmitOptions {
 
 type EmitArguments<T> = undefined extends T ? [input?: T, options?: EmitOptions] : [input: T, options?: EmitOptions];
 
-/** The third argument of a command. It is identical on all nodes and in every replay. */
+/** The third argument of a command. With a log of calls, it is identical on all nodes and in every replay. */
 export interface Context<Name extends string = string, I = object, E extends Schemas = Schemas> {
   /**
    * The date at which the leader received the command. It does not go back, unless the leader's clock is behind by
@@ -173,6 +173,42 @@ export interface AppDefinition<
       : [context: MigrationContext]
   ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
+
+/** The parameters of methods are bivariant, so a migration may declare the older type that it really gets. */
+interface MigrationMethods<S, K = never> {
+  state(state: S, context: MigrationContext): unknown;
+  row(row: S, key: K): unknown;
+}
+
+/** By table. The state may have lost a table that an old migration names. */
+type RowMigrations<S> = {
+  readonly [N in keyof S]?: MigrationMethods<EntryOf<S, N>[1], EntryOf<S, N>[0]>['row'];
+} & Readonly<Record<string, unknown>>;
+
+/**
+ * A function that changes the state in place, or by table a function from a row to the new row. The node continues to
+ * work between two rows, and at each `yield` of a generator function.
+ */
+export type Migration<S> = MigrationMethods<S & Record<string, unknown>>['state'] | { readonly rows: RowMigrations<S> };
+
+/** The parts of the argument of `defineApp` that decide what the log holds. */
+export interface ReplicationOptions<S, Mode> {
+  /**
+   * With `'changes'`, only the leader runs a command, and the log holds what it has changed. With `'calls'`, every node
+   * runs it, so it must be deterministic, and each change of it needs a new `version`. Default: `'calls'`.
+   */
+  readonly replicate?: Mode;
+  /**
+   * With `'changes'` and a state in memory: each runs once, in this order, on data that has not had it. A new cluster
+   * begins with `state()`, and runs none. Never rename or delete one that was deployed.
+   */
+  readonly migrations?: Readonly<Record<string, Migration<S>>>;
+}
+
+/** What the result of `defineApp` has beyond `DeclaredApp`. */
+export type ReplicationOf<Mode> = [Mode] extends ['changes']
+  ? { readonly replicate: 'changes'; readonly migrations: Readonly<Record<string, never>> }
+  : unknown;
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;
 

@@ -6,8 +6,11 @@ import type {
   CompleteMigration,
   DeclaredApp,
   IdempotencyOptions,
+  ReplicationOf,
+  ReplicationOptions,
   Schemas,
 } from './declaration.js';
+import { idsOf, type NamedMigration, readMigrations } from './changes/declared-migrations.js';
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
@@ -26,6 +29,8 @@ export interface Version {
   readonly changes: string | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
   readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
+  /** Undefined for an app that logs calls. */
+  readonly migrations: readonly NamedMigration[] | undefined;
 }
 
 type Definition = AppDefinition<
@@ -37,7 +42,8 @@ type Definition = AppDefinition<
   never,
   never,
   never
->;
+> &
+  ReplicationOptions<object, unknown>;
 
 const PARTS: OptionNames<Definition> = {
   name: REQUIRED,
@@ -51,6 +57,8 @@ const PARTS: OptionNames<Definition> = {
   previous: true,
   migrateRows: true,
   migrate: true,
+  replicate: true,
+  migrations: true,
 };
 
 export const NAME = /^[\w-]{1,63}$/;
@@ -91,15 +99,18 @@ export function defineApp<
   E extends Schemas = None,
   Old = never,
   Mapped extends string = never,
+  Mode extends 'calls' | 'changes' = 'calls',
 >(
-  definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped> & NoInfer<CompleteMigration<Old, S, Mapped>>,
-): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> {
-  return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E>;
+  definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped> &
+    NoInfer<CompleteMigration<Old, S, Mapped>> &
+    ReplicationOptions<NoInfer<S>, Mode>,
+): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> & ReplicationOf<Mode> {
+  return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E> & ReplicationOf<Mode>;
 }
 
 function declare(definition: Definition): DeclaredApp {
   checkOptionNames('defineApp', definition, PARTS, { only: true });
-  const { name, version = 1, state, migrate } = definition;
+  const { name, version = 1, state } = definition;
   if (typeof name !== 'string' || !NAME.test(name))
     throw new InvalidArgumentError(
       `the name of an app has 1 to 63 letters, digits, - or _, not ${JSON.stringify(name)}`,
@@ -107,7 +118,7 @@ function declare(definition: Definition): DeclaredApp {
   if (!Number.isSafeInteger(version) || version < 1)
     throw new InvalidArgumentError(`the version of ${name} must be an integer of at least 1, not ${version}`);
   checkState(name, state);
-  const app: DeclaredApp = Object.freeze({
+  const app: DeclaredApp = {
     name,
     version,
     state,
@@ -116,22 +127,63 @@ function declare(definition: Definition): DeclaredApp {
     commands: checkedFunctions('commands', definition.commands),
     queries: checkedFunctions('queries', definition.queries),
     ...(definition.idempotency !== undefined && { idempotency: checkedIdempotency(definition.idempotency) }),
-  });
+  };
   checkNames(app);
+  const { replicate = 'calls' } = definition;
+  if (replicate !== 'calls' && replicate !== 'changes')
+    throw new InvalidArgumentError(`replicate of ${name} must be 'changes' or 'calls'`);
+  versions.set(app, (replicate === 'changes' ? withChanges : withCalls)(app, definition));
+  return Object.freeze(app);
+}
+
+/** Such an app has a version only to follow `previous`. A spread copies its mode and migrations, but not that number. */
+function withChanges(app: DeclaredApp, definition: Definition): Version {
+  const previous = definition.previous && versions.get(definition.previous);
+  if (definition.previous !== undefined && (previous?.app.name !== app.name || previous.migrations !== undefined))
+    throw new InvalidArgumentError(
+      `previous of ${app.name} is only for the declared app of that name that logs calls. Later deploys need none`,
+    );
+  const hasVersion = app.version !== 1 && app.version !== previous?.app.version;
+  if (hasVersion || definition.migrate !== undefined || definition.migrateRows !== undefined)
+    throw new InvalidArgumentError(
+      `${app.name} replicates changes, so it has migrations: remove version, migrate and migrateRows`,
+    );
+  if (previous !== undefined && hasDatabase(previous.app) !== hasDatabase(app))
+    throw new InvalidArgumentError(`${app.name} must have the state of previous, to begin to replicate changes`);
+  const migrations = readMigrations(app, definition.migrations);
+  Object.assign(app, { replicate: 'changes', migrations: Object.freeze({ ...definition.migrations }) });
+  Object.defineProperty(app, 'version', { value: (previous?.app.version ?? 0) + 1, enumerable: false });
+  return {
+    app,
+    manifest: { ...manifestOf(app, idsOf(migrations)), replicate: 'changes' },
+    previous,
+    changes: undefined,
+    migrate: undefined,
+    migrateRows: {},
+    migrations,
+    readsClockOrRandom: false,
+    timedQueries: withClockOrRandom(app.queries),
+  };
+}
+
+function withCalls(app: DeclaredApp, definition: Definition): Version {
+  const { migrate, migrations = {} } = definition;
+  if (Object.keys({ ...migrations }).length > 0)
+    throw new InvalidArgumentError(`migrations of ${app.name} need replicate: 'changes'`);
   const migrateRows = checkedRowFunctions(app, definition);
   const manifest = manifestOf(app, [String(migrate), ...Object.entries(migrateRows)].join());
   const changes = schemaChanges(app, definition.previous);
-  versions.set(app, {
+  return {
     app,
     manifest,
     previous: checkedPrevious(manifest, definition, changes !== undefined),
     changes,
     migrate,
     migrateRows,
+    migrations: undefined,
     readsClockOrRandom: readsClockOrRandom(app),
     timedQueries: withClockOrRandom(app.queries),
-  });
-  return app;
+  };
 }
 
 function checkState(name: string, state: unknown): void {
@@ -245,6 +297,8 @@ function checkedPrevious(
   const old = versions.get(previous);
   if (old === undefined)
     throw new InvalidArgumentError(`previous of ${name} must be the result of defineApp or classApp`);
+  if (old.migrations !== undefined)
+    throw new InvalidArgumentError(`previous of ${name} replicates changes: to log calls again, restore a backup`);
   if (old.app.name !== name)
     throw new InvalidArgumentError(`previous of ${name} is named ${old.app.name}: the name of an app never changes`);
   if (old.app.version >= version)

@@ -15,6 +15,11 @@ export function migrating({ version }: { readonly version: number }, options?: A
   return versionPending(`the cluster is migrating to version ${version}`, options);
 }
 
+/** The error for code that cannot apply this log. The node stops, because it would otherwise diverge. */
+export function wrongCode(message: string): AppError {
+  return new AppError('WRONG_CODE', message);
+}
+
 /** A value that the codec cannot restore, or that is too large. */
 export function invalidValue(message: string): AppError {
   return new AppError('INVALID_VALUE', message);

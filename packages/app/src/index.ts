@@ -9,6 +9,7 @@ export type {
   DeclaredApp,
   EmitOptions,
   IdempotencyOptions,
+  Migration,
   MigrationContext,
   PendingTask,
   QueryContext,

@@ -10,7 +10,7 @@ export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';
-export { findMigrationError } from './host/upgrade.js';
+export { findMigrationError } from './calls/upgrade.js';
 export { decodeMessage, encodeMessage, type Entry, isMessage, type Request, textOf } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot, versionOfSnapshot } from './machine/snapshot.js';
@@ -26,12 +26,14 @@ export { decodeKey } from './state/keys.js';
 export type {
   CopyOptions,
   DatabaseDeclaration,
+  DatabaseEvaluation,
   DatabaseLoader,
   Engine,
   EngineMachine,
   EngineOptions,
   Environment,
   MigrationStep,
+  RecordedTransaction,
   RunningQuery,
   StateTransaction,
   StoredCopy,

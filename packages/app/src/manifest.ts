@@ -17,6 +17,8 @@ export interface Manifest {
    * node.
    */
   readonly sources: readonly string[];
+  /** If set, the log needs no code, and this manifest describes the last build that has migrated the state. */
+  readonly replicate?: 'changes' | undefined;
 }
 
 /** An initial state may hold data. These bounds keep the manifest small then. */
@@ -100,8 +102,8 @@ export function changedFields(a: Manifest, b: Manifest): string[] {
 
 /** Whether two manifests describe the same version, apart from the source text. */
 export function isSameVersion(a: Manifest, b: Manifest): boolean {
-  const partsOf = ({ name, version, commands, fields }: Manifest): string =>
-    JSON.stringify([name, version, commands, fields]);
+  const partsOf = ({ name, version, commands, fields, replicate }: Manifest): string =>
+    JSON.stringify([name, version, commands, fields, replicate]);
   return partsOf(a) === partsOf(b);
 }
 

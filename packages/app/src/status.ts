@@ -12,6 +12,8 @@ export interface AppStatus {
   readonly oldestVersionNeeded?: number;
   /** Why the last migration has failed. The old version stays in force, and the leader tries again. */
   readonly upgradeError: string | undefined;
+  /** Only if the app replicates changes: the names of the applied migrations, in the order in which they ran. */
+  readonly migrations?: readonly string[];
   /** The number of timers that have not fired. */
   readonly timers: number;
   /** The number of effects that are not done. */
@@ -44,6 +46,10 @@ export interface AppReport extends AppStatus {
   readonly idempotencyBytes?: number;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
+  /** Why this node's code cannot serve a state that has a log of changes. */
+  readonly buildProblem?: string;
+  /** At the leader: the kinds and names of the due tasks whose name or input its code does not accept. */
+  readonly waitingTasks?: readonly string[];
 }
 
 /** One count for each kind and name, sorted by them. */

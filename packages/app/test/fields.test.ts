@@ -114,9 +114,9 @@ describe('the entry that splits the fields', () => {
     });
     const log = new TestLog(app);
     log.call('add');
-    expect([log.machine.wantsSplit, (await log.snapshot())[2]]).to.deep.equal([true, 1]);
+    expect([log.machine.calls.wantsSplit, (await log.snapshot())[2]]).to.deep.equal([true, 1]);
     log.operate({ type: 'splitFields' });
-    expect([log.machine.wantsSplit, (await log.snapshot())[2]]).to.deep.equal([false, 2]);
+    expect([log.machine.calls.wantsSplit, (await log.snapshot())[2]]).to.deep.equal([false, 2]);
     for (const other of [log, log.replay(app), await log.restore(app)]) {
       expect(other.call('add')).to.equal(2);
       expect(other.responses.at(-1)).to.deep.equal(log.responses.at(-1));

@@ -30,7 +30,7 @@ describe('migrateRows', () => {
     };
     const app = defineApp({ ...next, migrateRows: { rows } });
     const { log, upgrade } = paused(app);
-    log.machine.migrate(log.machine.latest, true).next();
+    log.machine.calls.migrate(log.machine.latest, true).next();
     expect([calls, log.query('row', 1)]).to.deep.equal([32, { n: 1 }]);
     const payload = log.replica.requests.entry(upgrade);
     log.replica.app.applyInSteps!([{ index: 3, term: 1, time: 0, payload }]).next();
@@ -60,13 +60,13 @@ describe('migrateRows', () => {
     for (const fail of [() => undefined as never, () => expect.fail('no')]) {
       const app = defineApp({ ...next, migrateRows: { rows: (row) => (row.n === 100 ? fail() : row) } });
       const { machine } = paused(app).log;
-      expect(() => machine.tryMigration(machine.latest)).to.throw('state.rows.get(100)');
+      expect(() => machine.calls.tryMigration(machine.latest)).to.throw('state.rows.get(100)');
     }
   });
 
   it('fails the trial if it changes a row and returns the assigned value', () => {
     const { machine } = paused(defineApp({ ...next, migrateRows: { rows: (row) => (row.n += 1) as never } })).log;
-    expect(() => machine.tryMigration(machine.latest)).to.throw('returned no row for state.rows.get(0)');
+    expect(() => machine.calls.tryMigration(machine.latest)).to.throw('returned no row for state.rows.get(0)');
   });
 
   it('does not compile without a changed table, or with another type of key', () => {
@@ -109,7 +109,7 @@ describe('the result of a trial', () => {
         },
       });
       const { log, upgrade } = paused(app);
-      log.machine.tryMigration(log.machine.latest);
+      log.machine.calls.tryMigration(log.machine.latest);
       log.operate({ type: 'schedule', name: 'job', schedule: '* * * * *', next: 0 });
       log.operate(upgrade);
       expect(runs).to.equal(readsTasks ? 2 : 1);

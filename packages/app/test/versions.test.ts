@@ -93,7 +93,7 @@ describe('versions', () => {
       }),
     );
     const before = await log.snapshot();
-    log.machine.tryMigration(log.machine.latest);
+    log.machine.calls.tryMigration(log.machine.latest);
     expect(await log.snapshot()).to.deep.equal(before);
   });
 
@@ -110,7 +110,7 @@ describe('versions', () => {
   for (const [what, migrate, message] of migrations)
     it(`fail a migration that ${what}`, () => {
       const { machine } = deployed(secondVersion(migrate));
-      expect(() => machine.tryMigration(machine.latest)).to.throw(message);
+      expect(() => machine.calls.tryMigration(machine.latest)).to.throw(message);
     });
 
   it('put a new command of the same version in force by an entry', () => {

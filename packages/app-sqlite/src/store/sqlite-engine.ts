@@ -386,6 +386,11 @@ export class SqliteEngine implements Engine {
     }
   }
 
+  readonly beginEvaluation = refuseChanges;
+  readonly applyRecorded = refuseChanges;
+  readonly recordMigrations = refuseChanges;
+  readonly applyMigrations = refuseChanges;
+
   async countRows(query: RunningQuery): Promise<[table: string, rows: number][]> {
     const { file, writer } = this.#store;
     const counts: [string, number][] = [];
@@ -446,4 +451,8 @@ function failing(error: AppError): StateTransaction {
     commit: () => undefined,
     end: () => undefined,
   };
+}
+
+function refuseChanges(): never {
+  throw new InvalidArgumentError('an app in SQLite must log calls');
 }

@@ -1,7 +1,7 @@
 import type { AppHost, AppVersions } from '@lolraft/raft-core';
 import type { Machine } from '../machine/machine.js';
-import { classVersionOf, historyOf } from '../machine/versions.js';
-import { describeMembers } from './members.js';
+import { classVersionOf, historyOf } from './versions.js';
+import { describeMembers } from '../host/members.js';
 
 function oldestInCode({ latest }: Machine): number {
   return classVersionOf(latest)?.version ?? (historyOf(latest)[0] ?? latest).app.version;
@@ -9,9 +9,9 @@ function oldestInCode({ latest }: Machine): number {
 
 /** The versions that this node needs. What it cannot know counts as needed. */
 export function versionsInUse(machine: Machine, host: AppHost | undefined): AppVersions {
-  const { firstVersion = oldestInCode(machine), meta, usedUntil } = machine;
+  const { firstVersion = oldestInCode(machine), usedUntil } = machine.calls;
   const replaysAfter = host?.logStatus?.().replaysAfter ?? 0;
-  const inForce = meta.manifest?.version ?? firstVersion;
+  const inForce = machine.meta.manifest?.version ?? firstVersion;
   const replayed = [...usedUntil].flatMap(([version, index]) => (index > replaysAfter ? version : []));
   return { inForce, oldestNeeded: Math.min(replaysAfter === 0 ? firstVersion : inForce, ...replayed) };
 }

@@ -1,11 +1,11 @@
 import { type AppHost, waitFor } from '@lolraft/raft-core';
 import { backoff, TimeSlicer, complete, type Stepwise } from '@lolraft/raft-core/internal';
-import { errorMessage, errorStack } from '../errors.js';
-import type { UpgradeFailure } from '../machine/messages.js';
+import { errorMessage, errorStack, invalidValue } from '../errors.js';
+import { CHANGES_SINCE, type UpgradeFailure } from '../machine/messages.js';
 import type { Version } from '../define-app.js';
-import { changedCommands, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
-import { type Leader, writeEntry } from './leader.js';
-import { describeMembers, type Member } from './members.js';
+import { changedCommands, changedFields, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
+import { type Leader, writeEntry } from '../host/leader.js';
+import { describeMembers, type Member } from '../host/members.js';
 
 /** Milliseconds between polls of the members' code descriptions. */
 const POLL_INTERVAL = 250;
@@ -60,11 +60,12 @@ export class Upgrader {
 
   /** Call after each batch. A node begins only after a leader's trial, because a migration may crash its process. */
   migrateAhead({ machine, log }: TrialDeps, host: AppHost): void {
-    const { passedPause: pause, meta, latest } = machine;
+    const { meta, latest } = machine;
+    const pause = machine.calls.passedPause;
     if (pause === undefined || pause === this.#migratingFor || pause !== meta.pause?.index) return;
     if (machine.engine !== undefined || meta.pausedFor?.version !== latest.manifest.version) return;
     this.#migratingFor = pause;
-    void inSlices({ machine, host }, machine.migrate(latest, false), true)
+    void inSlices({ machine, host }, machine.calls.migrate(latest, false), true)
       .catch((error: unknown) => log(`migrate has succeeded at the leader, and fails here: ${errorStack(error)}`))
       .then(() => (this.migratedFor = pause));
   }
@@ -73,9 +74,11 @@ export class Upgrader {
   async run(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
-    if (machine.rules === undefined && machine.classApp === undefined) await writeEntry(leader, { type: 'init' });
+    const logsCalls = (): boolean => !machine.replicatesChanges;
+    if (logsCalls() && machine.rules === undefined && machine.classApp === undefined)
+      await writeEntry(leader, { type: 'init' });
     const logged = new Set<string>();
-    while (!signal.aborted) {
+    while (!signal.aborted && logsCalls()) {
       const { manifest, pausedFor, upgradeFailure } = machine.meta;
       if (pausedFor !== undefined) {
         await (isSameCode(pausedFor, target) ? this.#endPause(leader) : writeEntry(leader, { type: 'resume' }));
@@ -102,7 +105,7 @@ export class Upgrader {
 
   async #pause(leader: Leader, members: readonly Member[]): Promise<void> {
     if (leader.machine.classApp !== undefined && !this.#hasClassPassed) {
-      if (!leader.machine.hasClassData)
+      if (!leader.machine.calls.hasClassData)
         leader.log(
           'this cluster has no data of the class app, so it begins empty. If the class has data, ' +
             'stop the nodes, and start them with its cluster and folder',
@@ -140,6 +143,7 @@ export class Upgrader {
       if (machine.classApp !== undefined) this.#classFailure = failure;
       await writeEntry(leader, { type: 'resume', failure });
     } else if (awaitedMembers(members, target, undefined).length > 0) await writeEntry(leader, { type: 'resume' });
+    else if (target.replicate === 'changes') await beginChanges(leader, members);
     // On shards, keys that arrive end the pause, and the entry has no effect.
     else if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
       log(`version ${target.version} of ${target.name} is in force`);
@@ -162,6 +166,33 @@ export class Upgrader {
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
     return this.#trial;
   }
+}
+
+/** Ends the log of calls, during a pause. */
+async function beginChanges(leader: Leader, members: readonly Member[]): Promise<void> {
+  const { machine, requests, log } = leader;
+  const { manifest: target, migrations } = machine.latest;
+  const { raise } = requests;
+  await raise.attempt;
+  if (raise.lacks(CHANGES_SINCE)) await raise.start(undefined, CHANGES_SINCE);
+  if (raise.lacks(CHANGES_SINCE)) {
+    const message = `a log of changes needs cluster version ${CHANGES_SINCE}: ${raise.error ?? 'it is being raised'}`;
+    const failure = newFailure(leader, { message }, members, machine.meta.upgradeFailure);
+    if (await writeEntry(leader, { type: 'resume', failure })) log(message);
+  } else if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.replicatesChanges)
+    log(`${target.name} replicates changes now: run "raftctl compact", and then delete previous`);
+}
+
+/** Nothing runs at the switch to a log of changes, so the build must have the state as it is. @throws {AppError} */
+function checkUnchanged({ latest, rules, engine }: Leader['machine']): void {
+  if (rules === undefined || rules !== latest.previous) throw invalidValue('previous is not in force: deploy it first');
+  const changed = changedFields(rules.manifest, latest.manifest);
+  // lol cannot know whether `migrate` has done the work of a named migration.
+  if (engine === undefined && latest.migrations?.length !== 0) changed.push('migrations');
+  if (changed.length > 0)
+    throw invalidValue(
+      `this build differs from previous in ${changed.join(', ')}: deploy replicate: 'changes' first, and the rest later`,
+    );
 }
 
 /**
@@ -255,7 +286,8 @@ function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError
   const { latest, rules } = machine;
   let isOfTasks = false;
   try {
-    const { draft } = yield* machine.migrate(latest, true);
+    if (latest.migrations !== undefined) return void checkUnchanged(machine);
+    const { draft } = yield* machine.calls.migrate(latest, true);
     isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);
     return undefined;

@@ -2,14 +2,14 @@ import { AppError } from '@lolraft/raft-core';
 import { complete, type Stepwise } from '@lolraft/raft-core/internal';
 import type { ClassVersion, MigrationContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { invalidValue, synchronous } from '../errors.js';
-import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
+import { invalidValue, synchronous, wrongCode } from '../errors.js';
+import { changedFields, fieldsOf, hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
 import { hasDatabase } from '../state/database.js';
 import { mapRows } from '../state/rows.js';
-import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
+import { cloneState, NO_STATE, type StoredState, storeInSteps } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
-import type { MigrationStep } from './engine.js';
+import type { MigrationStep } from '../machine/engine.js';
 
 /** The declared versions that the code has, the oldest first. */
 export function historyOf(latest: Version): Version[] {
@@ -21,11 +21,6 @@ export function historyOf(latest: Version): Version[] {
 
 export function classVersionOf(latest: Version): ClassVersion | undefined {
   return historyOf(latest)[0]?.previous as ClassVersion | undefined;
-}
-
-/** The error for code that cannot apply this log. The node stops, because it would otherwise diverge. */
-export function wrongCode(message: string): AppError {
-  return new AppError('WRONG_CODE', message);
 }
 
 const RESET_HINT = 'During development, pass dev: true to start instead';
@@ -40,6 +35,16 @@ export function rulesFor(latest: Version, inForce: Manifest, unused: readonly st
   const code = latest.manifest;
   if (name !== code.name)
     throw wrongCode(`the data belongs to the app ${name}, and this code is the app ${code.name}: use another folder`);
+  if (inForce.replicate === 'changes') {
+    if (hasSchema(inForce) === hasSchema(code)) return latest;
+    const [stored, declared] = hasSchema(code) ? ['memory', 'SQLite'] : ['SQLite', 'memory'];
+    throw wrongCode(`the state of ${name} is in ${stored}, and this code keeps it in ${declared}. ${RESET_HINT}`);
+  }
+  if (code.replicate === 'changes' && version >= code.version)
+    throw wrongCode(
+      `this data needs version ${version} of ${name}, which logs calls: pass its declaration as previous, until the ` +
+        `cluster replicates changes and "raftctl compact" has run. ${RESET_HINT}`,
+    );
   if (version > code.version)
     throw wrongCode(
       `the cluster runs version ${version} of ${name}, and this code is version ${code.version}: ` +
@@ -97,13 +102,13 @@ export function* migrate(
 }
 
 function* migrateRows({ migrateRows: changes }: Version, state: StoredState): Stepwise<StoredState> {
-  const tables = new Map(state.tables);
+  let stored = state;
   for (const [name, change] of Object.entries(changes)) {
-    const tree = tables.get(name);
+    const tree = stored.tables.get(name);
     if (tree === undefined) throw invalidValue(`migrateRows needs the Table state.${name}, which the state has lost`);
-    tables.set(name, yield* mapRows(name, tree, change));
+    stored = yield* storeInSteps(stored, mapRows('migrateRows', name, tree, change));
   }
-  return { fields: state.fields, tables };
+  return stored;
 }
 
 /** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */

@@ -8,12 +8,15 @@ import {
   waitFor,
   backoff,
 } from '@lolraft/raft-core/client/internal';
+import { idsOf } from '../changes/declared-migrations.js';
+import { droppedFields } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
-import { checkIdempotencyKey, encodeMessage, type Request } from '../machine/messages.js';
+import { checkIdempotencyKey, decodeMessage, encodeMessage, isExtended, type Request } from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
-import { encode } from '../state/codec.js';
+import { checkInput } from '../schema.js';
+import { decode, encode } from '../state/codec.js';
 import type { Positioned } from './own-writes.js';
 import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
 
@@ -54,21 +57,26 @@ export class Caller<K extends string | undefined> {
   readonly queries: unknown;
   readonly watch: unknown;
   readonly #route: Route<K>;
-  readonly #names: Pick<Request, 'app' | 'cluster' | 'version'>;
+  readonly #names: Pick<Request, 'app' | 'cluster' | 'version' | 'migrations'>;
+  readonly #schemas: DeclaredApp['input'];
+  /** The commands whose calls have had to wait. From then on they have `Request.drops`, which costs a validation. */
+  readonly #withDrops = new Set<string>();
   readonly #timeout: number;
   readonly #watches = new OpenWatches();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
-    const { name, version } = versionOf(app).manifest;
+    const { manifest, migrations } = versionOf(app);
+    const { name, version } = manifest;
+    this.#schemas = migrations === undefined ? {} : app.input;
     this.#route = route;
-    this.#names = { app: name, cluster: options.cluster ?? name, version };
+    this.#names = { app: name, cluster: options.cluster ?? name, version, migrations: migrations && idsOf(migrations) };
     this.#timeout = options.timeout ?? 10_000;
     this.commands = methods(app.commands, COMMAND_OPTIONS, async (each, input, callOptions: CommandOptions = {}) => {
       const { idempotencyKey, ...others } = callOptions;
       checkIdempotencyKey(idempotencyKey);
       const key = route.keyOf(each, input);
-      return this.#write(this.request('call', each, input, key, idempotencyKey), key, others);
+      return this.#write(this.request('call', each, input, key, idempotencyKey), key, others, each);
     });
     this.queries = methods(app.queries, CALL_OPTIONS, async (each, input, callOptions) =>
       this.read('query', each, input, route.keyOf(each, input), callOptions),
@@ -80,9 +88,9 @@ export class Caller<K extends string | undefined> {
 
   /** @throws {AppError} `INVALID_VALUE` */
   request(type: Request['type'], name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
-    const { app, cluster, version } = this.#names;
+    const { app, cluster, version, migrations } = this.#names;
     return encodeMessage(
-      { type, app, cluster, version, name, key, data: type === 'call' || undefined, idempotencyKey },
+      { type, app, cluster, version, name, key, data: type === 'call' || undefined, idempotencyKey, migrations },
       encode(input, () => `the input of ${name}`),
       idempotencyKey !== undefined,
     );
@@ -98,15 +106,35 @@ export class Caller<K extends string | undefined> {
     return this.#write(this.request(type, name, input, key), key, options);
   }
 
-  async #write(request: Uint8Array, key: K, options: CallerOptions): Promise<unknown> {
+  async #write(request: Uint8Array, key: K, options: CallerOptions, command = ''): Promise<unknown> {
     const send = async (each: CallerOptions): Promise<Uint8Array> => {
-      const response = await this.#route.write(request, key, each);
+      const hasDrops = this.#withDrops.has(command);
+      const response = await this.#route.write(hasDrops ? this.#addDrops(request) : request, key, each);
       const hold = this.#watches.writesOf(key)?.hold;
       if (hold !== undefined) await hold;
       this.#watches.writesOf(key)?.add(response);
-      return unwrapResponse(response.value);
+      try {
+        return unwrapResponse(response.value);
+      } catch (error) {
+        if (hasDrops || !isPending(error) || !Object.hasOwn(this.#schemas, command)) throw error;
+        this.#withDrops.add(command);
+        return send(each);
+      }
     };
     return decodeResult(await this.#call(options, send));
+  }
+
+  #addDrops(request: Uint8Array): Uint8Array {
+    const { header, input: text } = decodeMessage<Request>(request);
+    const input = decode(text);
+    let drops: string[] = [];
+    try {
+      drops = droppedFields(input, checkInput(this.#schemas, header.name, input));
+    } catch (error) {
+      // Only the leader's schema refuses an input.
+      if (!(error instanceof Error)) throw error;
+    }
+    return encodeMessage({ ...header, drops }, text, isExtended(request));
   }
 
   async read(type: Request['type'], name: string, input: unknown, key: K, options: ReadOptions = {}): Promise<unknown> {
@@ -127,9 +155,8 @@ export class Caller<K extends string | undefined> {
       try {
         return await send(attempt);
       } catch (error) {
-        const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
         // The last attempt gets enough time for a response, so that the caller learns the outcome.
-        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * BACKOFF.max) throw error;
+        if (!isPending(error) || deadline - clock.now() < 2 * BACKOFF.max) throw error;
         await waitFor(clock, backoff(BACKOFF, ++failures), options.signal);
       }
     }
@@ -144,6 +171,10 @@ export class Caller<K extends string | undefined> {
     };
     return this.#watches.open(source, key, options);
   }
+}
+
+function isPending(error: unknown): boolean {
+  return error instanceof AppError && error.appCode === VERSION_PENDING && error.outcome === 'not_applied';
 }
 
 const CALL_OPTIONS = {

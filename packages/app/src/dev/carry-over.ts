@@ -9,7 +9,7 @@ import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } fr
 import type { BackupContents } from '../machine/backup.js';
 import type { DatabaseDeclaration, StoredCopy } from '../machine/engine.js';
 import { taskError } from '../machine/task-draft.js';
-import { historyOf } from '../machine/versions.js';
+import { historyOf } from '../calls/versions.js';
 import { changedFields } from '../manifest.js';
 import { hasDatabase } from '../state/database.js';
 import { digestOf, NO_STATE, storeState } from '../state/stored-state.js';

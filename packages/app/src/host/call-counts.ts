@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '../declaration.js';
-import type { CommandListener } from '../machine/machine.js';
+import type { CommandListener } from '../machine/evaluate.js';
 import type { AppReport } from '../status.js';
 
 /** A `timer` is a command that a timer has run. For `effect` and `cron`, each attempt is a call. */

@@ -1,4 +1,5 @@
 import { AppError, type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
+import { VERSION_PENDING } from '../errors.js';
 import type { Machine } from '../machine/machine.js';
 import type { Operation } from '../machine/messages.js';
 import type { Requests } from './requests.js';
@@ -46,18 +47,16 @@ export async function writeEntry(
   input?: string,
 ): Promise<boolean> {
   // A migration that has read the tasks would have to begin again.
-  while (operation.type === 'settle' && machine.migratesTasks && !signal.aborted)
+  while (operation.type === 'settle' && machine.calls.migratesTasks && !signal.aborted)
     await waitFor(host.clock, RETRY_DELAY_MS, signal);
-  const write = async (): Promise<Uint8Array> => host.write(requests.entry(operation, input));
   while (!signal.aborted) {
-    const response = await write().catch((error: unknown) => {
-      // Backpressure, a full disk, a wrong clock, or the end of the term. The node reports these itself.
-      if (error instanceof RaftError && !(error instanceof AppError)) return undefined;
-      throw error;
-    });
-    if (response !== undefined) {
-      unwrapResponse(response);
+    try {
+      unwrapResponse(await host.write(requests.entry(operation, input)));
       return true;
+    } catch (error) {
+      // A stale entry, backpressure, a full disk, a wrong clock, or the end of the term. The node reports the latter.
+      const isStale = error instanceof AppError && error.appCode === VERSION_PENDING && machine.replicatesChanges;
+      if (!isStale && (error instanceof AppError || !(error instanceof RaftError))) throw error;
     }
     await waitFor(host.clock, RETRY_DELAY_MS, signal);
   }

@@ -92,11 +92,11 @@ export class MemberWatch {
     this.#timer = host.clock.setTimer(0, () => void this.#pollMembers(host));
   }
 
-  /** Call at the start of each term that this node leads. */
-  lead(signal: AbortSignal): void {
+  /** Call at the start of each term that this node leads. @param polls whether it needs new descriptions. */
+  lead(signal: AbortSignal, polls = false): void {
     this.#waitsSince = this.#deps.clock.now();
     onAbort(signal, () => (this.#waitsSince = undefined));
-    if (this.#host !== undefined && this.#comparison?.own !== 'right') void this.#pollMembers(this.#host);
+    if (this.#host !== undefined && (polls || this.#comparison?.own !== 'right')) void this.#pollMembers(this.#host);
   }
 
   /** The comparison that holds for the present date, and for one that the caller has just read. */
@@ -125,6 +125,18 @@ export class MemberWatch {
 
   get problem(): string | undefined {
     return this.#host && this.#comparison && clockProblem(hostOfReplica(this.#host.node), this.#comparison);
+  }
+
+  get avoidsLeading(): boolean {
+    return this.#avoidsLeading;
+  }
+
+  /** The first `BuildDescription.error` of another member. */
+  get buildError(): string | undefined {
+    for (const [id, { build }] of this.descriptions)
+      if (build?.error !== undefined && id !== hostOfReplica((this.#host as AppHost).node))
+        return `${id}: ${build.error}`;
+    return undefined;
   }
 
   /** See `Offset.isConfirmed`. */

@@ -3,6 +3,16 @@ import type { AppHost } from '@lolraft/raft-core';
 import { textOf } from '../machine/messages.js';
 import { isSameCode, type Manifest } from '../manifest.js';
 
+/** What `Deploy` needs to know of a member. */
+export interface BuildDescription {
+  /** The number of its migrations, or -1 if it should not lead. */
+  readonly rank: number;
+  /** Milliseconds since its start. */
+  readonly uptime: number;
+  /** See `Build.error`. */
+  readonly error?: string | undefined;
+}
+
 /** The description of its code that a member reports to the leader. */
 export interface Description extends Manifest {
   /** A random id that changes each time the member starts. */
@@ -17,6 +27,8 @@ export interface Description extends Manifest {
   readonly date?: number | undefined;
   /** See `Offset.isConfirmed`. */
   readonly isDateConfirmed?: boolean | undefined;
+  /** Only with a log of changes. */
+  readonly build?: BuildDescription | undefined;
 }
 
 type CurrentFields = Omit<Description, keyof Manifest | 'start' | 'sqlite'>;

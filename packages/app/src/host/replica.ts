@@ -1,6 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { type AppHost, type AppliedCommand, bytesCodec, type CodedApp, systemClock } from '@lolraft/raft-core';
 import { onAbort, complete, type Stepwise } from '@lolraft/raft-core/internal';
+import { Deploy } from '../changes/deploy.js';
+import { LeaderEvaluator } from '../changes/evaluator.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
@@ -20,11 +22,11 @@ import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { MemberWatch, type Sample } from './member-watch.js';
 import { newDescription, runSameCode } from './members.js';
-import { versionsInUse } from './needed-versions.js';
+import { versionsInUse } from '../calls/needed-versions.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
 import { countByList } from './task-reports.js';
-import { Upgrader, warnOfOtherMigration } from './upgrade.js';
+import { Upgrader, warnOfOtherMigration } from '../calls/upgrade.js';
 import type { Workers } from './workers.js';
 
 export interface ReplicaOptions extends EngineOptions {
@@ -64,6 +66,10 @@ export class Replica {
   #hasCheckedSource = false;
   #hasWarnedOfKeyOrder = false;
   readonly #upgrader = new Upgrader();
+  readonly #runner: Runner;
+  /** Only for code that replicates changes. */
+  readonly #evaluator: LeaderEvaluator | undefined;
+  #deploy: Deploy | undefined;
   /** The handovers in progress. It outlasts a term, because a stopping node may be elected. */
   #handovers = 0;
 
@@ -71,6 +77,7 @@ export class Replica {
   constructor(declared: DeclaredApp, options: ReplicaOptions) {
     const runner = options.runner ?? new Runner(options.log, options.guard);
     this.#options = options;
+    this.#runner = runner;
     this.#clock = options.clock ?? systemAppClock();
     this.#startedAt = this.#clock.date();
     this.machine = new Machine(versionOf(declared), runner, options);
@@ -78,7 +85,10 @@ export class Replica {
       clock: this.#clock,
       log: options.log,
       samples: options.samples,
-      changed: () => this.scheduler?.wake(),
+      changed: () => {
+        this.scheduler?.wake();
+        this.#deployIfNeeded()?.changed();
+      },
     });
     const { calls } = options.workers;
     this.requests = new Requests(this.machine, runner, members, calls, () => this.#clock.date(), options.seed);
@@ -86,7 +96,8 @@ export class Replica {
     this.machine.onCommand = this.#commands.ran;
     this.requests.raise.onEnd = () => this.scheduler?.wake();
     this.requests.classError = () => this.#upgrader.classError;
-    const { engine } = this.machine;
+    const { engine, latest } = this.machine;
+    this.#evaluator = latest.migrations && new LeaderEvaluator(this.machine, runner, () => this.requests.build.mayRun);
     this.watches = new LiveQueries(this.machine, this.requests, options.log);
     this.app = engine === undefined ? this.#port() : this.#portWith(engine);
   }
@@ -94,12 +105,16 @@ export class Replica {
   /** As far as this node has applied its log. */
   report(): AppReport {
     const { descriptions, problem, ahead } = this.requests.members;
+    const buildProblem = this.requests.build.problem;
+    const waitingTasks = this.scheduler?.waitingTasks ?? [];
     return {
       ...this.requests.status(),
       tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
       idempotencyBytes: this.machine.tasks.results.bytes,
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
+      ...(buildProblem !== undefined && { buildProblem }),
+      ...(waitingTasks.length > 0 && { waitingTasks }),
     };
   }
 
@@ -131,6 +146,7 @@ export class Replica {
       applyInSteps: (commands) => this.#apply(commands),
       query: (request) => requests.query(request),
       install: async (snapshot) => {
+        this.#evaluator?.drop();
         await machine.install(snapshot);
         watches.changed(true);
       },
@@ -143,12 +159,14 @@ export class Replica {
         if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
       },
       prepareEntry: (payload) => requests.prepare(payload),
+      ...(this.#evaluator && { entryEvaluator: this.#evaluator }),
       describeCode: () =>
         description({
           oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,
           migratedFor: this.#upgrader.migratedFor,
           date: this.#clock.date(),
           isDateConfirmed: requests.members.isConfirmed,
+          build: this.#deploy?.describe(),
         }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had. A higher version
@@ -171,7 +189,7 @@ export class Replica {
         repair: true,
         isRandom: () =>
           machine.rules?.readsClockOrRandom === true && runSameCode(requests.host, machine.latest.manifest),
-        version: () => machine.meta.manifest?.version ?? 0,
+        version: () => (machine.meta.manifest?.version ?? 0) + (machine.meta.migrations?.length ?? 0),
       },
     };
   }
@@ -182,7 +200,8 @@ export class Replica {
     const responses: Uint8Array[] = [];
     for (const command of commands) {
       if (responses.length > 0) yield;
-      if (machine.meta.pausedFor !== undefined) yield* machine.prepare(command);
+      const migration = machine.prepare(command);
+      if (migration !== undefined) yield* migration;
       responses.push(machine.apply(command));
     }
     return notify(responses);
@@ -195,10 +214,11 @@ export class Replica {
     const { manifest, pausedFor } = machine.meta;
     return (responses) => {
       const { tasks, meta } = machine;
-      const wantsVersion = machine.wantsSplit || (machine.wantsOrdering && this.requests.raise.isNeeded);
+      const wantsVersion = machine.calls.wantsSplit || (machine.calls.wantsOrdering && this.requests.raise.isNeeded);
       if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || wantsVersion)
         this.scheduler?.wake();
       if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
+      if (meta.manifest !== manifest) this.#deployIfNeeded()?.changed();
       this.#commands.endBatch();
       this.watches.changed();
       this.#warnOfOtherSource();
@@ -214,6 +234,7 @@ export class Replica {
     const { meta, rules } = this.machine;
     if (this.#hasCheckedSource || rules === undefined || meta.now < this.#startedAt) return;
     this.#hasCheckedSource = true;
+    if (this.machine.replicatesChanges) return;
     warnOfOtherMigration(meta.manifest as Manifest, rules, this.#options.log);
     const changed = changedCommands(meta.manifest as Manifest, rules.manifest);
     if (changed.length > 0)
@@ -243,10 +264,21 @@ export class Replica {
     this.watches.attach(host);
     machine.attach(host);
     host.onHandover?.((resumed) => this.#drain(resumed));
-    const isDraining = (): boolean => this.#handovers > 0;
+    const isDraining = this.#isDraining;
+    this.#deployIfNeeded();
     host.onLeadership((term, signal) =>
       this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal, isDraining }, term),
     );
+  }
+
+  readonly #isDraining = (): boolean => this.#handovers > 0;
+
+  /** Code that logs calls needs it only if it meets a state that has a log of changes. */
+  #deployIfNeeded(): Deploy | undefined {
+    const { machine, requests } = this;
+    if (requests.host === undefined || (this.#evaluator === undefined && !machine.replicatesChanges)) return undefined;
+    const deps = { machine, requests, runner: this.#runner, log: this.#options.log, isDraining: this.#isDraining };
+    return (this.#deploy ??= new Deploy(deps, requests.host));
   }
 
   async #drain(resumed: AbortSignal): Promise<void> {
@@ -264,12 +296,17 @@ export class Replica {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
-    leader.requests.members.lead(leader.signal);
+    // The former leader may have handed over because its migration has failed.
+    leader.requests.members.lead(leader.signal, leader.machine.replicatesChanges);
     const scheduler = new Scheduler(leader, serves);
     this.scheduler = scheduler;
     this.#upgrader
       .run(leader)
       .catch((error: unknown) => log(`the upgrade of the app has failed: ${errorStack(error)}`));
+    this.#deployIfNeeded()
+      ?.lead(leader)
+      .catch((error: unknown) => log(`the deploy has failed: ${errorStack(error)}`));
+    onAbort(leader.signal, () => this.#evaluator?.drop());
     if (workers.isPaused) return;
     let started = 0;
     const startNewWork = (): void => {

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { AppError, type AppHost, InvalidArgumentError, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
+import { Build } from '../changes/build.js';
+import { droppedFields } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
-import { callerError, migrating, versionPending } from '../errors.js';
+import { callerError, migrating, VERSION_PENDING, versionPending } from '../errors.js';
 import { idempotencyOf } from '../machine/idempotency.js';
-import { encodeInitialState, type InitialState } from '../machine/initial-state.js';
+import { encodeInitialState, type InitialState } from '../calls/initial-state.js';
 import type { Machine } from '../machine/machine.js';
 import {
   decodeRequest,
@@ -18,6 +20,7 @@ import {
 } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { isDismissible } from '../machine/task-entries.js';
+import { missingFrom } from '../manifest.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -27,7 +30,7 @@ import type { TaskQuery } from '../task-list.js';
 import { VersionRaise } from './cluster-version.js';
 import type { MemberWatch } from './member-watch.js';
 import type { CallCounts } from './call-counts.js';
-import { oldestVersionNeeded } from './needed-versions.js';
+import { oldestVersionNeeded } from '../calls/needed-versions.js';
 import { countTasks, listFailures, listTasks } from './task-reports.js';
 
 /** Turns client writes into log entries, and runs client queries. */
@@ -40,6 +43,7 @@ export class Requests {
   /** In each entry that this node writes. */
   readonly seed: string;
   readonly raise = new VersionRaise();
+  readonly build: Build;
   readonly #machine: Machine;
   readonly #runner: Runner;
   readonly #calls: CallCounts;
@@ -59,6 +63,7 @@ export class Requests {
   ) {
     this.members = members;
     this.seed = seed;
+    this.build = new Build(machine, this.raise);
     this.#calls = calls;
     this.#machine = machine;
     this.#runner = runner;
@@ -81,28 +86,33 @@ export class Requests {
     if (this.#ownEntries.has(payload)) return payload;
     if (!isMessage(payload)) {
       const app = this.#classApp();
-      return app.prepareEntry?.(payload) ?? payload;
+      return app.prepareEntry?.(payload) ?? new Uint8Array(payload);
     }
     const { header: request, input } = decodeRequest(payload, WRITES);
     const { type, name, key } = request;
     const app = this.#rules(request);
+    const notNow = this.build.writeRefusal();
+    if (notNow !== undefined) throw notNow;
     if (type !== 'call') return this.#stamp({ ...this.#taskOperation(request), key });
-    const { manifest = this.#machine.latest.manifest, pausedFor } = this.#machine.meta;
+    const { replicatesChanges, latest, meta } = this.#machine;
+    const { manifest = latest.manifest, pausedFor } = meta;
     // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
     const idempotency = this.#idempotency(request, input);
     const data = request.data === true || undefined;
     let refusal: Extract<Operation, { type: 'command' }>['refusal'];
     try {
-      if (manifest.commands.includes(name) && Object.hasOwn(app.commands, name))
+      const lacking = replicatesChanges ? this.build.lacks(request, 'command') : undefined;
+      if (lacking !== undefined) throw versionPending(lacking);
+      if ((replicatesChanges || manifest.commands.includes(name)) && Object.hasOwn(app.commands, name))
         return this.#stamp(
           { type: 'command', name, version: app.version, key, data, idempotency },
-          this.#checkedInput(app, name, input),
+          this.#checkedInput(app, request, input),
         );
-      if (request.version < app.version) throw unknownFunction('command', request, app);
+      if (replicatesChanges || request.version < app.version) throw this.#unknownFunction('command', request, app);
     } catch (error) {
       // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
-      if (idempotency === undefined || !(error instanceof AppError)) throw error;
+      if (!(error instanceof AppError) || (idempotency === undefined && error.appCode !== VERSION_PENDING)) throw error;
       refusal = { appCode: error.appCode, message: error.message, data: error.data };
     }
     // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
@@ -125,16 +135,35 @@ export class Requests {
   }
 
   /** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
-  #checkedInput(app: DeclaredApp, name: string, text: string): string {
+  #checkedInput(app: DeclaredApp, request: Request, text: string): string {
+    const { name, drops = [] } = request;
+    let dropped: string[] = [];
     try {
       const input = decode(text);
-      return Object.hasOwn(app.input, name)
-        ? encode(checkInput(app.input, name, input), () => `the input of ${name}`)
-        : text;
+      if (!Object.hasOwn(app.input, name)) return text;
+      const output = checkInput(app.input, name, input);
+      if (this.#machine.replicatesChanges && !this.build.isOlder(request)) dropped = droppedFields(input, output);
+      if (dropped.length > 0) dropped = missingFrom(drops, dropped);
+      if (dropped.length === 0) return encode(output, () => `the input of ${name}`);
     } catch (error) {
       this.#calls.add('command', name, true);
       throw callerError(error, 'COMMAND_FAILED');
     }
+    // A caller runs its own schema only after this error.
+    if (request.drops !== undefined) this.build.onNewerCaller?.();
+    throw versionPending(
+      `the leader's schema of ${name} would drop ${dropped.join(', ').slice(0, 200)}, which the caller's keeps: ` +
+        'give both the same build',
+    );
+  }
+
+  #unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {
+    const { replicatesChanges } = this.#machine;
+    const code = replicatesChanges ? 'a newer build' : `version ${app.version}`;
+    const lacks = `the cluster runs ${code} of ${app.name}, which has no ${kind} ${name.slice(0, 128)}`;
+    return replicatesChanges || version < app.version
+      ? new AppError(`UNKNOWN_${kind.toUpperCase()}`, `${lacks}: update the client`)
+      : versionPending(`${lacks}: deploy the client's version to all members`);
   }
 
   /** It refuses no key, because a repeated request must reach the state machine to get its first result. */
@@ -165,7 +194,9 @@ export class Requests {
       return Buffer.from(encode(list, () => `the ${type}`));
     }
     const app = this.#rules(request);
-    if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
+    const refusal = this.#machine.replicatesChanges ? this.build.queryRefusal(request) : undefined;
+    if (refusal !== undefined) throw refusal;
+    if (!Object.hasOwn(app.queries, name)) throw this.#unknownFunction('query', request, app);
     const { rules, state, meta } = this.#machine;
     const engine = this.#machine.engineOf(app);
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
@@ -190,11 +221,12 @@ export class Requests {
 
   status(): AppStatus {
     const { latest, meta, tasks, classApp } = this.#machine;
-    const { builds, wrongClocks } = this.members;
+    const { builds, wrongClocks, buildError } = this.members;
     return {
       name: latest.app.name,
       version: meta.manifest?.version ?? (classApp === undefined ? latest.app.version : 0),
-      upgradeError: meta.upgradeFailure?.error ?? (classApp && this.classError()),
+      upgradeError: meta.upgradeFailure?.error ?? (classApp && this.classError()) ?? this.build.error ?? buildError,
+      ...(meta.migrations && { migrations: meta.migrations.map(({ name }) => name) }),
       ...countTasks(tasks),
       ...(Object.keys(builds).length > 0 && { sqlite: builds }),
       ...(Object.keys(wrongClocks).length > 0 && { wrongClocks }),
@@ -202,11 +234,11 @@ export class Requests {
   }
 
   #stamp(operation: Operation, input?: string): Uint8Array {
-    const { rules, classApp, latest } = this.#machine;
+    const { rules, classApp, latest, replicatesChanges } = this.#machine;
     const now = this.#date();
     const refusal = this.members.refusal();
     if (refusal !== undefined) throw refusal;
-    const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
+    const init = rules === undefined && classApp === undefined && !replicatesChanges ? latest.manifest : undefined;
     if (init !== undefined) this.#machine.engine?.checkFirstEntry(now);
     if (init !== undefined && this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     const state = init && this.#initialState;
@@ -264,11 +296,4 @@ export function decodeObject<T extends object>(input: string): Partial<T> {
   } catch (error) {
     throw new InvalidArgumentError(`the input of the request is damaged: ${String(error)}`);
   }
-}
-
-function unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {
-  const lacks = `the cluster runs version ${app.version} of ${app.name}, which has no ${kind} ${name.slice(0, 128)}`;
-  return version < app.version
-    ? new AppError(`UNKNOWN_${kind.toUpperCase()}`, `${lacks}: update the client`)
-    : versionPending(`${lacks}: deploy the client's version to all members`);
 }

@@ -1,5 +1,6 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
 import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import { WaitingTasks } from '../changes/waiting-tasks.js';
 import type { Version } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
@@ -48,6 +49,7 @@ export class Scheduler {
   readonly #runs: HandlerRuns;
   readonly #cronJobs: CronJobs;
   readonly #parked: ParkedTasks;
+  readonly #waiting: WaitingTasks;
   #timer: Timer | undefined;
   #isAwake = false;
   /** The version of the app whose fields this leader has tried to split. */
@@ -71,6 +73,7 @@ export class Scheduler {
     this.#runs = new HandlerRuns(leader, this.#logFailure, serves);
     this.#cronJobs = new CronJobs(leader.log);
     this.#parked = new ParkedTasks(leader.clock);
+    this.#waiting = new WaitingTasks(leader.machine.latest.app, leader.log);
     onAbort(leader.signal, () => this.#timer?.cancel());
     this.wake();
   }
@@ -100,6 +103,11 @@ export class Scheduler {
     return !this.#leader.signal.aborted;
   }
 
+  /** See `AppReport.waitingTasks`. */
+  get waitingTasks(): string[] {
+    return this.leads ? [...this.#waiting.found] : [];
+  }
+
   /** See `HandlerRuns.hold`. */
   hold(released: Promise<void>): void {
     this.#runs.hold(released);
@@ -112,6 +120,8 @@ export class Scheduler {
     this.#runs.abortObsolete();
     // The end of a pause wakes the scheduler, and so does each comparison of the clocks.
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
+    if (!requests.build.mayRun) return;
+    this.#waiting.found.clear();
     const date = clock.date();
     const clocks = requests.members.clocks();
     if (clocks === undefined || clocks.own === 'wrong') return;
@@ -119,7 +129,7 @@ export class Scheduler {
     const agreed = date - clocks.ahead;
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
     const raiseDelay = this.#raiseIfWanted();
-    if (machine.wantsSplit) this.#splitFields();
+    if (machine.calls.wantsSplit) this.#splitFields();
     this.#recordInputKeys();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
@@ -198,7 +208,8 @@ export class Scheduler {
     const elapsed = clock.now() - this.#startedAt;
     const due: Task[] = [];
     let delay = Infinity;
-    for (const task of machine.tasks.inOrder(queue)) {
+    const waiting = machine.replicatesChanges ? this.#waiting : undefined;
+    for (const task of waiting?.inOrder(machine.tasks, queue, now) ?? machine.tasks.inOrder(queue)) {
       if (running.size + due.length >= (handler?.concurrency ?? TIMER_CONCURRENCY)) break;
       if (running.has(task.id) || this.#runs.isBusy(task) || this.#serves?.(task.key) === false) continue;
       // A new effect has the date of its command, which may be ahead of this clock.
@@ -206,7 +217,9 @@ export class Scheduler {
         delay = task.due - now;
         break;
       }
+      const waits = waiting?.waits(task) === true;
       if (handler === undefined && queue !== TIMERS) return this.#warnOfMissingHandler(queue, task, elapsed);
+      if (waits) continue;
       if (this.#awaitsMigration(task)) break;
       if (isSuspect(task)) {
         const waitsUntil = this.#suspectSince === undefined ? SUSPECT_DELAY : this.#suspectSince + LONG_SUSPECT;
@@ -240,9 +253,9 @@ export class Scheduler {
     const version = machine.meta.inputKeys === undefined ? DERIVED_IDS_SINCE : INPUT_KEYS_SINCE;
     if (!raise.lacks(version) || raise.attempt !== undefined) return Infinity;
     const isNew = machine.meta.mayRaise === true;
-    const isUsed = machine.wantsSplit || machine.tasks.size(TIMERS) > 0;
+    const isUsed = machine.calls.wantsSplit || machine.tasks.size(TIMERS) > 0;
     const timersWait = this.#awaitsInputKeys;
-    const isUrgent = timersWait || machine.wantsOrdering || this.#hasParked || (isNew && isUsed);
+    const isUrgent = timersWait || machine.calls.wantsOrdering || this.#hasParked || (isNew && isUsed);
     // A raise needs all members, so a new cluster does not wait for its first ordering key.
     if (!isUrgent && !(isNew && Object.keys(machine.latest.app.effects).length > 0)) return Infinity;
     if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();

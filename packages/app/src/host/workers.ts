@@ -4,7 +4,7 @@ import { toMilliseconds } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
-import { historyOf } from '../machine/versions.js';
+import { historyOf } from '../calls/versions.js';
 import { checkInput } from '../schema.js';
 import { decode } from '../state/codec.js';
 import { CallCounts } from './call-counts.js';

@@ -88,7 +88,9 @@ function describe({ app: latest, keys, replicas }: InspectDeps): AppDescription 
     version: app.version,
     storage: hasDatabase(app) ? 'sqlite' : 'memory',
     isSharded: keys !== undefined,
-    commands: machine?.meta.manifest?.commands ?? Object.keys(app.commands).sort(),
+    commands:
+      (machine?.replicatesChanges === true ? undefined : machine?.meta.manifest?.commands) ??
+      Object.keys(app.commands).sort(),
     queries: Object.keys(app.queries).sort(),
   };
 }

@@ -1,5 +1,6 @@
 import { UnknownEntryError } from '@lolraft/raft-core';
-import { decodeMessage, type Entry, isMessage, type Message, UNCHECKED } from '../machine/messages.js';
+import { type Changes, decodeChanges } from '../changes/entry.js';
+import { decodeMessage, type Entry, hasChanges, isMessage, type Message, UNCHECKED } from '../machine/messages.js';
 
 /** A command as its entry records it. The log does not record whether it has succeeded. */
 export interface LoggedCommand {
@@ -9,22 +10,30 @@ export interface LoggedCommand {
   readonly name?: string | undefined;
   /** Encoded by the codec. The entry of a timer has it only if the command has a schema. */
   readonly input?: string | undefined;
+  /** The length of an input that is left out. */
+  readonly inputLength?: number | undefined;
   /** The key of the timer that has run the command. */
   readonly timer?: string | undefined;
   readonly shardKey?: string | undefined;
 }
 
+/** Only an evaluated entry has `changes`. */
+export interface LoggedEntry extends Message<Entry> {
+  readonly changes?: Changes;
+}
+
 /** The date of an entry of a declared app, in milliseconds since 1970. Undefined as for `readEntry`. */
 export function dateOfEntry(payload: Uint8Array): number | undefined {
-  return readEntry(payload)?.header.now;
+  return readEntry(payload, false)?.header.now;
 }
 
 /** Undefined for the payload of another kind of app or of a newer build, and for a damaged one. */
-export function readEntry(payload: Uint8Array): Message<Entry> | undefined {
+export function readEntry(payload: Uint8Array, withChanges = true): LoggedEntry | undefined {
   if (!isMessage(payload)) return undefined;
   try {
     const message = decodeMessage<Partial<Entry> | null>(payload);
-    return typeof message.header?.now === 'number' ? (message as Message<Entry>) : undefined;
+    if (typeof message.header?.now !== 'number') return undefined;
+    return { ...(message as Message<Entry>), ...(withChanges && hasChanges(payload) && decodeChanges(message.input)) };
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof UnknownEntryError) return undefined;
     throw error;
@@ -32,7 +41,16 @@ export function readEntry(payload: Uint8Array): Message<Entry> | undefined {
 }
 
 /** Undefined for an entry that runs no command. */
-export function commandOf({ header: entry, input }: Message<Entry>): LoggedCommand | undefined {
+export function commandOf(entry: LoggedEntry): LoggedCommand | undefined {
+  const { changes } = entry;
+  if (changes !== undefined && (changes.base === undefined || changes.hasNotRun === true)) return undefined;
+  const call = callOf(entry);
+  return call && changes?.inputLength !== undefined
+    ? { ...call, input: undefined, inputLength: changes.inputLength }
+    : call;
+}
+
+function callOf({ header: entry, input }: Message<Entry>): LoggedCommand | undefined {
   const { now: date, key: shardKey } = entry;
   if (entry.type === 'command' && entry.version !== UNCHECKED) return { date, name: entry.name, input, shardKey };
   if (entry.type !== 'fire' || entry.error !== undefined) return undefined;

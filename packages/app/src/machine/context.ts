@@ -29,6 +29,8 @@ export interface CommandInfo {
   readonly storesResult?: boolean | undefined;
   /** See `Stamp.ordering`. */
   readonly ordering?: boolean | undefined;
+  /** The most expired results that the command may delete, if its entry has to list them. */
+  readonly maxExpired?: number | undefined;
 }
 
 /** The context of one command. It collects the command's timers and effects, which count only if it succeeds. */

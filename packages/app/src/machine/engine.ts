@@ -1,4 +1,5 @@
 import type {
+  AppError,
   AppHost,
   AppliedCommand,
   DurableState,
@@ -21,6 +22,24 @@ export interface StateTransaction {
   /** Keeps the changes. Returns the new state if that is in memory. A throw fails the command. */
   commit(): StoredState | undefined;
   /** Drops changes that are not committed. A throw is a failure of this node, and never becomes a response. */
+  end(): void;
+}
+
+/** A command on a database whose writes are recorded. */
+export interface RecordedTransaction extends StateTransaction {
+  /**
+   * Called before `commit`. Returns one line of JSON for `Engine.applyRecorded`, or undefined if nothing was written.
+   * A throw fails the command.
+   */
+  recorded(): string | undefined;
+}
+
+/** The commands that a leader evaluates in one turn of the event loop. Each sees the changes of the earlier ones. */
+export interface DatabaseEvaluation {
+  /** Whether another command may follow. */
+  readonly isOpen: boolean;
+  begin(...call: Parameters<Engine['begin']>): RecordedTransaction;
+  /** Undoes all changes. */
   end(): void;
 }
 
@@ -62,6 +81,8 @@ export interface EngineMachine {
   /** Whether the version in force has its state in the database. */
   readonly usesEngine: boolean;
   apply(command: AppliedCommand): Uint8Array;
+  /** What `apply` would pass to `Engine.applyMigrations` for this entry, if it were the next one. */
+  migrationIn(command: AppliedCommand): string | undefined;
   /** Continues with the metadata and tasks that belong to the database. @throws {AppError} `WRONG_CODE` */
   resume(meta: Meta, tasks: Tasks): void;
 }
@@ -95,6 +116,23 @@ export interface Engine {
    * @throws {StorageFailedError | CorruptionError} for a failure of this node, and whatever a step throws.
    */
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
+  /** Undefined if the database cannot be written now. The leader asks again in a later turn. */
+  beginEvaluation(): DatabaseEvaluation | undefined;
+  /**
+   * Within `apply`: repeats the writes of a command, without the app's code.
+   * @param recorded the parsed result of `RecordedTransaction.recorded`.
+   * @returns the error that replaces the command's result if the writes cannot be committed. Nothing has changed then.
+   */
+  applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;
+  /**
+   * Tries these migrations of the latest app, on an empty database if the machine has none. It changes nothing, and
+   * does not block this thread if the database is in a file.
+   * @returns well-formed text for `applyMigrations`, which includes the environment.
+   * @throws {RaftError} that names the migration.
+   */
+  recordMigrations(names: readonly string[], environment: Environment, signal: AbortSignal): Promise<string>;
+  /** Within `apply`: repeats migrations, without the app's code. It creates the database if the machine has none. */
+  applyMigrations(recorded: string): void;
   /** The size of each table of the app. It does not block this thread if the database is in a file. */
   countRows(query: RunningQuery): Promise<[table: string, rows: number][]>;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */

@@ -1,6 +1,7 @@
 import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core/client/internal';
 import type { Manifest } from '../manifest.js';
-import type { InitialState } from './initial-state.js';
+import type { MigrationRecord } from '../state/database.js';
+import type { InitialState } from '../calls/initial-state.js';
 
 /**
  * Requests and log entries of a declared app have one layout: the bytes 0xFF 0x4C, the format, a header as JSON, a line
@@ -13,6 +14,11 @@ const FORMAT = 1;
  * request with an idempotency key, and a snapshot or piece with stored results or split fields.
  */
 const EXTENDED_FORMAT = 2;
+/**
+ * The same layout, for the snapshots and entries of an app that replicates changes. The input of an evaluated entry
+ * follows one more line: see `encodeChanges`.
+ */
+const CHANGES_FORMAT = 3;
 const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
@@ -26,6 +32,9 @@ export const DERIVED_IDS_SINCE = 7;
 
 /** The cluster version from which the key of a timer's effect also depends on the effect's input. */
 export const INPUT_KEYS_SINCE = 8;
+
+/** The cluster version from which entries may hold changes. */
+export const CHANGES_SINCE = 9;
 
 export interface Message<H> {
   readonly header: H;
@@ -52,6 +61,10 @@ export interface Request {
   /** Whether the client can read the data of an error in the response to a command. Older builds cannot. */
   readonly data?: true | undefined;
   readonly idempotencyKey?: string | undefined;
+  /** Only from an app that replicates changes: the caller's migrations, as `idsOf` gives them. */
+  readonly migrations?: string | undefined;
+  /** The paths of the input that the caller's own schema drops too: see `droppedFields`. */
+  readonly drops?: readonly string[] | undefined;
 }
 
 /** @limit Characters of an idempotency key. */
@@ -122,6 +135,28 @@ export interface UpgradeFailure {
   readonly isOfTasks?: boolean | undefined;
 }
 
+/** The entries of a named migration. They are appended as they are. See `MigrationLog`. */
+export type MigrationOperation =
+  | { readonly type: 'beginMigration'; readonly build: string }
+  /** Its input is a part of the migration's changes. */
+  | { readonly type: 'fragment'; readonly base: string; readonly position: number }
+  | {
+      readonly type: 'commitMigration';
+      readonly base: string;
+      readonly fragments: number;
+      readonly target: Manifest;
+      readonly migrations: readonly MigrationRecord[];
+    }
+  | { readonly type: 'abortMigration' }
+  /** A restored cluster goes back to a log of calls. */
+  | { readonly type: 'logCalls'; readonly target: Manifest };
+
+const MIGRATION_TYPES = new Set(['beginMigration', 'fragment', 'commitMigration', 'abortMigration', 'logCalls']);
+
+export function isMigrationEntry(entry: Entry): entry is Entry & MigrationOperation {
+  return MIGRATION_TYPES.has(entry.type);
+}
+
 export type Operation = { readonly key?: string | undefined } & (
   | {
       readonly type: 'command';
@@ -144,7 +179,13 @@ export type Operation = { readonly key?: string | undefined } & (
   | { readonly type: 'useInputKeys' }
   | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
   /** `removes`: the version in force loses unused commands, which all members lack. */
-  | { readonly type: 'upgrade'; readonly target: Manifest; readonly removes?: true | undefined }
+  | {
+      readonly type: 'upgrade';
+      readonly target: Manifest;
+      readonly removes?: true | undefined;
+      /** If `target` replicates changes: those that count as applied. */
+      readonly migrations?: readonly MigrationRecord[] | undefined;
+    }
   | {
       readonly type: 'fire';
       readonly id: string;
@@ -170,6 +211,7 @@ export type Operation = { readonly key?: string | undefined } & (
   /** A leader begins an attempt that an earlier leader may have begun. See `Task.starts`. */
   | { readonly type: 'begin'; readonly id: string; readonly due: number; readonly starts: number }
   | Settlement
+  | MigrationOperation
 );
 
 export type Entry = Operation & Stamp;
@@ -178,16 +220,29 @@ export function isExtended(message: Uint8Array): boolean {
   return message[2] === EXTENDED_FORMAT;
 }
 
+export function hasChanges(message: Uint8Array): boolean {
+  return message[2] === CHANGES_FORMAT;
+}
+
 export function isMessage(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && bytes[1] === MARK[1];
 }
 
 /** @param extended see `EXTENDED_FORMAT`. */
 export function encodeMessage(header: object, input = '', extended = false): Uint8Array {
-  const bytes = Buffer.from(`...${JSON.stringify(header)}\n${input}`);
+  return frame(extended ? EXTENDED_FORMAT : FORMAT, header, input);
+}
+
+/** See `CHANGES_FORMAT`. */
+export function encodeChangesMessage(header: object, body = ''): Uint8Array {
+  return frame(CHANGES_FORMAT, header, body);
+}
+
+function frame(format: number, header: object, body: string): Uint8Array {
+  const bytes = Buffer.from(`...${header === last?.header ? last.text : JSON.stringify(header)}\n${body}`);
   bytes[0] = MARK[0];
   bytes[1] = MARK[1];
-  bytes[2] = extended ? EXTENDED_FORMAT : FORMAT;
+  bytes[2] = format;
   return bytes;
 }
 
@@ -196,7 +251,7 @@ let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
 export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
-  if (bytes[2] !== FORMAT && !isExtended(bytes))
+  if (bytes[2] !== FORMAT && !isExtended(bytes) && !hasChanges(bytes))
     throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
   const message = textOf(bytes, HEAD_BYTES);
   const end = message.indexOf('\n');
@@ -213,9 +268,19 @@ export function decodeRequest(bytes: Uint8Array, types: readonly Request['type']
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof UnknownEntryError)) throw error;
   }
-  const { type, app, cluster, version, name, key = '', idempotencyKey } = message?.header ?? {};
-  const areTexts = [app, cluster, name, key].every((field) => typeof field === 'string');
-  if (!areTexts || typeof version !== 'number' || !types.includes(type as Request['type']))
+  const {
+    type,
+    app,
+    cluster,
+    version,
+    name,
+    key = '',
+    idempotencyKey,
+    migrations = '',
+    drops = [],
+  } = message?.header ?? {};
+  const areTexts = [app, cluster, name, key, migrations].every((field) => typeof field === 'string');
+  if (!areTexts || !Array.isArray(drops) || typeof version !== 'number' || !types.includes(type as Request['type']))
     throw new InvalidArgumentError('the request is damaged, or comes from a newer build of lol');
   checkIdempotencyKey(idempotencyKey);
   return message as Message<Request>;

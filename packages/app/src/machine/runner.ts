@@ -16,7 +16,7 @@ import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
 import type { TaskDraft } from './task-draft.js';
-import { migrate } from './versions.js';
+import { migrate } from '../calls/versions.js';
 
 /** A command decodes and encodes each field that it uses, which is slow above this many bytes. */
 const LARGE_FIELDS = 64 * 1024;
@@ -26,7 +26,7 @@ const BUG_LOG_INTERVAL = 10_000;
 /** Wraps each call of code that must be deterministic. */
 export type Guard = <T>(run: () => T) => T;
 
-interface CommandCall {
+export interface CommandCall {
   readonly app: DeclaredApp;
   /** The names of the commands in force. The code may have more. */
   readonly commands: readonly string[];
@@ -35,7 +35,9 @@ interface CommandCall {
   readonly input: string;
   readonly info: CommandInfo;
   /** Set if the state of `app` is a database. */
-  readonly engine?: Engine | undefined;
+  readonly engine?: Pick<Engine, 'begin'> | undefined;
+  /** Replaces `Runner.commit`. */
+  readonly commit?: (transaction: StateTransaction, scope: CommandScope, response: string) => StoredState;
 }
 
 interface QueryCall {
@@ -50,7 +52,7 @@ interface QueryCall {
   readonly engine?: Engine | undefined;
 }
 
-interface CommandResult {
+export interface CommandResult {
   readonly state: StoredState;
   readonly response: string;
   readonly scope: CommandScope;
@@ -94,7 +96,8 @@ export class Runner {
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
       if (info.storesResult === true) checkStorable(response, name);
       if (scope.lacksOrdering) this.#withoutOrdering(name, info);
-      done = { state: this.commit(transaction, contents, scope, info.key), response, scope };
+      const state = call.commit?.(transaction, scope, response) ?? this.commit(transaction, contents, scope, info.key);
+      done = { state, response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
       return callerError(call.engine === undefined ? error : statementError(error), 'COMMAND_FAILED');

@@ -1,9 +1,10 @@
 import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
 import type { Manifest } from '../manifest.js';
+import type { MigrationRecord } from '../state/database.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
-import { decodeMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
+import { decodeMessage, encodeChangesMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
 import { comparedFields, isTask, type Task, type TaskRecord, Tasks } from './tasks.js';
 
 /** The metadata of the replicated state. */
@@ -39,6 +40,27 @@ export interface Meta {
   readonly now: number;
   /** The sequence number of the last task. */
   readonly sequence: number;
+
+  // Only an app that replicates changes has the fields below.
+
+  /** The term and index of the last entry that has changed the state. Changes apply only if they name it. */
+  readonly base?: string | undefined;
+  /** Those that have run, in that order. */
+  readonly migrations?: readonly MigrationRecord[] | undefined;
+  /** The build whose migration has begun and not ended, and how often in a row that has happened. */
+  readonly attempts?: { readonly build: string; readonly count: number } | undefined;
+  /**
+   * Set after a log of calls, whose replicas may differ in the order of keys. Changes edit the texts of fields, so a
+   * migration must first give all replicas the leader's.
+   */
+  readonly fieldsMayDiffer?: true | undefined;
+}
+
+export const NO_META: Meta = { now: 0, sequence: 0 };
+
+/** The part of the metadata that only a log of changes has, in a fixed order. */
+export function changesMeta({ base, migrations, attempts, fieldsMayDiffer }: Partial<Meta>): Partial<Meta> {
+  return { base, migrations, attempts, fieldsMayDiffer };
 }
 
 /** All of the replicated state. */
@@ -87,6 +109,7 @@ export function writeSnapshot(
     inputKeys,
     now,
     sequence,
+    ...changesMeta(meta),
     fields: fields.encoded,
     tables: [...tables.keys()],
   };
@@ -94,7 +117,7 @@ export function writeSnapshot(
   const isExtended = fields.isSplit || tasks.results.bytes > 0;
   return {
     async *read() {
-      yield encodeMessage(header, '', isExtended);
+      yield meta.base === undefined ? encodeMessage(header, '', isExtended) : encodeChangesMessage(header);
       for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, textsOf(tree));
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);

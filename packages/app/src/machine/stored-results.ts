@@ -43,8 +43,16 @@ function byExpiry(a: StoredResult, b: StoredResult): number {
 /** The order and the sizes of the stored results. It is derived from them, and is not replicated. */
 export class ResultIndex {
   bytes = 0;
-  readonly #byExpiry = newTree<StoredResult, undefined>(byExpiry);
-  readonly #bytesByKey = new Map<string, number>();
+  #byExpiry = newTree<StoredResult, undefined>(byExpiry);
+  #bytesByKey = new Map<string, number>();
+
+  clone(): ResultIndex {
+    const copy = new ResultIndex();
+    copy.bytes = this.bytes;
+    copy.#byExpiry = this.#byExpiry.clone();
+    copy.#bytesByKey = new Map(this.#bytesByKey);
+    return copy;
+  }
 
   /** The result that expires first. */
   get oldest(): StoredResult | undefined {

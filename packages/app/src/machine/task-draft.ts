@@ -5,16 +5,20 @@ import { decode } from '../state/codec.js';
 import { encodeTaskInput, type NewerKey, type Task, type TaskRecord, type Tasks } from './tasks.js';
 
 /** Why `app` could not run a timer or an effect. Undefined if it could. */
-export function taskError(app: DeclaredApp, { kind, name, input }: Task): string | undefined {
+export function taskError(
+  app: DeclaredApp,
+  { kind, name, input }: Task,
+  otherwise = 'rewrite or drop them in migrate',
+): string | undefined {
   const schemas = kind === 'timer' ? app.input : app.effects;
   const waiting = kind === 'timer' ? `timers wait for the command ${name}` : `effects of the name ${name} wait`;
   if (!Object.hasOwn(kind === 'timer' ? app.commands : schemas, name))
-    return `${waiting}: keep it until they have run, or rewrite or drop them in migrate`;
+    return `${waiting}: keep it until they have run, or ${otherwise}`;
   try {
     if (Object.hasOwn(schemas, name)) checkInput(schemas, name, decode(input));
     return undefined;
   } catch (error) {
-    return `${waiting}, and ${errorMessage(error)}. Accept the old input, or rewrite or drop them in migrate`;
+    return `${waiting}, and ${errorMessage(error)}. Accept the old input, or ${otherwise}`;
   }
 }
 

@@ -48,11 +48,17 @@ export interface NewerKey extends Pick<Task, 'id' | 'key'> {
   readonly text: string;
 }
 
+/** A part of the changes of a migration that is not committed. See `MigrationLog`. */
+export interface Fragment extends Pick<Task, 'id' | 'key'> {
+  readonly kind: 'fragment';
+  readonly text: string;
+}
+
 /** What `Tasks` stores. Snapshots, databases and moves copy all kinds alike. */
-export type TaskRecord = Task | StoredResult | NewerKey;
+export type TaskRecord = Task | StoredResult | NewerKey | Fragment;
 
 export function isTask(record: TaskRecord | undefined): record is Task {
-  return record !== undefined && record.kind !== 'result' && record.kind !== 'newer';
+  return record !== undefined && record.kind !== 'result' && record.kind !== 'newer' && record.kind !== 'fragment';
 }
 
 /** Characters of `Task.lastError`. */
@@ -95,6 +101,8 @@ export function encodeTaskInput(input: unknown, what: string): string {
 function hashOf(task: TaskRecord): number {
   if (task.kind === 'result') return hashOfResult(task);
   if (task.kind === 'newer') return hashText(task.text, task.version);
+  // All fragments are deleted in one step, and the state that they give is compared anyway.
+  if (task.kind === 'fragment') return hashText(task.id, task.text.length);
   const { id, key, kind, name, input, due, sequence, attempts, starts, schedule, error, orderingKey } = task;
   const others = [id, key, kind, name, due, sequence, attempts, starts, schedule, error];
   if (orderingKey !== undefined) others.push(orderingKey);
@@ -131,8 +139,8 @@ function listName(queue: string, { kind, name }: Task): string {
 /** The tasks of an app, and the results of its idempotency keys: part of its replicated state. */
 export class Tasks {
   /** By the encoded tuple of key and id. */
-  readonly byId = newTree<string, TaskRecord>(compareStrings);
-  readonly results = new ResultIndex();
+  readonly byId: Tree<string, TaskRecord>;
+  readonly results: ResultIndex;
   /** By shard key. */
   readonly newerKeys = new Map<string, NewerKey>();
   /** Grows with each change on this node. */
@@ -146,6 +154,14 @@ export class Tasks {
   readonly #lists = new Map<string, TaskList>();
   /** By key and ordering key, and then by sequence: the queued effects that have an ordering key. */
   readonly #ordered = new Map<string, Tree<number, Task>>();
+  readonly #isCopy: boolean;
+
+  /** @param original is copied in constant time, for evaluating commands. A copy has no queues and no digest. */
+  constructor(original?: Tasks) {
+    this.byId = original?.byId.clone() ?? newTree(compareStrings);
+    this.results = original?.results.clone() ?? new ResultIndex();
+    this.#isCopy = original !== undefined;
+  }
 
   record(key: string, id: string): TaskRecord | undefined {
     return this.byId.get(encodeKey([key, id]));
@@ -166,12 +182,13 @@ export class Tasks {
    * @param isQueued on shards: false for a task of a key that the group does not serve. It is in no queue then.
    */
   put(task: TaskRecord, isQueued = true): void {
-    this.delete(task.key, task.id);
-    this.byId.set(encodeKey([task.key, task.id]), task);
-    this.digest = (this.digest + hashOf(task)) | 0;
+    const encodedId = encodeKey([task.key, task.id]);
+    this.#delete(encodedId);
+    this.byId.set(encodedId, task);
+    if (!this.#isCopy) this.digest = (this.digest + hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, isQueued);
     else if (task.kind === 'newer') this.newerKeys.set(task.key, task);
-    else this.results.add(task);
+    else if (task.kind === 'result') this.results.add(task);
   }
 
   isQueued(task: Task): boolean {
@@ -184,6 +201,7 @@ export class Tasks {
 
   /** Adds a stored task to its queue, or removes it. The queues are not replicated. */
   setQueued(task: Task, isQueued: boolean): void {
+    if (this.#isCopy) return;
     if (task.orderingKey === undefined) this.#setIn(queueOf(task), task, isQueued);
     else this.#setOrdered(encodeKey([task.key, task.orderingKey]), task, isQueued);
     if (isQueued) this.latestStart = Math.max(this.latestStart, delayStart(task));
@@ -222,14 +240,18 @@ export class Tasks {
   }
 
   delete(key: string, id: string): void {
-    const task = this.record(key, id);
-    if (this.journal?.has(encodeKey([key, id])) === false) this.journal.set(encodeKey([key, id]), task);
+    this.#delete(encodeKey([key, id]));
+  }
+
+  #delete(encodedId: string): void {
+    const task = this.byId.get(encodedId);
+    if (this.journal?.has(encodedId) === false) this.journal.set(encodedId, task);
     if (task === undefined) return;
-    this.byId.delete(encodeKey([key, id]));
-    this.digest = (this.digest - hashOf(task)) | 0;
+    this.byId.delete(encodedId);
+    if (!this.#isCopy) this.digest = (this.digest - hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, false);
-    else if (task.kind === 'newer') this.newerKeys.delete(key);
-    else this.results.delete(task);
+    else if (task.kind === 'newer') this.newerKeys.delete(task.key);
+    else if (task.kind === 'result') this.results.delete(task);
   }
 
   /** The lists of one queue, or of all. */

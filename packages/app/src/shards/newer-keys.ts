@@ -1,9 +1,10 @@
 import type { Version } from '../define-app.js';
 import type { Contents } from '../machine/snapshot.js';
 import { type NewerKey, type TaskRecord, Tasks } from '../machine/tasks.js';
-import { historyOf, wrongCode } from '../machine/versions.js';
+import { historyOf } from '../calls/versions.js';
 import { storeState } from '../state/stored-state.js';
 import { entriesOf, shardKeysIn } from './shard-keys.js';
+import { wrongCode } from '../errors.js';
 
 /*
  * A restore joins all shards into one group, which has one version. The shards of a backup may have several, and the

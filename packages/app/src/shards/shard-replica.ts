@@ -2,7 +2,7 @@ import { type AppHost, InvalidArgumentError, type RaftApp, type SnapshotSource }
 import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { versionPending } from '../errors.js';
+import { versionPending, wrongCode } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import type { Machine } from '../machine/machine.js';
 import {
@@ -17,7 +17,7 @@ import {
 import { TaskDraft } from '../machine/task-draft.js';
 import { hasUsedOrdering } from '../machine/task-order.js';
 import { isTask, type Tasks, TIMERS } from '../machine/tasks.js';
-import { rulesFor, wrongCode } from '../machine/versions.js';
+import { rulesFor } from '../calls/versions.js';
 import type { Manifest } from '../manifest.js';
 import { NO_STATE, type StoredState } from '../state/stored-state.js';
 import { ImportGate } from './import-gate.js';
@@ -214,7 +214,7 @@ export class ShardReplica {
     if (version < manifest.version) {
       machine.tasks = tasksWith(packKeys(machine, manifest.version));
       machine.meta = { ...machine.meta, unused: header.unused };
-      machine.initialize(header.manifest);
+      machine.calls.initialize(header.manifest);
     }
     if (version > manifest.version) {
       const tasks = packKeys({ state, tasks: tasksWith(piece.tasks) }, version);
@@ -233,15 +233,15 @@ export class ShardReplica {
     if (manifest === undefined) return;
     const index = this.#host?.logStatus?.().commitIndex ?? Infinity;
     if (machine.meta.manifest === undefined) machine.meta = { ...machine.meta, unused, mayRaise, inputKeys };
-    if (machine.meta.manifest === undefined) machine.initialize(manifest);
+    if (machine.meta.manifest === undefined) machine.calls.initialize(manifest);
     // The gate admits a newer piece only if another piece, which has since set the version, was in flight.
-    else if (machine.meta.manifest.version < manifest.version) machine.upgradeTo(manifest, index);
-    machine.usedUntil.set(manifest.version, index);
+    else if (machine.meta.manifest.version < manifest.version) machine.calls.upgradeTo(manifest, index);
+    machine.calls.usedUntil.set(manifest.version, index);
     const { state, tasks } = this.#migrated(piece, false);
     for (const [name, tree] of state.tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
     for (const task of tasks.byId.values()) {
       machine.tasks.put(task, false);
-      if (task.kind === 'timer') machine.use(task.name);
+      if (task.kind === 'timer') machine.calls.use(task.name);
     }
     const { meta } = machine;
     machine.meta = {

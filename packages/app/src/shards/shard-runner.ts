@@ -8,7 +8,7 @@ import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import type { Task } from '../machine/tasks.js';
-import { classVersionOf, historyOf, migrate } from '../machine/versions.js';
+import { classVersionOf, historyOf, migrate } from '../calls/versions.js';
 import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -27,6 +27,8 @@ type Copy = readonly [RowTree, RowTree];
 /** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
 export function checkShardable(app: DeclaredApp): void {
   const latest = versionOf(app);
+  if (latest.migrations !== undefined)
+    throw new InvalidArgumentError(`${app.name} cannot run on shards, which log calls: remove replicate: 'changes'`);
   if (hasDatabase(app))
     throw new InvalidArgumentError(
       `${app.name} cannot run on shards, because its state is SQLite: start it without shardApp`,

@@ -1,10 +1,19 @@
 /** Begins the only field in the manifest of a version whose state is a database. */
 export const SCHEMA_FIELD = 'the SQL schema ';
 
+/** A named migration, as the replicated state records it. */
+export interface MigrationRecord {
+  readonly name: string;
+  /** Only for SQL: changes with its statements, but not with comments or white space. */
+  readonly checksum?: string | undefined;
+}
+
 /** The part of a `DatabaseDeclaration` that `defineApp` uses. */
 export interface DatabaseSchema {
   /** Changes with the schema. */
   readonly fingerprint: string;
+  /** The parts of the schema, in the order in which a new cluster runs them. */
+  readonly migrations: readonly MigrationRecord[];
   /**
    * The statements that lead from the schema of `previous` to this one, or undefined if only `migrate` does.
    * @throws {InvalidArgumentError} if this version cannot follow that one.

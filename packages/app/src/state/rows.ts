@@ -1,5 +1,6 @@
-import { AppError, type Stepwise } from '@lolraft/raft-core/client/internal';
-import { newRowTree, type Row, type RowTree } from './tree.js';
+import { AppError } from '@lolraft/raft-core/client/internal';
+import type { RowChange, StateChanges, TableChanges } from './changes.js';
+import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
 import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
@@ -17,6 +18,8 @@ export interface Access {
 }
 
 const ROWS_PER_STEP = 32;
+/** This many characters count as one more row of a step. */
+const ROW_COST = 4_096;
 
 const rowName = (table: string, key: string): string => `state.${table}.get(${JSON.stringify(decodeKey(key))})`;
 
@@ -40,6 +43,9 @@ export class Rows {
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
   #pendingKeys: string[] = [];
+  /** Keys that may have been deleted. */
+  #deletedKeys: Set<string> | undefined;
+  #wasCleared = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -124,6 +130,7 @@ export class Rows {
   delete(key: string): boolean {
     this.#checkWritable();
     if (!this.tree.has(key)) return false;
+    (this.#deletedKeys ??= new Set()).add(key);
     this.#decoded.delete(key);
     return this.#ownTree().delete(key);
   }
@@ -132,6 +139,7 @@ export class Rows {
     this.#checkWritable();
     this.version++;
     this.#tree = newRowTree();
+    this.#wasCleared = true;
     this.#pendingKeys = [];
     this.#decoded.clear();
   }
@@ -142,63 +150,80 @@ export class Rows {
     this.#readable();
   }
 
+  /** See `TableChanges.source`. */
+  get source(): TableChanges['source'] {
+    return this.#access === undefined || this.#wasCleared ? null : this.#name;
+  }
+
   /**
-   * Encodes the rows that may have changed. Returns the function that stores them, which cannot fail.
+   * Encodes the rows that may have changed, and yields those that have, in small groups. A group may be stored before
+   * the next one is read.
    * @throws {AppError} `INVALID_VALUE`
    */
-  prepare(field: string, owners: Owners): () => RowTree {
-    this.#readable();
-    const rows: [string, string, unknown][] = [];
-    for (const [key, value] of this.#decoded) rows.push([key, encode(value, () => rowName(field, key), owners), value]);
-    return () => {
-      const tree = this.#target();
-      for (const [key, text, value] of rows) tree.put(key, text, value);
-      return tree;
-    };
-  }
-
-  /** Like `prepare` and its result, but a failure leaves the tree half changed. */
-  *storeInSteps(field: string, owners: Owners): Stepwise<RowTree> {
-    this.#readable();
-    const tree = this.#target();
-    let count = 0;
-    for (const [key, value] of this.#decoded) {
-      putRow(tree, field, key, value, owners);
-      if (++count % ROWS_PER_STEP === 0) yield;
+  *changes(field: string, owners: Owners): Generator<RowChange[], void, undefined> {
+    const tree = this.#readable();
+    const stored = this.source === null ? undefined : this.#stored;
+    const step = new Step();
+    for (const key of this.#deletedKeys ?? []) {
+      const isDeleted = stored?.has(key) === true && !tree.has(key) && !this.#decoded.has(key);
+      if (step.add(key, isDeleted ? [key, undefined] : undefined)) yield step.take();
     }
-    return tree;
-  }
-
-  /** The tree that the state gets. The app may keep a table that it has created, so that is copied. */
-  #target(): RowTree {
-    if (this.#access === undefined) return this.#tree.clone();
-    if (this.#tree !== this.#stored) this.#stored.adopt(this.#tree);
-    return this.#stored;
+    for (const [key, value] of this.#decoded) {
+      const text = encode(value, () => rowName(field, key), owners);
+      if (step.add(text, stored?.get(key)?.text === text ? undefined : [key, newRow(key, text, value)]))
+        yield step.take();
+    }
+    yield step.take();
   }
 }
 
-/** A new tree with the results of `change`: see `AppDefinition.migrateRows`. @throws {AppError} `INVALID_VALUE` */
-export function* mapRows(table: string, tree: RowTree, change: (row: never, key: never) => unknown): Stepwise<RowTree> {
-  const mapped = newRowTree();
-  for (const [key, { text }] of tree.entries()) {
+/** Collects the changed rows of a bounded amount of work. */
+class Step {
+  #rows: RowChange[] = [];
+  #length = 0;
+
+  /** Returns whether the step is full. */
+  add(text: string, change: RowChange | undefined): boolean {
+    if (change !== undefined) this.#rows.push(change);
+    this.#length += text.length + ROW_COST;
+    return this.#length >= ROWS_PER_STEP * ROW_COST;
+  }
+
+  take(): RowChange[] {
+    const rows = this.#rows;
+    this.#rows = [];
+    this.#length = 0;
+    return rows;
+  }
+}
+
+/**
+ * The steps that replace each row by the result of `change`. They may be stored in `tree` meanwhile.
+ * @param subject names `change` in error messages.
+ * @throws {AppError} `INVALID_VALUE`
+ */
+export function* mapRows(
+  subject: string,
+  table: string,
+  tree: RowTree,
+  change: (row: never, key: never) => unknown,
+): Generator<StateChanges, void, undefined> {
+  const step = new Step();
+  const take = (): StateChanges => ({ tables: [{ name: table, source: table, rows: step.take() }] });
+  for (const [key, { text }] of tree.clone().entries()) {
     const row = decode(text);
+    const name = (): string => rowName(table, key);
     let value: unknown;
     try {
       value = change(row as never, decodeKey(key) as never);
     } catch (error) {
-      throw invalidValue(`migrateRows failed for ${rowName(table, key)}: ${errorMessage(error)}`);
+      throw invalidValue(`${subject} failed for ${name()}: ${errorMessage(error)}`);
     }
     // A function that changes its row in place, such as `(row) => (row.n = 1)`, would erase the table.
-    const isChanged = (): boolean => encode(row, () => rowName(table, key)) !== text;
-    if (value === undefined ? text !== '' : typeof value !== 'object' && isChanged())
-      throw invalidValue(`migrateRows returned no row for ${rowName(table, key)}: return the new row`);
-    putRow(mapped, table, key, value);
-    if (mapped.size % ROWS_PER_STEP === 0) yield;
+    if (value === undefined ? text !== '' : typeof value !== 'object' && encode(row, name) !== text)
+      throw invalidValue(`${subject} returned no row for ${name()}: return the new row`);
+    const mapped = encode(value, name);
+    if (step.add(mapped, mapped === text ? undefined : [key, newRow(key, mapped, value)])) yield take();
   }
-  return mapped;
-}
-
-function putRow(tree: RowTree, table: string, key: string, value: unknown, owners?: Owners): void {
-  const text = encode(value, () => rowName(table, key), owners);
-  tree.put(key, text, value);
+  yield take();
 }

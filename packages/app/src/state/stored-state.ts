@@ -1,12 +1,13 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import { invalidValue } from '../errors.js';
+import type { RowChange, StateChanges } from './changes.js';
 import { isPlainObject, type Owners, ValueCheck } from './check-value.js';
 import { hashText } from './digest.js';
 import { Fields, type FieldValues, type Part } from './fields.js';
 import type { Key } from './keys.js';
 import type { Rows } from './rows.js';
 import { rowsOf, Table } from './table.js';
-import type { RowTree } from './tree.js';
+import { newRowTree, type RowTree } from './tree.js';
 
 /**
  * The state of an app between two commands. It exists only in encoded form, so nothing outside of a command can change
@@ -48,9 +49,43 @@ export function splitFields({ fields, tables }: StoredState): StoredState {
   return { fields: new Fields(fields.names, [], true).with([], Object.fromEntries(values), new Map()), tables };
 }
 
-/** See `Draft.of` and `Draft.store`. */
+/** See `Draft.of`. */
 export function storeState(state: unknown): StoredState {
-  return Draft.of(state).store();
+  return storeChanges(NO_STATE, Draft.of(state).changes());
+}
+
+/** Returns the new state, which replaces `state`: they share their trees. */
+export function storeChanges(state: StoredState, changes: StateChanges): StoredState {
+  const tables = tablesAfter(state.tables, changes);
+  let tablesDigest = tables === state.tables ? state.tablesDigest : undefined;
+  for (const { name, rows } of changes.tables) {
+    if (rows.length === 0) continue;
+    const tree = tables.get(name) as RowTree;
+    if (tablesDigest !== undefined) tablesDigest -= tableDigest(name, tree);
+    for (const [key, row] of rows) {
+      if (row === undefined) tree.delete(key);
+      else tree.set(key, row);
+    }
+    if (tablesDigest !== undefined) tablesDigest = (tablesDigest + tableDigest(name, tree)) | 0;
+  }
+  return { fields: changes.fields ?? state.fields, tables, tablesDigest };
+}
+
+function tablesAfter(old: StoredState['tables'], { tables, isComplete }: StateChanges): StoredState['tables'] {
+  if (isComplete !== true && tables.every(({ name, source }) => source === name)) return old;
+  const trees = new Map(isComplete === true ? [] : old);
+  for (const { name, source } of tables) trees.set(name, source === null ? newRowTree() : (old.get(source) as RowTree));
+  return trees;
+}
+
+/** Like `storeChanges` for each step. A failure leaves the trees half changed. */
+export function* storeInSteps(state: StoredState, steps: Iterable<StateChanges>): Stepwise<StoredState> {
+  let stored = state;
+  for (const changes of steps) {
+    stored = storeChanges(stored, changes);
+    yield;
+  }
+  return stored;
 }
 
 /** A state whose fields are encoded, and whose rows are not yet. Its methods throw the `AppError` `INVALID_VALUE`. */
@@ -108,23 +143,24 @@ export class Draft {
     );
   }
 
-  /** The trees of stored tables change only if all rows can be encoded. Returns the tree of each table. */
-  storeRows(): [string, RowTree][] {
-    const commits = this.#tables.map(([name, rows]) => [name, rows.prepare(name, this.#owners)] as const);
+  /** @param isComplete whether this draft has all tables of the state. */
+  changes(isComplete = true): StateChanges {
+    const tables = this.#tables.map(([name, table]) => {
+      const rows: RowChange[] = [];
+      for (const step of table.changes(name, this.#owners)) rows.push(...step);
+      return { name, source: table.source, rows };
+    });
     this.#refuseCycle();
-    return commits.map(([name, commit]) => [name, commit()]);
+    return { fields: this.#fields, tables, isComplete };
   }
 
-  store(): StoredState {
-    return { fields: this.#fields, tables: new Map(this.storeRows()) };
-  }
-
-  /** Like `store`, but a failure leaves the trees half changed. */
-  *storeInSteps(): Stepwise<StoredState> {
-    const tables = new Map<string, RowTree>();
-    for (const [name, rows] of this.#tables) tables.set(name, yield* rows.storeInSteps(name, this.#owners));
+  /** Like `changes`. The first step has the fields and the tables, and the others have the rows. */
+  *changesInSteps(): Generator<StateChanges, void, undefined> {
+    const tables = this.#tables.map(([name, { source }]) => ({ name, source, rows: [] }));
+    yield { fields: this.#fields, tables, isComplete: true };
+    for (const [name, table] of this.#tables)
+      for (const rows of table.changes(name, this.#owners)) yield { tables: [{ name, source: name, rows }] };
     this.#refuseCycle();
-    return { fields: this.#fields, tables };
   }
 
   #refuseCycle(): void {

@@ -1,10 +1,11 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
+import type { StateChanges } from './changes.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
 import type { Key } from './keys.js';
 import type { ReadSet } from './read-set.js';
 import { type Access, Rows } from './rows.js';
-import { Draft, type StoredState, tableDigest } from './stored-state.js';
+import { Draft, storeChanges, type StoredState, storeInSteps } from './stored-state.js';
 import { rowsOf, Table, tableOver } from './table.js';
 import type { RowTree } from './tree.js';
 
@@ -106,8 +107,12 @@ export class Transaction {
    * @throws {AppError} `INVALID_VALUE`. Nothing has changed then.
    */
   commit(): StoredState {
-    if (this.#getters !== undefined) return this.#draft(this.state).store();
-    const { tables, tablesDigest } = this.#stored;
+    return storeChanges(this.#stored, this.changes());
+  }
+
+  /** What `commit` would store. @throws {AppError} `INVALID_VALUE` */
+  changes(): StateChanges {
+    if (this.#getters !== undefined) return this.#draft(this.state).changes();
     let { fields } = this.#stored;
     const owners: Owners = new Map();
     const changed: Part[] = [];
@@ -119,19 +124,18 @@ export class Transaction {
     }
     if (values !== undefined) fields = fields.with(changed, values, owners);
     const used: [string, Rows][] = [];
-    let change = 0;
-    for (const [name, table] of this.#tables) {
-      used.push([name, rowsOf(table)]);
-      change -= tableDigest(name, tables.get(name) as RowTree);
-    }
-    for (const [name, tree] of new Draft(this.state, fields, used, owners).storeRows())
-      change += tableDigest(name, tree);
-    return { fields, tables, tablesDigest: tablesDigest === undefined ? undefined : (tablesDigest + change) | 0 };
+    for (const [name, table] of this.#tables) used.push([name, rowsOf(table)]);
+    return new Draft(this.state, fields, used, owners).changes(false);
   }
 
   /** Stores the result of a migration. A failure leaves the stored trees half changed. */
   commitInSteps(state: unknown): Stepwise<StoredState> {
-    return this.#draft(state).storeInSteps();
+    return storeInSteps(this.#stored, this.changesInSteps(state));
+  }
+
+  /** What `commitInSteps` would store. */
+  changesInSteps(state: unknown): Iterable<StateChanges> {
+    return this.#draft(state).changesInSteps();
   }
 
   #draft(state: unknown): Draft {

@@ -40,6 +40,12 @@ export interface Row {
   readonly keyOrder: number;
 }
 
+/** @param value what `text` was encoded from, if the caller has it. */
+export function newRow(key: string, text: string, value?: unknown): Row {
+  const seed = hashText(key);
+  return { text, digest: hashEncoded(text, seed, value), keyOrder: hashKeyOrder(text, seed) };
+}
+
 type RowChanged = (key: string, old: string | undefined, text: string | undefined) => boolean;
 
 /** Encoded rows by encoded key. */
@@ -71,9 +77,7 @@ class DigestedTree extends interopDefault(btree)<string, Row> {
 
   put(key: string, text: string, value?: unknown): void {
     const old = this.get(key);
-    if (old?.text === text) return;
-    const seed = hashText(key);
-    this.#change(key, old, { text, digest: hashEncoded(text, seed, value), keyOrder: hashKeyOrder(text, seed) });
+    if (old?.text !== text) this.#change(key, old, newRow(key, text, value));
   }
 
   override set(key: string, row: Row): boolean {

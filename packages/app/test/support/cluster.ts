@@ -34,6 +34,8 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   readonly skews = new Map<string, number>();
   /** By node: the cluster versions of an older build. */
   readonly builds = new Map<string, VersionRange>();
+  /** By node: its code, if that is not the cluster's first. */
+  readonly code = new Map<string, DeclaredApp>();
   restore: RestoreSource | undefined;
   readonly lines: string[] = [];
   readonly client: DeclaredClient<A>;
@@ -89,6 +91,17 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     };
   }
 
+  clientOf<B extends DeclaredApp>(app: B): DeclaredClient<B> {
+    return this.use(new DeclaredClient(app, new RaftClient(this.connection())));
+  }
+
+  /** Restarts one node with other code. */
+  async replace(id: string, app: DeclaredApp): Promise<void> {
+    await this.shutDown(id);
+    this.code.set(id, app);
+    await this.startNode(id);
+  }
+
   /** An orderly stop. */
   async shutDown(id: string): Promise<void> {
     await this.node(id).host.shutdown();
@@ -97,9 +110,10 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
 
   protected override async createNode(defaults: NodeDefaults): Promise<Node> {
     const { id, clock } = { ...defaults, clock: this.clock };
-    const workers = new Workers(this.#app);
+    const app = (this.code.get(id) ?? this.#app) as A;
+    const workers = new Workers(app);
     this.#register?.(workers, this, id);
-    const replica = new Replica(this.#app, {
+    const replica = new Replica(app, {
       workers,
       log: (line) => this.lines.push(`${id}: ${line}`),
       clock: {

@@ -124,6 +124,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     notes: appNotes(app),
+    readiness: [{ name: 'app', kind: 'migration', problem: () => app.localReport().buildProblem }],
   }).finally(removeImport);
   try {
     const group = node.host.group(DEFAULT_GROUP);

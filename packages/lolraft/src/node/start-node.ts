@@ -40,6 +40,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'vers
   readonly metrics?: MetricSource;
   /** Problems of the app, for the status page and `raftctl status`. */
   readonly notes?: readonly Check[];
+  readonly readiness?: readonly Check[];
   /** What the status page shows of the app. */
   readonly overview?: AppParts['overview'];
 }
@@ -87,6 +88,7 @@ export async function startNode<C, R, Q, A>(
         group: () => ({ app }),
         barrier,
         notes: lifecycle.notes ?? [],
+        readiness: lifecycle.readiness ?? [],
         overview: lifecycle.overview,
         metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
         services: (host) => [

@@ -40,6 +40,8 @@ export interface AppParts {
   metrics?(): readonly MetricSource[];
   /** Problems of the app that an operator should see. Status and `/readyz` show them, and the node stays ready. */
   readonly notes?: readonly Check[];
+  /** @internal Problems of the app with which the node is not ready. */
+  readonly readiness?: readonly Check[];
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
   /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */

@@ -30,7 +30,9 @@ interface MonitoringOptions {
 export class Monitoring {
   /** Problems that an operator should see, and with which the node stays ready. */
   readonly notes: Check[] = [];
-  readonly health = new Health({ notes: this.notes });
+  /** Problems with which the node is not ready. */
+  readonly readiness: Check[] = [];
+  readonly health = new Health({ notes: this.notes, ready: this.readiness });
   /** Undefined before `listen`. */
   http: HttpServer | undefined;
   readonly #options: MonitoringOptions;

@@ -165,6 +165,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         (placed ? logShardedHost : logHost)(starting, log);
         logMissingLeader(starting, groupId(group), log);
         monitoring.notes.push(...(app.notes ?? []));
+        monitoring.readiness.push(...(app.readiness ?? []));
         return [
           ...(app.services?.(starting) ?? []),
           monitoring.countMetrics(starting, [...expiry.metrics, ...archiveMetrics, ...(app.metrics?.() ?? [])]),

@@ -222,7 +222,7 @@ describe('a group of a declared app', () => {
     const target = upgrading(app, source);
     const { manifest } = target.machine.latest;
     target.operate({ type: 'pause', target: manifest });
-    target.machine.tryMigration(target.machine.latest);
+    target.machine.calls.tryMigration(target.machine.latest);
     target.shard.importKeys(ALL_KEYS, source.piece());
     target.operate({ type: 'upgrade', target: manifest });
     expect(target.machine.meta).to.include({ pausedFor: undefined });
@@ -276,7 +276,7 @@ describe('a group of a declared app', () => {
     source.call('deposit', { owner: 'fig', amount: 1 });
     const target = upgrading(version2((_, cents) => ['kiwi', { cents }]).app, source);
     target.shard.importKeys(ALL_KEYS, source.piece());
-    expect(() => target.machine.tryMigration(target.machine.latest)).to.throw('rows must keep their shard key');
+    expect(() => target.machine.calls.tryMigration(target.machine.latest)).to.throw('rows must keep their shard key');
   });
 
   it('applies no command that was prepared before its key arrived', () => {

@@ -1,0 +1,90 @@
+import { AppError, type AppliedCommand, encodeError } from '@lolraft/raft-core';
+import { versionPending } from '../errors.js';
+import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
+import { decodeMessage, type Entry, hasChanges, isMessage, isMigrationEntry } from '../machine/messages.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import type { StateChanges } from '../state/changes.js';
+import { storeChanges } from '../state/stored-state.js';
+import { baseAfter, type Changes, decodeChanges, type Evaluated, storeTasks } from './entry.js';
+import { MigrationLog } from './migration-log.js';
+import { decodeState } from './state-codec.js';
+
+/** An entry of this leader in decoded form. The committed state then shares its rows with the working state. */
+export interface OwnEntry {
+  readonly entry: Entry;
+  readonly changes: Evaluated;
+  readonly state: StateChanges | undefined;
+}
+
+/** Clients send a call again after this response. */
+function staleResponse(): Uint8Array {
+  return encodeError(versionPending('the state has changed before the call was committed, so it had no effect: retry'));
+}
+
+/** Applies a log of changes. It runs no code of the app. */
+export class ChangeLog {
+  readonly migrations: MigrationLog;
+  /** By `baseAfter`: those that are in flight. `LeaderEvaluator` adds and deletes them. */
+  readonly ownEntries = new Map<string, OwnEntry>();
+  readonly #machine: ReplicatedState;
+
+  constructor(machine: ReplicatedState) {
+    this.#machine = machine;
+    this.migrations = new MigrationLog(machine);
+  }
+
+  /** Whether an entry is for `apply`. That depends only on the log, and not on the code. */
+  applies({ payload }: AppliedCommand): boolean {
+    if (!isMessage(payload)) return false;
+    const { manifest } = this.#machine.meta;
+    if (hasChanges(payload) || manifest?.replicate === 'changes') return true;
+    return manifest === undefined && isMigrationEntry(decodeMessage<Entry>(payload).header);
+  }
+
+  apply(command: AppliedCommand): Uint8Array {
+    const base = baseAfter(command);
+    const own = this.ownEntries.size === 0 ? undefined : this.ownEntries.get(base);
+    if (own !== undefined) return this.#store(own.entry, own.changes, command.index, base, own.state);
+    const { header: entry, input } = decodeMessage<Entry>(command.payload);
+    if (isMigrationEntry(entry)) return this.migrations.apply(entry, input, command);
+    // A call may have entered the log right after the entry that has ended the log of calls.
+    if (!hasChanges(command.payload)) return staleResponse();
+    return this.#store(entry, decodeChanges(input).changes, command.index, base);
+  }
+
+  #store(entry: Entry, changes: Changes, index: number, base: string, decoded?: StateChanges): Uint8Array {
+    const machine = this.#machine;
+    const { meta, engine } = machine;
+    // Rule 24. An error too may depend on changes that were never applied.
+    if (changes.base === undefined || changes.base !== meta.base) return staleResponse();
+    const { state, result, error, sequence = meta.sequence } = changes;
+    const now = dateAfter(meta, entry);
+    const info = { index, now: changes.now ?? now, seed: entry.seed, key: undefined };
+    const name = entry.type === 'command' || entry.type === 'fire' ? entry.name : undefined;
+    if (engine === undefined) {
+      const stateChanges = decoded ?? (state && decodeState(machine.state, state));
+      if (stateChanges !== undefined) machine.state = storeChanges(machine.state, stateChanges);
+    } else if (state !== undefined) {
+      const failure = engine.applyRecorded(state, name ?? '', info);
+      if (failure !== undefined) return this.#fail(entry, failure, index, base);
+    }
+    this.migrations.discardFragments();
+    storeTasks(machine.tasks, changes.tasks);
+    machine.meta = { ...meta, now, sequence, base };
+    if (name !== undefined && changes.hasNotRun !== true)
+      machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, error !== undefined);
+    // All replicas have the same result, so only the digest of the state is compared: see `digestIn`.
+    if (result !== undefined) return Buffer.from(`${result}\n${machine.digest}`);
+    return responseWithoutResult(entry, error && new AppError(error[0], error[1], { data: error[2] }));
+  }
+
+  /** A deferred foreign key fails only at the commit. Timers and idempotency keys then get that error as usual. */
+  #fail(entry: Entry, failure: AppError, index: number, base: string): Uint8Array {
+    const machine = this.#machine;
+    const commands: Commands = { pendingError: () => undefined, run: () => failure };
+    evaluate(machine, commands, entry, '', beginEntry(machine, entry, index));
+    // The entries in flight have seen the changes, so they must be stale.
+    machine.meta = { ...machine.meta, base: `${base} failed` };
+    return responseWithoutResult(entry, failure);
+  }
+}

@@ -1,0 +1,71 @@
+// Clients load this file too.
+import { createHash } from 'node:crypto';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import type { DeclaredApp, MigrationContext } from '../declaration.js';
+import { isPlainObject } from '../state/check-value.js';
+import { hasDatabase, type MigrationRecord } from '../state/database.js';
+
+/** A migration of a build. One in SQL has neither function: its engine knows the statements. */
+export interface NamedMigration extends MigrationRecord {
+  readonly change?: (state: unknown, context: MigrationContext) => unknown;
+  readonly rows?: Readonly<Record<string, (row: never, key: never) => unknown>>;
+}
+
+/** @limit Named migrations of one app. */
+const MAX_MIGRATIONS = 2_000;
+/** @limit Characters of the name of a migration. */
+const MAX_NAME = 255;
+const ID_LENGTH = 5;
+
+/** Each request names the migrations of its caller, so it has a short hash for each. */
+export function idsOf(migrations: readonly MigrationRecord[]): string {
+  return migrations
+    .map(({ name }) => createHash('sha256').update(name).digest('base64url').slice(0, ID_LENGTH))
+    .join('');
+}
+
+/** The single hashes in a result of `idsOf`. */
+export function* splitIds(ids: string): Generator<string, void, undefined> {
+  for (let at = 0; at < ids.length; at += ID_LENGTH) yield ids.slice(at, at + ID_LENGTH);
+}
+
+/** @param declared the option `migrations` of `defineApp`. @throws {InvalidArgumentError} */
+export function readMigrations(app: DeclaredApp, declared: unknown = {}): readonly NamedMigration[] {
+  if (typeof declared !== 'object' || declared === null || Array.isArray(declared) || Symbol.iterator in declared)
+    throw new InvalidArgumentError('migrations must be an object with a property for each name');
+  if (hasDatabase(app) && Object.keys(declared).length > 0)
+    throw new InvalidArgumentError(
+      `the state of ${app.name} is SQLite, so its migrations are SQL: ` +
+        'write state: sqlite({ NAME: SQL, ... }) or sqlite(migrations(folder))',
+    );
+  const all = hasDatabase(app) ? app.state.database.migrations : Object.entries(declared).map(readMigration);
+  if (all.length > MAX_MIGRATIONS)
+    throw new InvalidArgumentError(`${app.name} has ${all.length} migrations, and the limit is ${MAX_MIGRATIONS}`);
+  const ids = new Set<string>();
+  for (const { name } of all) {
+    const id = idsOf([{ name }]);
+    if (name.length === 0 || name.length > MAX_NAME || ids.has(id))
+      throw new InvalidArgumentError(
+        `give the migration ${JSON.stringify(name)} another name: a unique one of 1 to ${MAX_NAME} characters`,
+      );
+    ids.add(id);
+  }
+  return all;
+}
+
+function readMigration([name, value]: [string, unknown], _: number, all: [string, unknown][]): NamedMigration {
+  const isInteger = ([each]: [string, unknown]): boolean => String(Number(each) >>> 0) === each;
+  if (isInteger([name, value]) && !all.every(isInteger))
+    throw new InvalidArgumentError(`JavaScript lists the migration ${name} first, because it is a number: add a word`);
+  if (isKind(value, 'Function') || isKind(value, 'GeneratorFunction')) return { name, change: value as () => unknown };
+  const rows = isPlainObject(value) && Object.keys(value).length === 1 ? value.rows : undefined;
+  if (isPlainObject(rows) && Object.values(rows).every((each) => isKind(each, 'Function')))
+    return { name, rows: { ...(rows as NamedMigration['rows']) } };
+  throw new InvalidArgumentError(
+    `migrations.${name} must be a synchronous function of the state, or { rows: { TABLE: (row) => newRow } }`,
+  );
+}
+
+function isKind(value: unknown, kind: string): boolean {
+  return Object.prototype.toString.call(value) === `[object ${kind}]`;
+}

@@ -1,0 +1,257 @@
+import { type AppHost, type NodeId, RaftError, waitFor } from '@lolraft/raft-core';
+import { backoff, type LeadershipControl, onAbort, type SuccessorPolicy } from '@lolraft/raft-core/internal';
+import { errorMessage, errorStack } from '../errors.js';
+import type { Leader } from '../host/leader.js';
+import { type BuildDescription, parseDescription } from '../host/members.js';
+import type { Requests } from '../host/requests.js';
+import type { Machine } from '../machine/machine.js';
+import { CHANGES_SINCE } from '../machine/messages.js';
+import type { Runner } from '../machine/runner.js';
+import { hashText } from '../state/digest.js';
+import { migrate, returnToCalls } from './migrate.js';
+import { namesOf } from './plan.js';
+
+/** Milliseconds between two steps of a node that waits for another. */
+const POLL_INTERVAL = 250;
+const READ_TIMEOUT = 5_000;
+/** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
+const FAILURE_BACKOFF = { min: 60_000, max: 3_600_000 };
+/** The same for attempts that have not ended. The network may be the cause, so the first ones follow at once. */
+const UNFINISHED_BACKOFF = { min: 5_000, max: 3_600_000 };
+const FREE_ATTEMPTS = 2;
+/** A transfer that fails has held writes until its timeout. */
+const TRANSFER_BACKOFF = { min: POLL_INTERVAL, max: 30_000 };
+const CANNOT_LEAD = -1;
+
+interface DeployDeps {
+  readonly machine: Machine;
+  readonly requests: Requests;
+  readonly runner: Runner;
+  readonly log: (line: string) => void;
+  readonly isDraining: () => boolean;
+}
+
+interface Voter extends BuildDescription {
+  readonly id: NodeId;
+}
+
+/**
+ * Brings the leadership to the build with the most migrations, which then runs the pending ones. It waits for no
+ * majority of new builds, because a rollout replaces one node at a time. It acts only by transfers.
+ */
+export class Deploy implements SuccessorPolicy {
+  readonly #deps: DeployDeps;
+  readonly #host: AppHost;
+  readonly #control: LeadershipControl | undefined;
+  readonly #startedAt: number;
+  /** Whether this node has caught up since its start, so that its plan is not that of an old state. */
+  #isCurrent = false;
+  #wake: (() => void) | undefined;
+  /** Whether the leader has a reason to read the members' descriptions. */
+  #isDue = false;
+  #hasNewerCaller = false;
+  #failures = 0;
+  #failedTransfers = 0;
+  /** The count of unfinished attempts after which this node has waited. */
+  #waitedAfter = 0;
+  #logged: string | undefined;
+
+  constructor(deps: DeployDeps, host: AppHost) {
+    this.#deps = deps;
+    this.#host = host;
+    this.#startedAt = host.clock.now();
+    this.#control = host.controlLeadership?.(this);
+    deps.requests.build.onNewerCaller = () => {
+      this.#hasNewerCaller = deps.requests.build.leads;
+      this.notified();
+    };
+    if (this.#control !== undefined) this.#follow(this.#control).catch((error: unknown) => host.fail?.(error));
+  }
+
+  describe(): BuildDescription {
+    const { requests, isDraining } = this.#deps;
+    const canLead = this.#isCurrent && !isDraining() && !requests.members.avoidsLeading;
+    const error = this.#isCurrent ? requests.build.error : undefined;
+    return { rank: canLead ? this.#rank : CANNOT_LEAD, uptime: this.#uptime, error };
+  }
+
+  /** A build that is not blocked has a subset or a superset of the applied migrations, so their number orders builds. */
+  get #rank(): number {
+    const { machine, requests } = this.#deps;
+    return requests.build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);
+  }
+
+  get #uptime(): number {
+    return this.#host.clock.now() - this.#startedAt;
+  }
+
+  notified(): void {
+    this.#isDue = true;
+    this.#wake?.();
+  }
+
+  /** Call after each poll of the members, and when the state has another manifest. */
+  changed(): void {
+    const { machine, requests } = this.#deps;
+    if (!machine.replicatesChanges) return;
+    if (!requests.build.mayRun || requests.build.plan.isBehind) this.notified();
+    if (this.#isCurrent && !requests.raise.lacks(CHANGES_SINCE)) this.#logOnce(requests.build.plan.conflict);
+  }
+
+  async allows(target: NodeId): Promise<boolean> {
+    const { machine, requests } = this.#deps;
+    if (!machine.replicatesChanges) return true;
+    const voter = (await this.#voters()).find(({ id }) => id === target);
+    return voter !== undefined && voter.rank >= this.#rank && requests.build.mayRun;
+  }
+
+  async choose(): Promise<NodeId | undefined> {
+    return this.#deps.machine.replicatesChanges ? (await this.#voters())[0]?.id : undefined;
+  }
+
+  /** The other voters that can lead: the most migrations first, and then the most recently started. */
+  async #voters(): Promise<Voter[]> {
+    const others = (this.#host.members?.() ?? []).filter(({ id, isVoter }) => isVoter && id !== this.#host.node);
+    const voters = await Promise.all(
+      others.map(async (member): Promise<Voter[]> => {
+        const bytes = await member.describe();
+        const build = bytes && parseDescription(bytes)?.build;
+        return build !== undefined && build.rank > CANNOT_LEAD ? [{ ...build, id: member.id }] : [];
+      }),
+    );
+    return voters.flat().sort((a, b) => b.rank - a.rank || a.uptime - b.uptime);
+  }
+
+  /** Catches up, and then notifies the leader until this build fits the state. */
+  async #follow(control: LeadershipControl): Promise<void> {
+    const host = this.#host;
+    const { build } = this.#deps.requests;
+    for (let delay = 0; ; delay = POLL_INTERVAL) {
+      await waitFor(host.clock, delay, host.signal);
+      if (host.signal.aborted) return;
+      if (!this.#isCurrent && !(await this.#catchUp())) continue;
+      this.changed();
+      if (!build.isBlocked(host.clock)) control.notifyLeader();
+      if (!build.needsMigration) return;
+    }
+  }
+
+  async #catchUp(): Promise<boolean> {
+    try {
+      await this.#host.readState?.('linearizable', READ_TIMEOUT, () => (this.#isCurrent = true));
+    } catch (error) {
+      // There is no leader yet, or this node is far behind. The node reports both itself.
+      if (!(error instanceof RaftError)) throw error;
+    }
+    return this.#isCurrent;
+  }
+
+  /** The work of one leader term. */
+  async lead(leader: Leader): Promise<void> {
+    const { machine, requests, signal } = leader;
+    const { build } = requests;
+    this.#isCurrent = build.leads = true;
+    this.#failedTransfers = 0;
+    onAbort(signal, () => {
+      build.leads = build.isStuck = this.#hasNewerCaller = false;
+      this.#wake?.();
+    });
+    const needsStep = (): boolean => this.#isDue || signal.aborted;
+    while (!signal.aborted) {
+      this.#isDue = false;
+      if (machine.replicatesChanges) await this.#step(leader);
+      if (!needsStep()) await new Promise<void>((resolve) => (this.#wake = resolve));
+    }
+  }
+
+  async #step(leader: Leader): Promise<void> {
+    const { machine, requests, host, signal } = leader;
+    const { build, raise } = requests;
+    // Only a new or restored cluster is below that version.
+    if (raise.lacks(CHANGES_SINCE) && machine.latest.migrations === undefined) {
+      if (build.failure === undefined) await this.#attempt(leader, () => returnToCalls(leader));
+      else build.isStuck = true;
+    } else if (raise.lacks(CHANGES_SINCE)) {
+      await raise.start({ ignoresAbsent: true }, CHANGES_SINCE);
+      if (raise.error !== undefined && !signal.aborted) {
+        this.#logOnce(`commands wait for cluster version ${CHANGES_SINCE}: ${raise.error}`);
+        await waitFor(host.clock, POLL_INTERVAL, signal);
+      }
+      this.notified();
+    } else if (build.needsMigration && !build.isBlocked(host.clock))
+      await this.#attempt(leader, () => this.#migrate(leader));
+    else await this.#handOver(leader);
+  }
+
+  async #attempt({ requests, host }: Leader, work: () => Promise<void>): Promise<void> {
+    requests.build.isStuck = false;
+    requests.build.failure = undefined;
+    try {
+      await work();
+    } catch (error) {
+      const retryAt = host.clock.now() + backoff(FAILURE_BACKOFF, ++this.#failures);
+      const stack = error instanceof Error && error.cause !== undefined ? ` ${errorStack(error.cause)}` : '';
+      this.#fail(errorMessage(error), retryAt, stack);
+    }
+    this.notified();
+  }
+
+  #fail(message: string, retryAt: number, details = ''): void {
+    this.#deps.requests.build.failure = { message, retryAt };
+    this.#deps.log(`${message}. Nothing has changed, and this node is not ready: correct it, or roll back.${details}`);
+  }
+
+  async #migrate(leader: Leader): Promise<void> {
+    const { machine, requests, host, log } = leader;
+    const { pending } = requests.build.plan;
+    const { manifest, attempts } = machine.meta;
+    const sources = pending.map(({ name, checksum, change, rows }) => [
+      name,
+      checksum,
+      change,
+      Object.values(rows ?? {}),
+    ]);
+    const build = String(hashText(sources.flat(2).map(String).join()));
+    const runsCode = manifest !== undefined && pending.length > 0;
+    const unfinished = runsCode && attempts?.build === build ? attempts.count : 0;
+    if (unfinished > FREE_ATTEMPTS && unfinished !== this.#waitedAfter) {
+      this.#waitedAfter = unfinished;
+      const message =
+        `${unfinished} attempts of the migration ${namesOf(pending)} have ended with their process or their term` +
+        (machine.engine === undefined ? ' (a long one needs rows, or a generator function that yields)' : '');
+      this.#fail(message, host.clock.now() + backoff(UNFINISHED_BACKOFF, unfinished - FREE_ATTEMPTS));
+      return;
+    }
+    if (runsCode) log(`commands wait for the migration ${namesOf(pending)}`);
+    await migrate(leader, this.#deps.runner, pending, build);
+    if (runsCode && requests.build.fits) log(`the migration ${namesOf(pending)} is applied`);
+  }
+
+  async #handOver({ requests, host, signal, isDraining }: Leader): Promise<void> {
+    // A voter measures its uptime later, so a lower one has certainly started after this node.
+    const [uptime, hasNewerCaller] = [this.#uptime, this.#hasNewerCaller];
+    this.#hasNewerCaller = false;
+    const [best] = await this.#voters();
+    if (signal.aborted || isDraining()) return;
+    requests.build.isStuck = best === undefined && this.#rank === CANNOT_LEAD;
+    const mayBeNewer = hasNewerCaller && best?.rank === this.#rank && best.uptime < uptime;
+    if (best === undefined || (best.rank <= this.#rank && !mayBeNewer)) {
+      if (hasNewerCaller) await waitFor(host.clock, POLL_INTERVAL, signal);
+      return;
+    }
+    try {
+      await this.#control?.transfer(best.id);
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      this.#logOnce(`the build of ${best.id} should lead, and cannot take over yet: ${error.message}`);
+      await waitFor(host.clock, backoff(TRANSFER_BACKOFF, ++this.#failedTransfers), signal);
+      this.notified();
+    }
+  }
+
+  #logOnce(line: string | undefined): void {
+    if (line === undefined || line === this.#logged) return;
+    this.#logged = line;
+    this.#deps.log(line);
+  }
+}

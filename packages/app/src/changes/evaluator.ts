@@ -1,0 +1,95 @@
+import type { EntrySlot, Evaluator } from '@lolraft/raft-core/internal';
+import type { Machine } from '../machine/machine.js';
+import { decodeMessage, type Entry, isMessage, isMigrationEntry } from '../machine/messages.js';
+import type { Runner } from '../machine/runner.js';
+import { baseAfter, encodeChanges } from './entry.js';
+import { WorkingState } from './working-state.js';
+
+/** The entries of a log of calls that a leader may still repeat after the switch. They have no effect then. */
+const OF_CALLS = new Set<Entry['type']>(['pause', 'trial', 'resume', 'upgrade', 'splitFields', 'useInputKeys']);
+
+/**
+ * Turns calls into changes at the leader.
+ *
+ * It drops its working state whenever that may not follow from the log, and makes a new one once all its entries are
+ * applied. A database has no copy: it is rolled back after each batch, so one batch is in flight.
+ */
+export class LeaderEvaluator implements Evaluator {
+  readonly #machine: Machine;
+  readonly #runner: Runner;
+  readonly #mayRun: () => boolean;
+  #working: WorkingState | undefined;
+  #term = 0;
+  /** The index of the last entry of this term that may change the state. */
+  #lastIndex = 0;
+  /** The slots of the working state's entries that are not known to be applied, in order. */
+  #inFlight: EntrySlot[] = [];
+
+  /** @param mayRun whether this build may run commands on the committed state. */
+  constructor(machine: Machine, runner: Runner, mayRun: () => boolean) {
+    this.#machine = machine;
+    this.#runner = runner;
+    this.#mayRun = mayRun;
+  }
+
+  evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined {
+    if (!isMessage(payload) || !this.#machine.replicatesChanges) return payload;
+    this.#follow(slot);
+    const { header: entry, input } = decodeMessage<Entry>(payload);
+    if (isMigrationEntry(entry)) {
+      this.drop();
+      this.#lastIndex = slot.index;
+      return payload;
+    }
+    if (!this.#mayRun()) return this.placeholder(payload);
+    const working = (this.#working ??= this.#newWorkingState(slot));
+    if (working === undefined || working.database?.isOpen === false) return undefined;
+    const evaluated = working.evaluate(OF_CALLS.has(entry.type) ? { ...entry, type: 'init' } : entry, input, slot);
+    this.#lastIndex = slot.index;
+    this.#inFlight.push(slot);
+    if (working.database === undefined) this.#machine.changes.ownEntries.set(baseAfter(slot), evaluated);
+    return evaluated.payload;
+  }
+
+  placeholder(payload: Uint8Array): Uint8Array {
+    // The cluster version may not allow an entry with changes yet.
+    if (!isMessage(payload) || !this.#machine.replicatesChanges) return payload;
+    return encodeChanges(decodeMessage<Entry>(payload).header, {});
+  }
+
+  endBatch(lastIndex: number): void {
+    if (this.#lastIndex > lastIndex || this.#working?.database !== undefined) this.drop();
+    this.#lastIndex = Math.min(this.#lastIndex, lastIndex);
+  }
+
+  /** Also call it when the term ends, and when the machine gets another state. */
+  drop(): void {
+    const database = this.#working?.database;
+    this.#working = undefined;
+    this.#inFlight = [];
+    this.#machine.changes.ownEntries.clear();
+    database?.end();
+  }
+
+  /** Notices a new term, and an entry that was skipped. */
+  #follow({ term, appliedIndex, isIdle }: EntrySlot): void {
+    if (term !== this.#term) {
+      this.drop();
+      this.#term = term;
+      this.#lastIndex = 0;
+    }
+    if (!isIdle || (this.#inFlight[0]?.index ?? Infinity) > appliedIndex) return;
+    const count = this.#inFlight.findLastIndex(({ index }) => index <= appliedIndex) + 1;
+    const applied = this.#inFlight.splice(0, count).map(baseAfter);
+    for (const base of applied) this.#machine.changes.ownEntries.delete(base);
+    if (applied.at(-1) !== this.#machine.meta.base) this.drop();
+  }
+
+  #newWorkingState({ appliedIndex, isIdle }: EntrySlot): WorkingState | undefined {
+    if (!isIdle || appliedIndex < this.#lastIndex) return undefined;
+    const { engine } = this.#machine;
+    if (engine === undefined) return new WorkingState(this.#machine, this.#runner);
+    const database = engine.beginEvaluation();
+    return database && new WorkingState(this.#machine, this.#runner, database);
+  }
+}

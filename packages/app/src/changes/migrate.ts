@@ -1,0 +1,106 @@
+// The leader's side of `MigrationLog`.
+import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
+import { invalidValue } from '../errors.js';
+import { type Leader, writeEntry } from '../host/leader.js';
+import type { Runner } from '../machine/runner.js';
+import type { NamedMigration } from './declared-migrations.js';
+import { missingFields } from './plan.js';
+import { recordMigrations } from './record-migrations.js';
+
+/** Characters of a fragment. */
+const FRAGMENT_LENGTH = 128 * 1024;
+const FRAGMENTS_IN_FLIGHT = 16;
+
+/**
+ * Runs all pending migrations or none. No command may be evaluated meanwhile. It returns early if the term ends.
+ * @param build see `Meta.attempts`.
+ * @throws whatever made a migration fail.
+ */
+export async function migrate(
+  leader: Leader,
+  runner: Runner,
+  pending: readonly NamedMigration[],
+  build: string,
+): Promise<void> {
+  const { machine, host } = leader;
+  // If a migration crashes the process, this entry is the only record of the attempt.
+  if (!(await writeEntry(leader, { type: 'beginMigration', build }))) return;
+  const base = machine.meta.base as string;
+  let texts: string[] | undefined;
+  try {
+    texts = await record(leader, runner, pending);
+  } catch (error) {
+    await writeEntry(leader, { type: 'abortMigration' });
+    throw error;
+  }
+  if (texts === undefined) return;
+  // A character takes at most three bytes.
+  const parts = fragmentsOf(texts, Math.min(FRAGMENT_LENGTH, Math.floor((host.maxPayloadBytes?.() ?? Infinity) / 4)));
+  let fragments = 0;
+  const send = async (): Promise<void> => {
+    for (const text of parts)
+      if (!(await writeEntry(leader, { type: 'fragment', base, position: fragments++ }, text))) return;
+  };
+  await Promise.all(Array.from({ length: FRAGMENTS_IN_FLIGHT }, send));
+  const migrations = pending.map(({ name, checksum }) => ({ name, checksum }));
+  await writeEntry(leader, { type: 'commitMigration', base, fragments, target: machine.latest.manifest, migrations });
+}
+
+/** Undefined if the term has ended. */
+async function record(
+  leader: Leader,
+  runner: Runner,
+  pending: readonly NamedMigration[],
+): Promise<string[] | undefined> {
+  const { machine, requests, signal } = leader;
+  const { engine, meta } = machine;
+  if (engine === undefined) return inSlices(leader, runner, recordMigrations(machine.latest, machine, pending));
+  const environment = { now: meta.now, seed: `${requests.seed} ${meta.base as string}` };
+  try {
+    return [
+      await engine.recordMigrations(
+        pending.map(({ name }) => name),
+        environment,
+        signal,
+      ),
+    ];
+  } catch (error) {
+    // The engine stops at the signal, and the next leader tries again.
+    if (signal.aborted) return undefined;
+    throw error;
+  }
+}
+
+async function inSlices<T>({ host, signal }: Leader, runner: Runner, work: Stepwise<T>): Promise<T | undefined> {
+  const slicer = new TimeSlicer(host.clock);
+  while (!signal.aborted) {
+    const step = runner.withoutPromises(true, () => work.next());
+    if (step.done === true) return step.value;
+    if (slicer.isDue()) await slicer.yield();
+  }
+  return undefined;
+}
+
+/** Cuts the joined texts into well-formed parts. It empties `texts`, so that the sent ones take no memory. */
+function* fragmentsOf(texts: string[], length: number): Generator<string, void, undefined> {
+  let rest = '';
+  for (texts.reverse(); texts.length > 0; ) {
+    rest += texts.pop() as string;
+    while (rest.length > length) {
+      const end = (rest.codePointAt(length - 1) as number) > 0xffff ? length - 1 : length;
+      yield rest.slice(0, end);
+      rest = rest.slice(end);
+    }
+  }
+  yield rest;
+}
+
+/** Puts the leader's version in force on a restored state that had a log of changes. @throws if it does not fit. */
+export async function returnToCalls(leader: Leader): Promise<void> {
+  const { latest, engine, meta, state } = leader.machine;
+  engine?.migrate([{ app: latest.app, run: () => undefined }], meta, true);
+  const missing = missingFields(latest.manifest, undefined, state);
+  if (missing.length > 0)
+    throw invalidValue(`state() has ${missing.join(', ')}, and the restored state has not: declare the state as it is`);
+  await writeEntry(leader, { type: 'logCalls', target: latest.manifest });
+}

@@ -1,0 +1,150 @@
+import type { AppliedCommand } from '@lolraft/raft-core';
+import { complete, type Stepwise } from '@lolraft/raft-core/internal';
+import { rulesFor } from '../calls/versions.js';
+import { beginEntry, NO_RESPONSE } from '../machine/evaluate.js';
+import { decodeMessage, type Entry, hasChanges, isMessage, type MigrationOperation } from '../machine/messages.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import { changesMeta } from '../machine/snapshot.js';
+import { type EncodedFields, Fields } from '../state/fields.js';
+import { encodeKey } from '../state/keys.js';
+import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
+import { baseAfter, storeTasks, type TaskChange } from './entry.js';
+import { decodeState, type EncodedState } from './state-codec.js';
+
+/** The changes of a migration in memory are lines of JSON, each for one step. */
+export interface MigrationLine extends EncodedState {
+  /** Replaces the fields, whatever they were. */
+  readonly allFields?: EncodedFields;
+  readonly tasks?: readonly TaskChange[];
+}
+
+interface Migrated {
+  readonly state: StoredState;
+  readonly tasks: readonly TaskChange[];
+}
+
+type Commit = Extract<MigrationOperation, { type: 'commitMigration' }>;
+
+/** No other record has an id with this start. */
+const FRAGMENT = '#';
+const FRAGMENT_RANGE = [encodeKey(['', FRAGMENT]), encodeKey(['', `${FRAGMENT}~`])] as const;
+
+/**
+ * Applies the entries of named migrations, and of a cluster's initial state. Their changes may be large, so fragments
+ * of them are stored beside the tasks, and one last entry applies all. Any other change in between discards them.
+ */
+export class MigrationLog {
+  readonly #machine: ReplicatedState;
+  /** The result of `prepare`, for the `apply` that follows it. */
+  #prepared: Migrated | undefined;
+
+  constructor(machine: ReplicatedState) {
+    this.#machine = machine;
+  }
+
+  /** A late or repeated entry has no effect, except that a new attempt replaces the present one. */
+  apply(entry: Entry & MigrationOperation, input: string, command: AppliedCommand): Uint8Array {
+    const machine = this.#machine;
+    beginEntry(machine, entry, command.index);
+    const { meta, tasks } = machine;
+    const base = baseAfter(command);
+    switch (entry.type) {
+      case 'beginMigration': {
+        const { build } = entry;
+        const count = meta.attempts?.build === build ? meta.attempts.count + 1 : 1;
+        this.discardFragments();
+        machine.meta = { ...meta, base, attempts: { build, count } };
+        break;
+      }
+      case 'fragment':
+        if (entry.base === meta.base)
+          tasks.put({ kind: 'fragment', key: '', id: `${FRAGMENT}${entry.position}`, text: input });
+        break;
+      case 'commitMigration':
+        this.#commit(entry, base);
+        break;
+      case 'abortMigration':
+        this.discardFragments();
+        machine.meta = { ...meta, base, attempts: undefined };
+        break;
+      case 'logCalls':
+        machine.rules = rulesFor(machine.latest, entry.target);
+        this.discardFragments();
+        machine.meta = { ...meta, ...changesMeta({}), manifest: entry.target };
+        machine.wantsSnapshot = true;
+    }
+    return NO_RESPONSE;
+  }
+
+  #commit(entry: Commit, base: string): void {
+    const machine = this.#machine;
+    const fragments = this.#fragmentsOf(entry);
+    if (fragments === undefined) return;
+    const rules = rulesFor(machine.latest, entry.target);
+    this.discardFragments();
+    if (machine.engine === undefined) {
+      const { state, tasks } = this.#prepared ?? complete(migrated(machine.state, fragments));
+      this.#prepared = undefined;
+      machine.state = state;
+      storeTasks(machine.tasks, tasks);
+    } else machine.engine.applyMigrations(fragments.join(''));
+    const { meta } = machine;
+    const migrations = [...(meta.migrations ?? []), ...entry.migrations];
+    const manifest = { ...entry.target, version: (meta.manifest ?? entry.target).version };
+    machine.meta = { ...meta, manifest, inputKeys: 'used', ...changesMeta({ base, migrations }) };
+    machine.rules = rules;
+    machine.wantsSnapshot ||= fragments.length > 1;
+  }
+
+  /** The fragments in their order, if the next entry commits them. */
+  fragmentsFor({ payload }: AppliedCommand): string[] | undefined {
+    if (this.#machine.meta.attempts === undefined || !isMessage(payload) || hasChanges(payload)) return undefined;
+    const { header } = decodeMessage<Entry>(payload);
+    return header.type === 'commitMigration' ? this.#fragmentsOf(header) : undefined;
+  }
+
+  #fragmentsOf({ base, fragments }: Commit): string[] | undefined {
+    const { meta, tasks } = this.#machine;
+    if (base !== meta.base) return undefined;
+    const records = Array.from({ length: fragments }, (_, position) => tasks.record('', `${FRAGMENT}${position}`));
+    return records.every((record) => record?.kind === 'fragment') ? records.map(({ text }) => text) : undefined;
+  }
+
+  /** See `Machine.prepare`. */
+  prepare(command: AppliedCommand): Stepwise<void> | undefined {
+    const fragments = this.fragmentsFor(command);
+    return fragments && this.#prepare(command, fragments);
+  }
+
+  *#prepare({ payload }: AppliedCommand, fragments: readonly string[]): Stepwise<void> {
+    // This refuses the data of a database.
+    rulesFor(this.#machine.latest, decodeMessage<Commit>(payload).header.target);
+    this.#prepared = yield* migrated(this.#machine.state, fragments);
+  }
+
+  discardFragments(): void {
+    const { meta, tasks } = this.#machine;
+    if (meta.attempts === undefined) return;
+    for (const [, { key, id }] of tasks.byId.getRange(...FRAGMENT_RANGE)) tasks.delete(key, id);
+  }
+}
+
+/** It changes only a copy of the state. */
+function* migrated(before: StoredState, fragments: readonly string[]): Stepwise<Migrated> {
+  let state = cloneState(before);
+  const tasks: TaskChange[] = [];
+  let rest = '';
+  for (const fragment of fragments) {
+    const texts = fragment.split('\n');
+    texts[0] = rest + (texts[0] as string);
+    rest = texts.pop() as string;
+    for (const text of texts) {
+      const line = JSON.parse(text) as MigrationLine;
+      if (line.allFields !== undefined) state = { ...state, fields: Fields.from(line.allFields) };
+      state = storeChanges(state, decodeState(state, line));
+      tasks.push(...(line.tasks ?? []));
+      yield;
+    }
+  }
+  return { state, tasks };
+}

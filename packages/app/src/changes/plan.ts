@@ -1,0 +1,57 @@
+import type { Version } from '../define-app.js';
+import type { Contents } from '../machine/snapshot.js';
+import { hasSchema, type Manifest, missingFrom } from '../manifest.js';
+import type { MigrationRecord } from '../state/database.js';
+import type { StoredState } from '../state/stored-state.js';
+import type { NamedMigration } from './declared-migrations.js';
+
+/** How a build relates to a state that has a log of changes. */
+export interface Plan {
+  /** The build's migrations that the state has not had, in the build's order. */
+  readonly pending: readonly NamedMigration[];
+  /** Whether the state has had migrations that the build lacks, as during a deploy and after a rollback. */
+  readonly isBehind: boolean;
+  /** Why the build can neither serve nor migrate this state. */
+  readonly conflict: string | undefined;
+}
+
+const MAX_LISTED = 10;
+
+export function namesOf(migrations: readonly MigrationRecord[]): string {
+  const names = migrations.slice(0, MAX_LISTED).map(({ name }) => name);
+  return names.join(', ') + (migrations.length > MAX_LISTED ? ` and ${migrations.length - MAX_LISTED} more` : '');
+}
+
+/** The properties of a build's `state()` that the stored state lacks, and that are new since the last migration. */
+export function missingFields(code: Manifest, recorded: Manifest | undefined, state: StoredState): string[] {
+  if (hasSchema(code)) return [];
+  const stored = state.fields.names.map((name) => (state.tables.has(name) ? `${name} (Table)` : name));
+  return missingFrom([...stored, ...(recorded?.fields ?? [])], code.fields).filter((path) => !path.includes('.'));
+}
+
+export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 'state'>): Plan {
+  const applied = new Map(meta.migrations?.map((each) => [each.name, each]));
+  const own = new Map(code.migrations?.map((each) => [each.name, each]));
+  const pending = [...own.values()].filter(({ name }) => !applied.has(name));
+  const unknown = [...applied.values()].filter(({ name }) => !own.has(name));
+  const edited = [...own.values()].filter((each) => (applied.get(each.name) ?? each).checksum !== each.checksum);
+  const conflict = (): string | undefined => {
+    if (code.migrations === undefined)
+      return (
+        "the cluster replicates changes, and this build logs calls: deploy one with replicate: 'changes'. " +
+        'To go back, restore a backup into a new cluster'
+      );
+    if (edited.length > 0)
+      return `the SQL of the applied migration ${namesOf(edited)} has changed: restore it, and add a new migration`;
+    if (pending.length > 0 && unknown.length > 0)
+      return (
+        `this build adds the migration ${namesOf(pending)}, but lacks the applied ${namesOf(unknown)}: ` +
+        'deploy a build that has both. A deployed migration is never renamed or deleted'
+      );
+    const isLevel = meta.manifest !== undefined && pending.length === 0 && unknown.length === 0;
+    const missing = isLevel ? missingFields(code.manifest, meta.manifest, state) : [];
+    if (missing.length === 0) return undefined;
+    return `state() has ${missing.join(', ')}, and the stored state has not: add a migration that creates it`;
+  };
+  return { pending, isBehind: unknown.length > 0, conflict: conflict() };
+}

@@ -1,0 +1,45 @@
+import type { DeclaredApp } from '../declaration.js';
+import { taskError } from '../machine/task-draft.js';
+import { merged, type Task, type Tasks, TIMERS } from '../machine/tasks.js';
+
+/**
+ * Finds the due timers and effects that the leader's code cannot run. Another build has made them, so they wait for
+ * another leader instead of failing.
+ */
+export class WaitingTasks {
+  /** The kinds and names that were found since the scheduler has last emptied this set. */
+  readonly found = new Set<string>();
+  readonly #app: DeclaredApp;
+  readonly #log: (line: string) => void;
+  readonly #refused = new WeakSet<Task>();
+  readonly #logged = new Set<string>();
+
+  constructor(app: DeclaredApp, log: (line: string) => void) {
+    this.#app = app;
+    this.#log = log;
+  }
+
+  /** The tasks of a queue, the earliest first, without the due timers of unknown commands. There may be many. */
+  inOrder(tasks: Tasks, queue: string, now: number): Iterable<Task> {
+    if (queue !== TIMERS) return tasks.inOrder(queue);
+    const lists = tasks.lists(queue).filter(({ name, tasks: list }) => {
+      const [first] = list.values() as Iterable<Task> as [Task];
+      return Object.hasOwn(this.#app.commands, name) || first.due > now || !this.waits(first);
+    });
+    return merged(lists);
+  }
+
+  waits(task: Task): boolean {
+    if (task.kind === 'cron') return false;
+    const what = `${task.kind} ${task.name}`;
+    if (!this.#refused.has(task)) {
+      const error = taskError(this.#app, task, 'drop them with "raftctl app drop"');
+      if (error === undefined) return false;
+      if (!this.#logged.has(what)) this.#log(error);
+      this.#logged.add(what);
+      this.#refused.add(task);
+    }
+    this.found.add(what);
+    return true;
+  }
+}

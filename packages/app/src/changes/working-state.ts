@@ -1,0 +1,127 @@
+import { AppError } from '@lolraft/raft-core';
+import { type EntrySlot, sizeText } from '@lolraft/raft-core/internal';
+import type { Version } from '../define-app.js';
+import { versionPending } from '../errors.js';
+import type { CommandInfo, CommandScope } from '../machine/context.js';
+import type { DatabaseEvaluation, RecordedTransaction, StateTransaction } from '../machine/engine.js';
+import { beginEntry, type Commands, evaluate, type Outcome, type Target } from '../machine/evaluate.js';
+import type { Entry } from '../machine/messages.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import type { CommandResult, Runner } from '../machine/runner.js';
+import type { Meta } from '../machine/snapshot.js';
+import { Tasks } from '../machine/tasks.js';
+import type { StateChanges } from '../state/changes.js';
+import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
+import { Transaction } from '../state/transaction.js';
+import type { OwnEntry } from './change-log.js';
+import { baseAfter, encodeChanges, type Evaluated, MAX_KEPT_INPUT, recordTasks } from './entry.js';
+import { encodeState } from './state-codec.js';
+
+/** The bytes of an entry that are kept free for its header, its input and the ids of expired results. */
+const RESERVED_BYTES = 16 * 1024;
+const MAX_EXPIRED = 256;
+/** The bytes of `Task.sequence` in JSON, which a task gets only after the check of the size. */
+const SEQUENCE_BYTES = 32;
+
+/** What the running command has given so far. */
+interface Run {
+  readonly maxBytes: number;
+  outcome?: Outcome;
+  hasRun?: true;
+  now?: number;
+  state?: StateChanges;
+  stateText?: string | undefined;
+}
+
+/** The committed state with the changes of all entries in flight. Only the leader's commands see it. */
+export class WorkingState implements Target, Commands {
+  meta: Meta;
+  state: StoredState;
+  readonly tasks: Tasks;
+  readonly database: DatabaseEvaluation | undefined;
+  readonly #code: Version;
+  readonly #runner: Runner;
+  #base: string | undefined;
+  #run: Run = { maxBytes: 0 };
+
+  constructor({ meta, state, tasks, latest }: ReplicatedState, runner: Runner, database?: DatabaseEvaluation) {
+    this.meta = meta;
+    this.state = cloneState(state);
+    this.tasks = new Tasks(tasks);
+    this.database = database;
+    this.#code = latest;
+    this.#runner = runner;
+    this.#base = meta.base;
+  }
+
+  /** Runs an entry, and returns the one that takes its place in the log. */
+  evaluate(entry: Entry, input: string, slot: EntrySlot): OwnEntry & { readonly payload: Uint8Array } {
+    const { sequence } = this.meta;
+    const run: Run = (this.#run = { maxBytes: slot.maxBytes - Math.min(RESERVED_BYTES, slot.maxBytes >> 1) });
+    const info = beginEntry(this, entry, slot.index, MAX_EXPIRED);
+    const tasks = recordTasks(this.tasks, () => (run.outcome = evaluate(this, this, entry, input, info)));
+    const { outcome } = run;
+    const keepsInput = input.length <= MAX_KEPT_INPUT;
+    const changes: Evaluated = {
+      base: this.#base,
+      result: typeof outcome === 'string' ? outcome : undefined,
+      error: outcome instanceof AppError ? encodeFailure(outcome) : undefined,
+      hasNotRun: (run.hasRun === undefined && (entry.type === 'command' || entry.type === 'fire')) || undefined,
+      tasks: tasks.length === 0 ? undefined : tasks,
+      sequence: this.meta.sequence === sequence ? undefined : this.meta.sequence,
+      now: run.now === info.now ? undefined : run.now,
+      inputLength: keepsInput ? undefined : input.length,
+    };
+    this.#base = baseAfter(slot);
+    const payload = encodeChanges(entry, changes, run.stateText, keepsInput ? input : '');
+    return { entry, changes, state: run.state, payload };
+  }
+
+  readonly onCommand = (): void => {
+    this.#run.hasRun = true;
+  };
+
+  pendingError(version: number): AppError | undefined {
+    return version === this.#code.app.version ? undefined : versionPending('the app has just begun to log changes');
+  }
+
+  run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
+    const { app, manifest } = this.#code;
+    const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
+      const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
+      const text = changes
+        ? JSON.stringify(encodeState(this.state, changes))
+        : (transaction as RecordedTransaction).recorded();
+      const results = info.storesResult === true ? [result, result] : [result];
+      checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
+      if (changes === undefined) transaction.commit();
+      else this.#run.state = changes;
+      this.#run.stateText = text;
+      this.#run.now = info.now;
+      return changes === undefined ? this.state : storeChanges(this.state, changes);
+    };
+    const { commands } = manifest;
+    return this.#runner.command({ app, commands, name, input, info, engine: this.database, commit }, this);
+  }
+}
+
+function encodeFailure({ appCode, message, data }: AppError): Evaluated['error'] {
+  return data === undefined ? [appCode, message] : [appCode, message, data];
+}
+
+/** @throws {AppError} `CHANGES_TOO_LARGE` */
+function checkSize(name: string, state: string, results: string[], { changes }: CommandScope, maxBytes: number): void {
+  let length = state.length;
+  for (const result of results) length += result.length;
+  for (const task of changes?.values() ?? []) length += 512 + (task?.input.length ?? 0);
+  // JSON takes at most six bytes for a character.
+  if (6 * length <= maxBytes) return;
+  const tasks = Array.from(changes ?? [], ([id, task]) => task ?? id);
+  const bytes = Buffer.byteLength(state + JSON.stringify([results, tasks])) + SEQUENCE_BYTES * tasks.length;
+  if (bytes > maxBytes)
+    throw new AppError(
+      'CHANGES_TOO_LARGE',
+      `the changes and the result of ${name} take ${sizeText(bytes)}, and the limit is ${sizeText(maxBytes)}: ` +
+        'split the work over several commands, or do it in a migration',
+    );
+}

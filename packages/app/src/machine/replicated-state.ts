@@ -1,0 +1,22 @@
+import type { DeclaredApp } from '../declaration.js';
+import type { Version } from '../define-app.js';
+import type { Engine } from './engine.js';
+import type { Target } from './evaluate.js';
+
+/** The part of the `Machine` that both kinds of log change. */
+export interface ReplicatedState extends Target {
+  readonly latest: Version;
+  /** The declaration of the version in force. With a log of changes, that is always `latest`. */
+  rules: Version | undefined;
+  /** Set by a migration, so that the next start does not have to replay it. */
+  wantsSnapshot: boolean;
+  /** Set if the state of the latest version is a database. While such a version is in force, `state` is empty. */
+  readonly engine: Engine | undefined;
+  readonly usesEngine: boolean;
+  /** Before the first entry, the code decides. */
+  readonly replicatesChanges: boolean;
+  /** Of the state in memory and the tasks. */
+  readonly digest: number;
+  /** Undefined for a version whose state is in memory. */
+  engineOf(app: DeclaredApp | undefined): Engine | undefined;
+}
