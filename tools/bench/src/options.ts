@@ -23,6 +23,7 @@ const GOALS_PARTS = [
   'unused',
   'watches',
   'floors',
+  'changes',
 ] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];
 const DEFAULT_AGAINST = '121e1bc4';

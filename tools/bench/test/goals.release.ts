@@ -31,6 +31,10 @@ describe('--goals', function () {
     expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
   });
 
+  it('compares a log of changes with one of calls', () => {
+    expect(bench('--goals', 'changes').match(/^\| (realistic app|Drizzle|plain SQL) \|/gm)).to.have.length(6);
+  });
+
   it('compares kvs with and without continuous backup', () => {
     expect(bench('--goals', 'archive')).to.match(/^\| kvs, concurrency 256( \| [\d.,]+){3} \|$/m);
   });

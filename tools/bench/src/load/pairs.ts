@@ -27,7 +27,7 @@ interface Load {
 export type Side = (options: BenchOptions, defer: Defer) => Promise<Load>;
 
 /** `rate` is calls per second, and `cpu` the microseconds that all servers use for a call. */
-type Sample = Readonly<Record<'rate' | 'cpu', number>>;
+type Sample = Readonly<Record<'rate' | 'cpu' | 'leaderCpu', number>>;
 
 /** The medians of both sides, and the ratio of each round. */
 export interface Comparison {
@@ -77,7 +77,7 @@ export function compare(
   options: BenchOptions,
   figure: keyof Sample = 'rate',
   atOnce = false,
-): Promise<(Comparison & { concurrency: number })[]> {
+): Promise<(Comparison & { concurrency: number; leaderCpu: Comparison })[]> {
   return withCleanups(async (defer) => {
     const [lol, other] = [await sides[0](options, defer), await sides[1](options, defer)];
     for (const load of [lol, other]) {
@@ -86,21 +86,22 @@ export function compare(
     }
     const results = [];
     for (const concurrency of options.concurrency) {
-      const pairs: (readonly [number, number])[] = [];
-      const figureOf = async (load: Load): Promise<number> => (await sample(load, options, concurrency))[figure];
+      const pairs: (readonly [Sample, Sample])[] = [];
+      const sampleOf = (load: Load): Promise<Sample> => sample(load, options, concurrency);
       for (let round = 0; round < options.rounds; round++) {
         const pair = atOnce
-          ? await Promise.all([figureOf(lol), figureOf(other)])
-          : ([await figureOf(lol), await figureOf(other)] as const);
-        logProgress(`${lol.name} / ${other.name}, ${concurrency} outstanding: ${pair.map(significant).join(' / ')}`);
+          ? await Promise.all([sampleOf(lol), sampleOf(other)])
+          : ([await sampleOf(lol), await sampleOf(other)] as const);
+        const figures = pair.map((each) => significant(each[figure]));
+        logProgress(`${lol.name} / ${other.name}, ${concurrency} outstanding: ${figures.join(' / ')}`);
         pairs.push(pair);
       }
-      results.push({
-        concurrency,
-        lol: median(pairs.map(([a]) => a)),
-        other: median(pairs.map(([, b]) => b)),
-        ratios: pairs.map(([a, b]) => a / b),
+      const comparisonOf = (name: keyof Sample): Comparison => ({
+        lol: median(pairs.map(([a]) => a[name])),
+        other: median(pairs.map(([, b]) => b[name])),
+        ratios: pairs.map(([a, b]) => a[name] / b[name]),
       });
+      results.push({ concurrency, ...comparisonOf(figure), leaderCpu: comparisonOf('leaderCpu') });
     }
     return results;
   });
@@ -108,13 +109,21 @@ export function compare(
 
 /** @throws {BenchError} if a call has failed, because a ratio would hide that. */
 async function sample({ name, call, cluster }: Load, options: BenchOptions, concurrency: number): Promise<Sample> {
-  const used = (): number => cluster?.nodes.reduce((sum, { pid }) => sum + (processUsage(pid)?.cpu ?? NaN), 0) ?? NaN;
-  let cpu = 0;
-  const window = { onBegin: () => (cpu -= used()), onEnd: () => (cpu += used()) };
+  const leader = cluster && (await agreedLeader(cluster));
+  let [cpu, leaderCpu] = [0, 0];
+  const count = (sign: number): void => {
+    for (const { pid } of cluster?.nodes ?? []) {
+      const microseconds = sign * 1e6 * (processUsage(pid)?.cpu ?? NaN);
+      cpu += microseconds;
+      if (pid === leader?.pid) leaderCpu += microseconds;
+    }
+  };
+  const window = { onBegin: () => count(-1), onEnd: () => count(1) };
   const workload = workloadOf({ ...options, warmup: ROUND_WARMUP }, concurrency);
   const { operations, elapsed, errors } = await measureCalls(call, workload, window, concurrency);
   const [error] = Object.keys(errors);
-  if (error === undefined) return { rate: (1_000 * operations) / elapsed, cpu: (1e6 * cpu) / operations };
+  if (error === undefined)
+    return { rate: (1_000 * operations) / elapsed, cpu: cpu / operations, leaderCpu: leaderCpu / operations };
   throw new BenchError(
     'LOAD_FAILED',
     `a call of ${name} failed: ${error}. Try an idle machine, or a lower --duration.`,

@@ -78,6 +78,18 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
       ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(1, 256))),
     ];
   },
+  async changes(options) {
+    await prepareSqlite();
+    const rows: Row[] = [];
+    for (const [module, what] of Object.entries({ shop: 'realistic app', drizzle: 'Drizzle', sql: 'plain SQL' })) {
+      const sides = [moduleSide(`${module}-changes`), moduleSide(module)] as const;
+      for (const { leaderCpu, ...rate } of await compare(sides, { ...options, concurrency: [256] })) {
+        rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...rate });
+        rows.push({ titles: ['microseconds of CPU, leader', 'changes', 'calls'], what, ...leaderCpu });
+      }
+    }
+    return rows;
+  },
   async archive(options) {
     const plain = targetSide('kvs');
     const archiving: Side = (each, defer) => plain({ ...each, archive: true }, defer);
