@@ -4,6 +4,7 @@ import { REQUESTS } from './lists/node/requests.js';
 import { ARCHIVES } from './lists/adapters/archives.js';
 import { DUPLEX } from './lists/adapters/duplex.js';
 import { ELECTION, LEADER, LOG } from './lists/consensus/core.js';
+import { CHANGES } from './lists/apps/changes.js';
 import { DECLARED } from './lists/apps/declared.js';
 import { DIRECTORIES } from './lists/consensus/directories.js';
 import { ARCHIVE } from './lists/node/archive.js';
@@ -117,6 +118,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WATCH,
   ...ETCD,
   ...DECLARED,
+  ...CHANGES,
   ...RESTORED_APPS,
   ...LIVE_QUERIES,
   ...SQLITE,

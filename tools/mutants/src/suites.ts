@@ -80,6 +80,7 @@ const GRPC: readonly Stage[] = [
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
+    { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
     { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },
     ...CORE,
@@ -121,6 +122,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/, sources: /\/parts\// },
     { project: 'apps/kvs', only: /^service\b/, sources: /\/parts\// },
+    { project: 'packages/app', only: /^changes\b/, sources: /\/(changes\/|requests|scheduler)/ },
     { project: 'packages/app', only: /^effect-keys\b/ },
     { project: 'packages/sharding', only: /^backup\/effects\b/, sources: /\/(handler-runs|shard-replica)/ },
     { project: 'packages/sharding', only: /^backup\/versions\b/, sources: /\/shards\// },

@@ -44,7 +44,7 @@ export class Build {
     return this.#cached.plan;
   }
 
-  /** Rule 25: whether the code may read the state. New code never meets an old schema. */
+  /** Rule 29: whether the code may read the state. New code never meets an old schema. */
   get fits(): boolean {
     if (!this.#machine.replicatesChanges) return true;
     const { pending, conflict } = this.plan;
@@ -99,7 +99,7 @@ export class Build {
     return waits ? versionPending(reason) : new UnavailableError(reason, 'not_applied');
   }
 
-  /** Rule 26: what this build lacks of the caller's. An older caller's unknown function is an error instead. */
+  /** Rule 30: what this build lacks of the caller's. An older caller's unknown function is an error instead. */
   lacks(request: Request, kind: 'command' | 'query'): string | undefined {
     const { app } = this.#machine.latest;
     const { migrations = '', name } = request;

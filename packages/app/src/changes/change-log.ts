@@ -55,7 +55,7 @@ export class ChangeLog {
   #store(entry: Entry, changes: Changes, index: number, base: string, decoded?: StateChanges): Uint8Array {
     const machine = this.#machine;
     const { meta, engine } = machine;
-    // Rule 24. An error too may depend on changes that were never applied.
+    // Rule 28. An error too may depend on changes that were never applied.
     if (changes.base === undefined || changes.base !== meta.base) return staleResponse();
     const { state, result, error, sequence = meta.sequence } = changes;
     const now = dateAfter(meta, entry);

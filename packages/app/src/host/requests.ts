@@ -194,8 +194,8 @@ export class Requests {
       return Buffer.from(encode(list, () => `the ${type}`));
     }
     const app = this.#rules(request);
-    const refusal = this.#machine.replicatesChanges ? this.build.queryRefusal(request) : undefined;
-    if (refusal !== undefined) throw refusal;
+    const notHere = this.#machine.replicatesChanges ? this.build.queryRefusal(request) : undefined;
+    if (notHere !== undefined) throw notHere;
     if (!Object.hasOwn(app.queries, name)) throw this.#unknownFunction('query', request, app);
     const { rules, state, meta } = this.#machine;
     const engine = this.#machine.engineOf(app);

@@ -204,8 +204,8 @@ export const RESTORE: readonly Mutant[] = [
     'command-is-appended-after-a-version-rollback',
     'rule 20',
     'node/group/group-writes',
-    'const queued = this.#recheckClusterVersion(this.#proposals.takeQueued());',
-    'const queued = this.#proposals.takeQueued();',
+    'this.#recheckClusterVersion(this.#proposals.takeQueued()),',
+    'this.#proposals.takeQueued(),',
   ),
   machine(
     'any-command-is-let-into-an-older-lock-service',

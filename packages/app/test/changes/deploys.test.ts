@@ -1,0 +1,225 @@
+import { nodeId, unwrapResponse } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { z } from 'zod';
+import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';
+import { encodeMessage } from '../../src/machine/messages.js';
+import { decodeResult } from '../../src/machine/response.js';
+import { AppCluster, MINUTE } from '../support/cluster.js';
+import { rejection, thrown } from '../support/log.js';
+
+const state = () => ({ ran: [] as string[], rows: new Table<number, object>() });
+type State = ReturnType<typeof state>;
+const commands = {
+  add: ({ rows }: State, row: object) => rows.set(rows.size, row).size,
+  later: (_: State, [name, input]: [string, object], { after }: Context<never>) =>
+    after(MINUTE, name as never, ...([input] as never)),
+};
+const parts = {
+  name: 'desk',
+  state,
+  commands,
+  queries: { ran: ({ ran }: State) => ran, rows: ({ rows }: State) => [...rows.values()] },
+};
+const withMigrations = (migrations: Record<string, Migration<State>>) =>
+  defineApp({ ...parts, replicate: 'changes', migrations });
+const build = (...names: string[]) =>
+  withMigrations(Object.fromEntries(names.map((name) => [name, ({ ran }: State) => ran.push(name)])));
+const withSchema = (add: z.ZodType<object, object>) => defineApp({ ...parts, replicate: 'changes', input: { add } });
+const request = (type: string, name: string, input = '') =>
+  encodeMessage({ type, app: 'desk', cluster: 'desk', version: 1, name }, input);
+/** Too short for a retry. */
+const ONCE = { timeout: 700 };
+
+class Cluster<A extends DeclaredApp> extends AppCluster<A> {
+  static async of<A extends DeclaredApp>(app: A): Promise<Cluster<A>> {
+    const cluster = await new Cluster(app, 3).start();
+    for (const id of cluster.ids) await cluster.ready(id);
+    await cluster.makeLeader('n1');
+    return cluster;
+  }
+
+  problem(id: string): string | undefined {
+    return this.node(id).replica.report().buildProblem;
+  }
+
+  async ready(id: string): Promise<void> {
+    await this.pass(2_000);
+    await this.until(
+      () => this.problem(id) === undefined,
+      () => this.lines.join('\n'),
+    );
+  }
+
+  async deploy(app: DeclaredApp, ids = this.ids): Promise<void> {
+    for (const id of ids) {
+      await this.replace(id, app);
+      await this.ready(id);
+    }
+  }
+
+  logged(text: string): Promise<unknown> {
+    return this.until(
+      () => this.lines.some((line) => line.includes(text)),
+      () => this.lines.join('\n'),
+    );
+  }
+}
+
+describe('a deploy of an app that replicates changes', () => {
+  it('runs each migration once, at the first node, also after a merge and a rollback', async () => {
+    await using cluster = await Cluster.of(build('initial'));
+    await cluster.deploy(build('initial', 'b'), ['n3']);
+    expect([cluster.findLeader()?.id, await cluster.client.queries.ran()]).to.deep.equal(['n3', ['b']]);
+    await cluster.replace('n2', build('initial', 'a'));
+    await cluster.logged('lacks the applied b');
+    expect(cluster.problem('n2')).to.include('adds the migration a');
+    for (const app of [build('initial', 'a', 'b'), build('initial'), build('initial', 'a', 'b')])
+      await cluster.deploy(app);
+    expect(await cluster.client.queries.ran()).to.deep.equal(['b', 'a']);
+    expect((await cluster.client.status()).migrations).to.deep.equal(['initial', 'b', 'a']);
+  });
+
+  it('migrates rows and tasks in many fragments', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.client.commands.later(['add', {}]);
+    const text = '😀'.repeat(10_001);
+    const next = withMigrations({
+      *fill({ rows }, { tasks }) {
+        for (let key = 0; key < 100; key++) yield rows.set(key, { text });
+        for (const task of tasks) task.drop();
+      },
+      number: { rows: { rows: (row, key) => ({ ...row, key }) } },
+    });
+    await cluster.deploy(next, ['n2']);
+    for (const { replica } of cluster.running) {
+      const rows = decodeResult(replica.requests.query(request('query', 'rows')) as Uint8Array);
+      expect(rows).to.deep.equal(Array.from({ length: 100 }, (_, key) => ({ text, key })));
+      expect(replica.machine.tasks.byId.size).to.equal(0);
+    }
+  });
+
+  const failures: Record<string, Migration<State>> = {
+    boom: () => JSON.parse('boom'),
+    'change the state in place': (old) => ({ ...old, ran: ['copy'] }),
+    'return the new row': { rows: { rows: () => undefined } },
+  };
+  for (const [message, bad] of Object.entries(failures))
+    it(`changes nothing, and hands back, if a migration fails with "${message}"`, async () => {
+      await using cluster = await Cluster.of(build());
+      await cluster.replace('n2', withMigrations({ good: ({ rows }) => rows.set(7, {}), bad }));
+      await cluster.logged('the migration bad has failed');
+      expect(await cluster.client.commands.add({})).to.equal(1);
+      await cluster.pass(500);
+      expect((await cluster.client.status()).upgradeError)
+        .to.include('n2: ')
+        .and.include(message);
+      expect(cluster.problem('n2')).to.include('has failed');
+      expect(new Set(cluster.running.map(({ replica }) => replica.machine.digest)).size).to.equal(1);
+      expect(thrown(() => cluster.node('n2').replica.requests.query(request('query', 'rows'))).code).to.equal(
+        'UNAVAILABLE',
+      );
+      await cluster.deploy(build('good', 'bad'), ['n2']);
+      expect(await cluster.client.queries.ran()).to.deep.equal(['good', 'bad']);
+    });
+
+  it('waits before it repeats a migration that ends its process', async () => {
+    await using cluster = await Cluster.of(build());
+    cluster.code.set(
+      'n2',
+      withMigrations({ crash: () => cluster.node('n2').replica.requests.host?.fail?.(new Error('crash')) }),
+    );
+    for (let attempt = 0; attempt < 3; attempt++) {
+      await cluster.restart('n2');
+      await cluster.until(() => cluster.node('n2').group.failure, 'the crash');
+    }
+    await cluster.restart('n2');
+    await cluster.logged('3 attempts of the migration crash');
+    expect(await cluster.client.commands.add({})).to.equal(1);
+  });
+
+  it('names a field of state() that no migration creates', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.replace('n2', defineApp({ ...parts, replicate: 'changes', state: () => ({ ...state(), fee: 0 }) }));
+    await cluster.logged('state() has fee');
+    expect(cluster.problem('n2')).to.include('add a migration');
+  });
+
+  it('lets more migrations outrank a priority, and a stopping leader choose the latest start', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.deploy(build(), ['n2', 'n3', 'n1']);
+    expect(cluster.findLeader()?.id).to.equal('n3');
+    await cluster.node('n3').group.changeMembership([{ type: 'prioritize', id: nodeId('n3'), priority: 5 }]);
+    await cluster.deploy(build('a'), ['n2']);
+    const { term } = cluster.node('n2').group.status();
+    await cluster.pass(MINUTE);
+    expect(cluster.node('n2').group.status()).to.include({ term, role: 'leader' });
+  });
+
+  it('makes a caller with another migration wait', async () => {
+    await using cluster = await Cluster.of(build('a', 'b'));
+    const { commands, queries } = cluster.clientOf(build('c'));
+    expect((await rejection(commands.add({}, ONCE))).appCode).to.equal('VERSION_PENDING');
+    expect((await rejection(queries.rows(undefined, ONCE))).appCode).to.equal('VERSION_PENDING');
+    expect(await cluster.clientOf(build('b')).commands.add({})).to.equal(1);
+  });
+
+  it("drops only the fields that the caller's schema drops too, and hands over for a new one", async () => {
+    await using cluster = await Cluster.of(withSchema(z.object({ text: z.string() })));
+    const next = withSchema(z.object({ text: z.string(), internal: z.boolean() }));
+    const row = { text: '', internal: true };
+    await cluster.client.commands.add(row, ONCE);
+    expect((await rejection(cluster.clientOf(next).commands.add(row, ONCE))).message).to.include('would drop internal');
+    await cluster.deploy(next, [cluster.others(await cluster.leader())[0]!.id]);
+    await cluster.clientOf(next).commands.add(row);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{ text: '' }, row]);
+  });
+
+  it('keeps the timers of a newer build until that leads again', async () => {
+    const next = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, other: commands.add } });
+    await using cluster = await Cluster.of(next);
+    for (const name of ['other', 'add']) await cluster.client.commands.later([name, { name }]);
+    await cluster.client.commands.later(['add', {}]);
+    await cluster.deploy(withSchema(z.strictObject({})));
+    await cluster.pass(MINUTE);
+    expect((await cluster.leader()).replica.report()).to.deep.include({
+      timers: 2,
+      waitingTasks: ['timer other', 'timer add'],
+    });
+    await cluster.deploy(next);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{}, { name: 'other' }, { name: 'add' }]);
+  });
+
+  it('follows a log of calls once all members have it, and goes back only by a restore', async () => {
+    const previous = defineApp({ ...parts, version: 3 });
+    await using cluster = await Cluster.of(previous);
+    await cluster.client.commands.add({});
+    await cluster.deploy(defineApp({ ...previous, replicate: 'changes', previous }));
+    await cluster.logged('replicates changes now');
+    expect(await cluster.client.commands.add({})).to.equal(2);
+    await using restored = new Cluster(previous, 3);
+    restored.restore = await cluster.save();
+    await cluster.replace('n2', previous);
+    await cluster.logged('this build logs calls');
+    await restored.start();
+    expect(await restored.client.commands.add({})).to.equal(3);
+    expect((await restored.leader()).replica.machine.replicatesChanges).to.equal(false);
+  });
+
+  it('runs neither a retry in flight nor a call of an unknown session', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.pass(1_000);
+    const { group } = cluster.node('n1');
+    const { session } = await group.session('open');
+    const add = async (id: number, sequence: number) => {
+      const { value } = await group.write(request('call', 'add', '{}'), { session: id, sequence, window: sequence });
+      return decodeResult(unwrapResponse(value));
+    };
+    const calls = [
+      add(session, 1),
+      add(session, 1),
+      rejection(add(session + 1, 1)).then(({ code }) => code),
+      add(session, 2),
+    ];
+    expect(await Promise.all(calls)).to.deep.equal([1, 1, 'SESSION_EXPIRED', 2]);
+  });
+});

@@ -1,0 +1,162 @@
+import { randomUUID } from 'node:crypto';
+import { expect } from 'chai';
+import { droppedFields } from '../../src/changes/dropped-fields.js';
+import { AppError, defineApp, Table } from '../../src/index.js';
+import { TestLog, thrown } from '../support/log.js';
+import { TestLeader } from './support.js';
+
+const app = defineApp({
+  name: 'notes',
+  replicate: 'changes',
+  state: () => ({ id: randomUUID(), list: [] as string[], rows: new Table<string, object>() }),
+  commands: {
+    add(state, key: string, { after }) {
+      if (state.rows.has(key)) throw new AppError('TAKEN', `${key} is taken`);
+      state.rows.set(key, { id: randomUUID(), at: new Date() });
+      after(1_000, 'push', key);
+      return state.rows.size;
+    },
+    push: (state, text: string) => state.list.push(text),
+    fill(state, length: number, { after }) {
+      after(1, 'push', '');
+      state.rows.set('large', { text: 'é'.repeat(length) });
+    },
+    scan: (state) => [...state.rows.values()].length,
+  },
+  queries: { keys: (state) => [...state.rows.keys()], all: (state) => ({ ...state, rows: [...state.rows] }) },
+});
+
+describe('an entry with changes', () => {
+  it('needs no code, and gives each node the results of the leader', async () => {
+    const leader = TestLeader.start(app);
+    for (const key of 'abc') leader.call('add', key);
+    const other = defineApp({ ...app, commands: { other: () => 0 } });
+    expect(leader.replay(other).responses).to.deep.equal(leader.responses);
+    for (const node of [leader.replay(other), await leader.restore(other)]) {
+      expect(node.query('all')).to.deep.equal(leader.query('all'));
+      expect(node.machine.digest).to.equal(leader.machine.digest);
+    }
+  });
+
+  it('is seen by later commands at once, and by all else only when it is applied', async () => {
+    const leader = TestLeader.start(app);
+    const before = await leader.snapshot();
+    const entries = ['a', 'b'].map((key) => leader.evaluate(leader.prepare('add', key)));
+    expect(leader.query('keys')).to.deep.equal([]);
+    expect(await leader.snapshot()).to.deep.equal(before);
+    expect(entries.map((entry) => leader.commit(entry))).to.deep.equal([1, 2]);
+  });
+
+  it('is stale after a skipped one, also with an error, and the next command runs on the committed state', () => {
+    const leader = TestLeader.start(app);
+    const [, ...later] = ['a', 'a', 'b'].map((key) => leader.evaluate(leader.prepare('add', key)));
+    for (const entry of later) expect(thrown(() => leader.commit(entry)).appCode).to.equal('VERSION_PENDING');
+    expect(leader.call('add', 'a')).to.equal(1);
+    expect(leader.replay(app).responses).to.deep.equal(leader.responses);
+  });
+
+  it('leaves nothing behind if it is not appended', () => {
+    const leader = TestLeader.start(app);
+    leader.evaluate(leader.prepare('add', 'a'));
+    leader.evaluator.endBatch(--leader.lastIndex);
+    expect(leader.call('add', 'b')).to.equal(1);
+  });
+
+  it('fails its call beyond the limit, and changes nothing', () => {
+    const leader = TestLeader.start(app);
+    leader.maxBytes = 100_000;
+    expect(thrown(() => leader.call('fill', 50_000)).appCode).to.equal('CHANGES_TOO_LARGE');
+    expect([leader.call('scan'), leader.machine.tasks.byId.size]).to.deep.equal([0, 0]);
+    leader.call('fill', 40_000);
+    expect(leader.query('keys')).to.deep.equal(['large']);
+  });
+
+  it('has no row that was only read, and only the changed part of a large field', () => {
+    const leader = TestLeader.start(app);
+    leader.call('fill', 10_000);
+    leader.call('push', 'x'.repeat(10_000));
+    leader.call('scan');
+    leader.call('push', 'y');
+    for (const { payload } of leader.entries.slice(-2)) expect(payload.length).to.be.below(300);
+  });
+
+  for (const initial of [{}, { a: 0 }])
+    it(`gives the state of a log of calls for random commands on ${JSON.stringify(initial)}`, () => {
+      const parts = {
+        name: 'random',
+        state: (): Record<string, unknown> => ({ ...initial, t: new Table() }),
+        commands: { change },
+        queries: {
+          all: (state: object) =>
+            Object.entries(state).map(([name, each]) => [name, each instanceof Table ? [...each] : each]),
+        },
+      };
+      const withChanges = defineApp({ ...parts, replicate: 'changes' });
+      const [model, leader, follower] = [
+        new TestLog(defineApp(parts)),
+        TestLeader.start(withChanges),
+        new TestLog(withChanges),
+      ];
+      for (let seed = 1; seed <= 600; seed++) {
+        for (const log of [model, leader]) log.call('change', seed);
+        expect(follower.replica.app.apply(leader.entries.splice(0))).to.deep.equal(leader.responses.splice(0));
+        for (const log of [leader, follower])
+          expect(log.query('all'), `seed ${seed}`).to.deep.equal(model.query('all'));
+      }
+    });
+});
+
+function change(state: Record<string, unknown>, seed: number): void {
+  let random = Math.imul(seed, 0x9e3779b1);
+  const pick = <T>(...items: T[]): T =>
+    items[((random = Math.imul(random, 1_664_525) + 1_013_904_223) >>> 16) % items.length]!;
+  const value = () =>
+    pick<unknown>(seed, undefined, { at: new Date(seed) }, `${'😀'.repeat(80)}${pick('😁', '😂', '\ud800')}\n`);
+  for (let steps = pick(1, 2, 5); steps > 0; steps--) {
+    const [field, name, key] = [pick('a', 'b', '', '1'), pick('t', 'u'), pick('x', 'y', '\ud800')];
+    const table = state[name] as Table | undefined;
+    pick<() => unknown>(
+      () => (state[field] = value()),
+      () => (state[field] = state['a'] = [seed]),
+      () => Reflect.deleteProperty(state, pick(field, field, name)),
+      () => table?.set(key, value()),
+      () => table?.set(key, value()).size,
+      () => table?.delete(key),
+      () => pick(table, undefined)?.clear(),
+      () => (state[name] ??= new Table([[key, value()]])),
+      () => ([state['t'], state['u']] = [state['u'], state['t']]),
+    )();
+  }
+}
+
+describe('the fragments of a migration', () => {
+  const lines = ['{"tables":[["rows",[["m"', ',"1"]]]]}\n'];
+
+  it('show nothing before the last entry, and are in a snapshot', async () => {
+    const leader = TestLeader.start(app);
+    const last = leader.stage(lines);
+    const follower = await leader.restore(app);
+    expect(follower.query('keys')).to.deep.equal([]);
+    follower.operate(last);
+    expect([follower.query('keys'), follower.machine.tasks.byId.size]).to.deep.equal([['m'], 0]);
+  });
+
+  it('are discarded by a command, and belong to one attempt', () => {
+    const leader = TestLeader.start(app);
+    const last = leader.stage(lines);
+    leader.call('push', '');
+    expect(leader.machine.tasks.byId.size).to.equal(0);
+    leader.stage(lines);
+    leader.operate(last);
+    expect(leader.query('keys')).to.deep.equal([]);
+  });
+});
+
+describe('the dropped fields of an input', () => {
+  it('are found at any depth, also beside a cycle', () => {
+    const input = { a: 1, b: undefined, list: [{ x: 1, y: 2 }], map: new Map([[1, { z: 1 }]]), self: {} };
+    const output = { list: [{ x: '1' }], map: new Map([[1, {}]]), self: {}, added: 1 };
+    [input.self, output.self] = [input, output];
+    expect(droppedFields(input, output)).to.deep.equal(['a', 'list.*.y', 'map.*.z']);
+  });
+});

@@ -1,0 +1,70 @@
+import { type Mutant, mutantsOf } from '../../mutant.js';
+
+const app = mutantsOf('packages/app/src');
+const core = mutantsOf('packages/raft-core/src');
+const BASE = 'rule 28';
+const FITS = 'rule 29';
+const NEWER = 'rule 30';
+
+/** Faults of apps that replicate changes. */
+export const CHANGES: readonly Mutant[] = [
+  app('stale-changes-are-applied', BASE, 'changes/change-log', ' || changes.base !== meta.base', ''),
+  app(
+    'queries-see-the-working-state',
+    BASE,
+    'changes/working-state',
+    'cloneState(state);',
+    '{ ...cloneState(state), ...state };',
+  ),
+  app(
+    'working-state-outlives-a-skipped-entry',
+    BASE,
+    'changes/evaluator',
+    'applied.at(-1) !== this.#machine.meta.base',
+    'applied.length === 0',
+  ),
+  app('working-state-keeps-refused-changes', BASE, 'changes/evaluator', 'this.#lastIndex > lastIndex || ', ''),
+  app('large-changes-pass', BASE, 'changes/working-state', 'if (bytes > maxBytes)', 'if (bytes < 0)'),
+  app(
+    'migration-ignores-later-changes',
+    BASE,
+    'changes/migration-log',
+    'if (base !== meta.base) return',
+    "if (base === '-') return",
+  ),
+  core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'this.#inFlight.has(call) || ', ''),
+  app('migration-runs-again', FITS, 'changes/migration-log', '...(meta.migrations ?? []), ', ''),
+  app(
+    'new-query-meets-an-old-state',
+    FITS,
+    'changes/build',
+    'this.error ?? this.problem ?? this.lacks(',
+    'this.lacks(',
+  ),
+  app(
+    'branch-migrates-without-the-other',
+    FITS,
+    'changes/plan',
+    'pending.length > 0 && unknown.length > 0',
+    'pending.length < 0',
+  ),
+  app(
+    'failed-migration-keeps-its-rows',
+    FITS,
+    'changes/record-migrations',
+    'cloneState(state);',
+    '{ ...cloneState(state), ...state };',
+  ),
+  app('failed-build-keeps-the-lead', FITS, 'changes/deploy', 'isBlocked(this.#host.clock) ?', 'isStuck ?'),
+  app('priority-outranks-migrations', FITS, 'changes/deploy', 'voter.rank >= this.#rank && ', ''),
+  app(
+    'unfinished-migration-repeats-at-once',
+    FITS,
+    'changes/migration-log',
+    'meta.attempts.count + 1',
+    'meta.attempts.count',
+  ),
+  app('newer-caller-is-served', NEWER, 'changes/build', 'if (!this.#ids.has(id))', "if (this.#ids.has(id + '-'))"),
+  app('newer-field-is-dropped', NEWER, 'host/requests', 'missingFrom(drops, dropped)', 'missingFrom(dropped, drops)'),
+  app('newer-timer-fails', NEWER, 'host/scheduler', 'if (waits) continue;', 'void waits;'),
+];
