@@ -91,7 +91,7 @@ describe('a folder of migrations', () => {
     expect(() => migrations(root)).to.throw('there are none');
     for (const last of ['', '000', '0007']) expect(() => migrations(folder, { last })).to.throw('one of 0000_initial');
     expect(() => migrations(folder, { lats: '0001' } as never)).to.throw('lats');
-    expect(() => first(folderOf({ '0000_a': 'VACUUM' }))).to.throw('the migration 0000_a: VACUUM is not allowed');
+    expect(() => first(folderOf({ '0000_a': 'DETACH a' }))).to.throw('the migration 0000_a: DETACH is not allowed');
     rmSync(path.join(folder, '0001_price.sql'));
     expect(() => migrations(folder)).to.throw('0001_price.sql');
   });

@@ -14,7 +14,7 @@ import { idsOf, type NamedMigration, readMigrations } from './changes/declared-m
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
-import { hasDatabase } from './state/database.js';
+import { hasDatabase, type SqlStep } from './state/database.js';
 import { storeState } from './state/stored-state.js';
 
 /** One version of an app, with the link to the version before it. */
@@ -26,7 +26,7 @@ export interface Version {
   readonly timedQueries: readonly string[];
   readonly previous: Version | ClassVersion | undefined;
   /** See `DatabaseSchema.changesSince`. */
-  readonly changes: string | undefined;
+  readonly changes: readonly SqlStep[] | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
   readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
   /** Undefined for an app that logs calls. */
@@ -266,7 +266,7 @@ function isClassVersion(value: unknown): value is ClassVersion {
   return typeof (value as Partial<ClassVersion> | null)?.host === 'function';
 }
 
-function schemaChanges(app: DeclaredApp, previous: unknown): string | undefined {
+function schemaChanges(app: DeclaredApp, previous: unknown): Version['changes'] {
   if (!isDeclaredApp(previous) || !hasDatabase(previous) || !hasDatabase(app)) return undefined;
   try {
     return app.state.database.changesSince(previous.state.database);

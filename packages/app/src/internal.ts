@@ -40,7 +40,8 @@ export type {
 } from './machine/engine.js';
 export { DATABASE, type Meta } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
-export { hasDatabase, SCHEMA_FIELD } from './state/database.js';
+export { hasDatabase, SCHEMA_FIELD, type SqlStep } from './state/database.js';
+export { checkMigrationOrder } from './changes/declared-migrations.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';

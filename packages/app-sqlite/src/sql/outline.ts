@@ -23,7 +23,7 @@ export function differencesFrom(
     functions.use(environment);
     functions.addSchema(declaration.schema);
     fresh.exec('PRAGMA foreign_keys = OFF');
-    runDeclared(fresh, declaration, declaration.schema, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
+    runDeclared(fresh, declaration, declaration.steps, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
     return schemaDifferences(actual, fresh);
   } finally {
     fresh.close();

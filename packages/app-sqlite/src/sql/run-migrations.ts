@@ -1,53 +1,86 @@
 // drizzle-kit changes a table x in four statements: it creates __new_x, copies the rows, drops x, and renames __new_x.
+import type { SqlStep } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
-import { hasTable, type SqliteDeclaration } from './schema.js';
-import { foldCase, nameOf, quoteName, splitStatements, tokenize } from './tokens.js';
+import { asAppError } from './errors.js';
+import { hasTable, type SchemaForm, type SqliteDeclaration } from './schema.js';
+import { legacyRenameOf } from './statement-rules.js';
+import { foldCase, nameOf, quoteName, tokenize } from './tokens.js';
 
 const NEW = '__new_';
 
+/** By name: each trigger that a rebuild has dropped, until a later statement names it. */
+type LostTriggers = Map<string, { readonly table: string; readonly migration: string }>;
+
 /**
- * Runs all or a part of a declared schema.
+ * Runs all or some steps of a declared schema. Pass all steps of a deploy at once: one may repair an earlier one.
  * @param run runs one statement on `connection`.
- * @throws {AppError}
+ * @throws {AppError} that names the migration. A failure of this node is thrown as it is.
  */
 export function runDeclared(
   connection: Connection,
-  { history }: SqliteDeclaration,
-  text: string,
+  { form }: Pick<SqliteDeclaration, 'form'>,
+  steps: readonly SqlStep[],
   run: (sql: string) => void,
 ): void {
-  if (history !== undefined) runMigrations(connection, text, run);
-  else for (const sql of splitStatements(text)) run(sql);
-}
-
-/** Corrects drizzle-kit's rebuilds of tables. */
-function runMigrations(connection: Connection, text: string, run: (sql: string) => void): void {
-  /** By name: the table of each trigger that a rebuild has dropped, until a later statement names it. */
-  const lostTriggers = new Map<string, string>();
-  for (const sql of splitStatements(text)) {
-    const names = tokenize(sql).map(nameOf);
-    const [verb, noun, target = ''] = names;
-    if (noun === 'trigger') lostTriggers.delete(target === 'if' ? (names[names.indexOf('exists') + 1] ?? '') : target);
-    if (verb === 'drop' && noun === 'table' && columnsOf(connection, NEW + target).length > 0) {
-      const triggers = "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?";
-      for (const [name] of connection.all<[string]>(triggers, target)) lostTriggers.set(foldCase(name), target);
-      keepSequence(connection, target);
+  const lost: LostTriggers = new Map();
+  for (const { name, statements } of steps) {
+    // The pragma ends with its migration, whose result must not depend on the others of the same deploy.
+    let isLegacy = false;
+    for (const sql of statements) {
+      const runOne = (): void => (form === 'folder' ? runCorrected(connection, sql, run, name, lost) : run(sql));
+      const setting = legacyRenameOf(sql);
+      try {
+        if (setting !== undefined) isLegacy = setting;
+        else if (isLegacy) withLegacyRename(connection, runOne);
+        else runOne();
+      } catch (thrown) {
+        const error = asAppError(thrown);
+        // The running call may hold this error too, so it is changed in place.
+        if (error !== undefined) error.message = locationOf(form, name, sql) + error.message;
+        throw error ?? thrown;
+      }
     }
-    // drizzle-kit 1.0 also drops an index that a rebuild has dropped already.
-    if (verb === 'drop' && noun === 'index' && names.length === 3) run(`DROP INDEX IF EXISTS ${quoteName(target)}`);
-    else if (!target.startsWith(NEW)) run(sql);
-    else if (verb === 'create') run(withoutOwnName(sql, target));
-    else if (verb === 'alter') withLegacyRename(connection, () => run(sql));
-    else run(correctedCopy(connection, names) ?? sql);
   }
-  for (const [name, table] of lostTriggers)
+  for (const [name, { table, migration }] of lost)
     throw new AppError(
       'INVALID_VALUE',
-      `a migration rebuilds the table ${table}, which drops its trigger ${name}: ` +
+      `the migration ${migration} rebuilds the table ${table}, which drops its trigger ${name}: ` +
         'run "drizzle-kit generate --custom", and create the trigger again in that file, ' +
         `or write DROP TRIGGER IF EXISTS ${quoteName(name)}`,
     );
+}
+
+/** Begins the message of an error in this statement. */
+export function locationOf(form: SchemaForm, migration: string, sql: string): string {
+  const head = tokenize(sql).slice(0, 9).map(nameOf).join('\n');
+  const object = /^(?:create|alter)\n(?:\w+\n)??(table|index|view|trigger)\n(?:if\nnot\nexists\n)?([^\n]+)/.exec(head);
+  return (form === 'text' ? '' : `the migration ${migration}: `) + (object ? `in the ${object[1]} ${object[2]}, ` : '');
+}
+
+/** Corrects drizzle-kit's rebuilds of tables. */
+function runCorrected(
+  connection: Connection,
+  sql: string,
+  run: (sql: string) => void,
+  migration: string,
+  lost: LostTriggers,
+): void {
+  const names = tokenize(sql).map(nameOf);
+  const [verb, noun, target = ''] = names;
+  if (noun === 'trigger') lost.delete(target === 'if' ? (names[names.indexOf('exists') + 1] ?? '') : target);
+  if (verb === 'drop' && noun === 'table' && columnsOf(connection, NEW + target).length > 0) {
+    const triggers = "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?";
+    for (const [name] of connection.all<[string]>(triggers, target))
+      lost.set(foldCase(name), { table: target, migration });
+    keepSequence(connection, target);
+  }
+  // drizzle-kit 1.0 also drops an index that a rebuild has dropped already.
+  if (verb === 'drop' && noun === 'index' && names.length === 3) run(`DROP INDEX IF EXISTS ${quoteName(target)}`);
+  else if (!target.startsWith(NEW)) run(sql);
+  else if (verb === 'create') run(withoutOwnName(sql, target));
+  else if (verb === 'alter') withLegacyRename(connection, () => run(sql));
+  else run(correctedCopy(connection, names) ?? sql);
 }
 
 /** A CHECK or a foreign key may use the temporary name of its table, which the legacy rename would leave there. */
@@ -82,7 +115,7 @@ function correctedCopy(connection: Connection, names: readonly string[]): string
   if (kept.length < stored.length && removed.length > 0)
     throw new AppError(
       'INVALID_VALUE',
-      `a migration rebuilds the table ${table} without ${removed.join(', ')}, and copies columns that are new: ` +
+      `it rebuilds the table ${table} without ${removed.join(', ')}, and copies columns that are new: ` +
         'generate one migration that only renames or removes columns, and another for the rest',
     );
   const columns = kept.map(quoteName).join(', ');

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { DatabaseDeclaration } from '@lolraft/app/internal';
+import type { DatabaseDeclaration, SqlStep } from '@lolraft/app/internal';
 import type { Database } from '../database.js';
 import type { Migrations } from '../migrations.js';
 import type { Connection } from './binding.js';
@@ -7,12 +7,19 @@ import { refused } from './errors.js';
 import { shadowTablesOf } from './shadow-tables.js';
 import { nameOf, quoteName, tokenize } from './tokens.js';
 
+/** What `sqlite` got: one text, texts by name, or drizzle-kit's folder, whose rebuilds of tables need corrections. */
+export type SchemaForm = 'text' | 'names' | 'folder';
+
 export interface SqliteDeclaration extends DatabaseDeclaration {
+  readonly form: SchemaForm;
+  /** For `runDeclared`: one for each of `migrations`, in that order. */
+  readonly steps: readonly SqlStep[];
+  /** All statements, to search them for names. */
   readonly schema: string;
-  /** Set if the schema consists of migrations. */
+  /** Set for a folder. */
   readonly history: Migrations | undefined;
-  /** The rest of `schema`, if a part at its start has this fingerprint. */
-  statementsAfter(fingerprint: string): string | undefined;
+  /** The rest of `steps`, if their first statements have this fingerprint. */
+  statementsAfter(fingerprint: string): readonly SqlStep[] | undefined;
   readonly wrap: ((database: Database) => object) | undefined;
 }
 

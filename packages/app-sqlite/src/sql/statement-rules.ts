@@ -48,6 +48,46 @@ export function isKeyPragma(sql: string): boolean {
   return /^pragma (main \. )?(defer_)?foreign_keys (= \S+|\( \S+ \))( ;)?$/.test(words);
 }
 
+/** These tune or check a file or a connection, and change neither the schema nor a row. */
+const TUNING_PRAGMAS = `analysis_limit application_id auto_vacuum busy_timeout cache_size cache_spill encoding
+  foreign_key_check foreign_key_list foreign_keys incremental_vacuum index_list integrity_check journal_mode
+  journal_size_limit locking_mode mmap_size optimize page_size quick_check secure_delete synchronous table_info
+  temp_store user_version wal_autocheckpoint wal_checkpoint`.split(/\s+/);
+/** Each matches a complete statement, so that a missing semicolon cannot hide the next one. */
+const WITHOUT_EFFECT = [
+  new RegExp(String.raw`^pragma (main \. )?(${TUNING_PRAGMAS.join('|')})( = (- )?\S+| \( (- )?\S+ \))?$`),
+  /^(begin( deferred| immediate| exclusive)?|commit|end)( transaction)?$/,
+  /^(savepoint|release( savepoint)?) \S+$/,
+  /^(vacuum|analyze)( (main \. )?\S+)?$/,
+];
+
+/**
+ * Whether a named migration ignores this statement, because lol manages the file and the transaction. Stored checksums
+ * leave it out, so this may only grow, and only by statements that were refused.
+ */
+export function hasNoEffect(sql: string): boolean {
+  const words = tokenize(sql).map(nameOf).join(' ');
+  return isKeyPragma(sql) || WITHOUT_EFFECT.some((pattern) => pattern.test(words));
+}
+
+/** The value that `PRAGMA legacy_alter_table` sets. Undefined for another statement. */
+export function legacyRenameOf(sql: string): boolean | undefined {
+  const words = tokenize(sql).map(unquote).join(' ');
+  const match = /^pragma legacy_alter_table [=(] (?:(on|true|yes|1)|off|false|no|0)(?: \))?$/.exec(words);
+  return match === null ? undefined : match[1] !== undefined;
+}
+
+/** Like `checkStatement`, for a named migration. @throws {AppError} `SQL_REFUSED` */
+export function checkMigrationStatement(sql: string): void {
+  if (legacyRenameOf(sql) !== undefined) return;
+  const [verb, noun = ''] = tokenize(sql).map(nameOf);
+  if (verb === 'pragma' || verb === 'rollback')
+    throw refused(sql.slice(0, 80), 'write statements that give the same schema and rows without it');
+  if (verb === 'create' && /^temp(orary)?$/.test(noun))
+    throw refused('a temporary object', 'use only a table or a view, and drop it in the same migration');
+  checkStatement(sql);
+}
+
 /**
  * Classifies one statement. better-sqlite3 has no authorizer, so this reads the tokens. It finds mistakes, and is no
  * barrier against hostile SQL.

@@ -155,8 +155,8 @@ export class Writer {
     const call = this.#enter('schema', environment);
     try {
       for (const [position, { app, changes, run }] of steps.entries()) {
-        const text = isNew && position === 0 ? declarationOf(app).schema : changes;
-        runDeclared(connection, declarationOf(app), text ?? '', (sql) => this.#database.exec(sql));
+        const declared = isNew && position === 0 ? declarationOf(app).steps : changes;
+        runDeclared(connection, declarationOf(app), declared ?? [], (sql) => this.#database.exec(sql));
         run(this.#stateOf(app));
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);

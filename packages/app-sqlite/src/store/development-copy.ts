@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { copyFileSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import { type CopyOptions, hasDatabase, SCHEMA_FIELD, type StoredCopy } from '@lolraft/app/internal';
+import { type CopyOptions, hasDatabase, SCHEMA_FIELD, type SqlStep, type StoredCopy } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from '../sql/binding.js';
 import { checkForeignKeys } from '../sql/check-database.js';
@@ -54,7 +54,7 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
 }
 
 /** Runs `changes` with the checks of a migration. Without them, it creates the schema. */
-function run(module: string, connection: Connection, app: DeclaredApp, changes?: string): void {
+function run(module: string, connection: Connection, app: DeclaredApp, changes?: readonly SqlStep[]): void {
   const writer = new Writer(module, connection);
   const environment = { now: Date.now(), seed: randomUUID() };
   writer.migrate([{ app, changes, run: () => undefined }], environment, changes === undefined);

@@ -5,7 +5,7 @@ import type { Version } from '../define-app.js';
 import { invalidValue, synchronous, wrongCode } from '../errors.js';
 import { changedFields, fieldsOf, hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
-import { hasDatabase } from '../state/database.js';
+import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import { mapRows } from '../state/rows.js';
 import { cloneState, NO_STATE, type StoredState, storeInSteps } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
@@ -63,12 +63,14 @@ export function rulesFor(latest: Version, inForce: Manifest, unused: readonly st
         `deploy code that has them. To remove a command, declare a new version. ${RESET_HINT}`,
     );
   const changed = changedFields(inForce, rules.manifest);
-  if (changed.length > 0)
-    throw wrongCode(
-      `the state of ${name} has changed without a new version, in ${changed.join(', ')}: ` +
-        `restore version ${version}, and declare a new version with previous and migrate. ${RESET_HINT}`,
-    );
-  return rules;
+  if (changed.length === 0) return rules;
+  const fingerprint = hasSchema(inForce) ? inForce.fields[0]?.slice(SCHEMA_FIELD.length) : undefined;
+  const cause = fingerprint && hasDatabase(rules.app) ? rules.app.state.database.explainChange(fingerprint) : undefined;
+  const advice = cause === undefined ? 'and declare a new version with previous and migrate' : `because ${cause}`;
+  throw wrongCode(
+    `the state of ${name} has changed without a new version, in ${changed.join(', ')}: ` +
+      `restore version ${version}, ${advice}. ${RESET_HINT}`,
+  );
 }
 
 /**

@@ -38,6 +38,7 @@ export function readMigrations(app: DeclaredApp, declared: unknown = {}): readon
       `the state of ${app.name} is SQLite, so its migrations are SQL: ` +
         'write state: sqlite({ NAME: SQL, ... }) or sqlite(migrations(folder))',
     );
+  checkMigrationOrder(Object.keys(declared));
   const all = hasDatabase(app) ? app.state.database.migrations : Object.entries(declared).map(readMigration);
   if (all.length > MAX_MIGRATIONS)
     throw new InvalidArgumentError(`${app.name} has ${all.length} migrations, and the limit is ${MAX_MIGRATIONS}`);
@@ -53,10 +54,16 @@ export function readMigrations(app: DeclaredApp, declared: unknown = {}): readon
   return all;
 }
 
-function readMigration([name, value]: [string, unknown], _: number, all: [string, unknown][]): NamedMigration {
-  const isInteger = ([each]: [string, unknown]): boolean => String(Number(each) >>> 0) === each;
-  if (isInteger([name, value]) && !all.every(isInteger))
-    throw new InvalidArgumentError(`JavaScript lists the migration ${name} first, because it is a number: add a word`);
+/** @param names the keys of an object. @throws {InvalidArgumentError} if they may have lost their written order. */
+export function checkMigrationOrder(names: readonly string[]): void {
+  const integers = names.filter((name) => String(Number(name) >>> 0) === name);
+  if (integers.length > 0 && integers.length < names.length)
+    throw new InvalidArgumentError(
+      `JavaScript lists the migration ${integers[0]} first, because it is a number: add a word`,
+    );
+}
+
+function readMigration([name, value]: [string, unknown]): NamedMigration {
   if (isKind(value, 'Function') || isKind(value, 'GeneratorFunction')) return { name, change: value as () => unknown };
   const rows = isPlainObject(value) && Object.keys(value).length === 1 ? value.rows : undefined;
   if (isPlainObject(rows) && Object.values(rows).every((each) => isKind(each, 'Function')))

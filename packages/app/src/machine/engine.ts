@@ -9,7 +9,7 @@ import type {
   StoredSnapshot,
 } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
-import type { DatabaseSchema } from '../state/database.js';
+import type { DatabaseSchema, SqlStep } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
 import type { Meta } from './snapshot.js';
@@ -69,7 +69,7 @@ export interface RunningQuery {
 export interface MigrationStep {
   readonly app: DeclaredApp;
   /** See `DatabaseDeclaration.changesSince`. They run before `run`. */
-  readonly changes?: string | undefined;
+  readonly changes?: readonly SqlStep[] | undefined;
   readonly run: (database: unknown) => void;
 }
 

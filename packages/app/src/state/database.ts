@@ -8,6 +8,12 @@ export interface MigrationRecord {
   readonly checksum?: string | undefined;
 }
 
+/** The SQL of a named migration. It is plain data. */
+export interface SqlStep {
+  readonly name: string;
+  readonly statements: readonly string[];
+}
+
 /** The part of a `DatabaseDeclaration` that `defineApp` uses. */
 export interface DatabaseSchema {
   /** Changes with the schema. */
@@ -18,7 +24,9 @@ export interface DatabaseSchema {
    * The statements that lead from the schema of `previous` to this one, or undefined if only `migrate` does.
    * @throws {InvalidArgumentError} if this version cannot follow that one.
    */
-  changesSince(previous: DatabaseSchema): string | undefined;
+  changesSince(previous: DatabaseSchema): readonly SqlStep[] | undefined;
+  /** Why this version has not the fingerprint that the log records for it, and what to do. Undefined for one text. */
+  explainChange(fingerprint: string): string | undefined;
 }
 
 /** The `state` function of such a version has a `DatabaseDeclaration` as its property `database`. */
