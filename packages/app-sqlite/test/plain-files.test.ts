@@ -10,7 +10,7 @@ import { defineApp } from 'lolraft';
 import type { SqlValue } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
-import { toBlob } from '../src/sql/values.js';
+import { toBlob } from '../src/sql/cells.js';
 import { importFile } from '../src/plain/import-file.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';

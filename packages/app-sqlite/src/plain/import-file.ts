@@ -3,7 +3,7 @@ import { constants, existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import { type CopyOptions, errorMessage, versionOf } from '@lolraft/app/internal';
+import { type CopyOptions, errorMessage, type Meta, versionOf } from '@lolraft/app/internal';
 import { CorruptionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { writeBackup } from '../backup.js';
 import { Connection } from '../sql/binding.js';
@@ -29,13 +29,10 @@ export async function importFile(app: DeclaredApp, options: CopyOptions): Promis
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
-    const meta = {
-      manifest: versionOf(app).manifest,
-      now: 0,
-      sequence: 0,
-      mayRaise: true,
-      inputKeys: 'planned',
-    } as const;
+    const { manifest, migrations } = versionOf(app);
+    const ofMode: Partial<Meta> =
+      migrations === undefined ? { mayRaise: true, inputKeys: 'planned' } : { inputKeys: 'used', base: '', migrations };
+    const meta = { manifest, now: 0, sequence: 0, ...ofMode };
     await writeBackup(backup, connection, { index: 1, term: 1, meta });
     return backup;
   } catch (cause) {

@@ -12,11 +12,15 @@ import { changeSchema, refuseShadowWrites } from './shadow-tables.js';
 import { checkStatement, isKeyPragma, type StatementInfo } from './statement-rules.js';
 import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
+import { toCell } from './cells.js';
+import type { Recording } from './recording.js';
 
 /** A running command, query or migration. */
 export interface Call {
   readonly mode: 'read' | 'write' | 'schema';
   readonly environment: Environment;
+  /** Set at the leader of an app that replicates changes. */
+  readonly recording: Recording | undefined;
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;
   hasWritten?: boolean;
@@ -92,7 +96,12 @@ export class AppDatabase implements Database {
   }
 
   transaction<P extends unknown[], R>(work: (...parameters: P) => R): (...parameters: P) => R {
-    const control = (sql: string): void => this.#attempt(() => this.#current.#connection.run(sql));
+    const control = (sql: string): void =>
+      this.#attempt(({ recording }) => {
+        const step = (): void => this.#current.#connection.run(sql);
+        if (recording === undefined) step();
+        else recording.run(sql, [], step);
+      });
     const run = (...parameters: P): R => {
       control('SAVEPOINT _lol_part');
       const { rowDigest } = this.#current;
@@ -191,6 +200,8 @@ export class AppDatabase implements Database {
     const { kind, queryOnly } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
     const values = bindForApp(prepared.parameters, parameters);
+    const recording = kind === 'read' || isInWorker ? undefined : running?.call.recording;
+    const cells = recording === undefined ? [] : values.map(toCell);
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
@@ -198,14 +209,18 @@ export class AppDatabase implements Database {
         throw refused(`${queryOnly} outside a query`, 'it can differ between nodes after a snapshot');
       if (kind === 'schema') {
         if (call.mode !== 'schema')
-          throw refused('a change of the schema', 'declare a new version, and change it in migrate');
+          throw refused(
+            'a change of the schema',
+            recording ? 'add a migration' : 'declare a new version, and change it in migrate',
+          );
         for (const name of indexedFunctions(text)) this.#current.#functions.indexed.add(name);
         this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
       else if (!isInWorker) call.hasRead = true;
       const connection = this.#current.#connection;
-      const step = (): T => run(prepared, values, call);
+      const execute = (): T => run(prepared, values, call);
+      const step = recording === undefined ? execute : (): T => recording.run(prepared.sql, cells, execute);
       return withRankErrorCode(
         connection,
         prepared.sql,

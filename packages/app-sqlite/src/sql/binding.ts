@@ -34,6 +34,8 @@ type NativeClass = new (file: string, options: object) => NativeDatabase;
 
 /** Milliseconds for which a statement waits for a lock. */
 export const BUSY_TIMEOUT = 5_000;
+/** For each connection that writes the rows of a replica. */
+export const WRITER_SETTINGS = 'PRAGMA wal_autocheckpoint = 0; PRAGMA cache_size = -16000; PRAGMA cell_size_check = ON';
 const MAX_STATEMENTS = 500;
 /** Characters of all cached statements. A compiled statement takes about 50 bytes for each. */
 const MAX_CACHED_LENGTH = 512 * 1024;
@@ -56,6 +58,8 @@ export function cached<T>(cache: Map<string, T>, sql: string, create: (sql: stri
 
 /** A connection of either binding. */
 export class Connection {
+  /** Called after each successful `run` and `exec`. */
+  onRun: ((sql: string, values: readonly SqlValue[]) => void) | undefined;
   readonly #native: NativeDatabase;
   readonly #statements = new Map<string, NativeStatement>();
 
@@ -96,6 +100,7 @@ export class Connection {
 
   run(sql: string, ...values: SqlValue[]): void {
     cached(this.#statements, sql, this.prepare).run(...values);
+    this.onRun?.(sql, values);
   }
 
   all<Row extends SqlValue[]>(sql: string, ...values: SqlValue[]): Row[] {
@@ -104,6 +109,7 @@ export class Connection {
 
   exec(sql: string): void {
     this.#native.exec(sql);
+    this.onRun?.(sql, []);
   }
 
   define(name: string, deterministic: boolean, run: (...values: SqlValue[]) => SqlValue): void {

@@ -23,7 +23,7 @@ export function* checkCopyable(module: string, connection: Connection): Generato
   for (const [type, name, sql] of objects) {
     const tokens = tokenize(sql);
     if (type === 'trigger' && setsFullTextOption(connection, tokens))
-      yield refused(`an option of FTS5 in the trigger ${name}`, 'set it in migrate');
+      yield refused(`an option of FTS5 in the trigger ${name}`, 'set it in a migration');
     yield* errorOf(() => refuseInheritedReplace(connection, tokens));
     const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
     if (called !== undefined)

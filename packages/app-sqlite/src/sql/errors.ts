@@ -1,4 +1,4 @@
-import { AppError, StorageFailedError } from '@lolraft/raft-core';
+import { AppError, CorruptionError, StorageFailedError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** The names of result codes, which node:sqlite gives as numbers. */
@@ -42,6 +42,15 @@ export const WITHOUT_PEER = 'If no peer has the data, restore a backup: see "Fil
 
 export function refused(what: string, reason: string): AppError {
   return new AppError('SQL_REFUSED', `${what} is not allowed: ${reason}`);
+}
+
+/** This node must not commit what it has got from the leader's statements. */
+export function differsFromLeader(what: string, cause?: unknown): CorruptionError {
+  return new CorruptionError(
+    `${what}, so this node has other data or another SQLite than the leader had. If the other nodes continue, ` +
+      `move app.db away, and restart this node to fetch a peer's copy. ${WITHOUT_PEER}`,
+    cause,
+  );
 }
 
 function resultCodeOf(error: unknown): string {

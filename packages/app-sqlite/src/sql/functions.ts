@@ -7,6 +7,10 @@ import { hasWord } from './tokens.js';
 
 export type AppStatement = Pick<NativeStatement, 'run' | 'get' | 'all' | 'columns' | 'reader'>;
 
+export const CREATE_RESET_TABLE = 'CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)';
+/** Gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands. */
+export const RESET_COUNTERS = 'REPLACE INTO _lol_reset VALUES (0)';
+
 const CURRENT = { current_date: 'date', current_time: 'time', current_timestamp: 'datetime' };
 const LOCAL = [
   'total_changes',
@@ -32,6 +36,8 @@ function keywordOf(value: SqlValue): string | undefined {
 export class Functions {
   /** The functions that an index or a generated column calls. The present date would damage such an index. */
   indexed = new Set<string>();
+  /** The number of random values since `use`. */
+  draws = 0;
   readonly #connection: Connection;
   readonly #original: Connection;
   /** The time functions that are still SQLite's own. No binding can restore one. */
@@ -40,7 +46,6 @@ export class Functions {
   readonly #calls: Record<string, NativeStatement[]> = {};
   readonly #refused: (what: string, reason: string) => Error;
   #environment: Environment = { now: 0 };
-  #draws = 0;
 
   /** @param refused makes the error for a call that is not allowed. */
   constructor(module: string, connection: Connection, refused: (what: string, reason: string) => Error) {
@@ -64,7 +69,7 @@ export class Functions {
 
   use(environment: Environment): void {
     this.#environment = environment;
-    this.#draws = 0;
+    this.draws = 0;
   }
 
   /** Replaces the time functions in a statement of the schema. No guard reaches a default, a trigger or a view. */
@@ -159,7 +164,7 @@ export class Functions {
     const { seed, index = 0 } = this.#environment;
     if (seed === undefined) return randomBytes(length);
     return createHash('shake256', { outputLength: length })
-      .update(`${seed} ${index} ${this.#draws++}`)
+      .update(`${seed} ${index} ${this.draws++}`)
       .digest();
   }
 }

@@ -12,7 +12,7 @@ type Part = [name: string, definition: string];
 
 /** How the schema of `actual` differs from that of a new database. */
 export function differencesFrom(
-  declaration: SqliteDeclaration,
+  declaration: Pick<SqliteDeclaration, 'form' | 'steps' | 'schema'>,
   module: string,
   actual: Connection,
   environment: Environment,

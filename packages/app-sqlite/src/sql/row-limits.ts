@@ -51,7 +51,7 @@ export function hasVirtualValues({ name, isShadow }: TableInfo): boolean {
  */
 export function indexLargeRows(connection: Connection): void {
   for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_schema WHERE name GLOB '_lol_large_*'"))
-    connection.exec(`DROP INDEX ${name}`);
+    connection.exec(`DROP INDEX IF EXISTS ${name}`);
   for (const [position, table] of tablesOf(connection).filter(hasVirtualValues).entries())
     connection.exec(`CREATE INDEX _lol_large_${position} ON ${quoteName(table.name)} (0) WHERE ${isTooLarge(table)}`);
 }

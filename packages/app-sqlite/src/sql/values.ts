@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import { AppError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
+import { toBlob } from './cells.js';
 
 function invalid(message: string): AppError {
   return new AppError('INVALID_VALUE', message);
@@ -25,11 +26,6 @@ function toSql(value: unknown, name: string | number): SqlValue {
     `the SQL parameter ${name} is ${value === undefined ? 'undefined' : `an unsupported ${typeof value}`}: ` +
       'pass null, a number, a bigint of 64 bits, a boolean, a string or a Uint8Array',
   );
-}
-
-/** An empty array may have no memory, which SQLite takes for NULL. */
-export function toBlob(bytes: Uint8Array): Uint8Array {
-  return bytes.length === 0 ? Buffer.alloc(1).subarray(0, 0) : bytes;
 }
 
 /** @param names see `StatementInfo.parameters`. @throws {AppError} `INVALID_VALUE` */

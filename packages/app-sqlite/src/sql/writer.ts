@@ -1,11 +1,11 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/internal';
+import type { Environment, MigrationStep, RecordedTransaction, StateTransaction } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
 import type { Connection } from './binding.js';
 import { checksOf } from './check-database.js';
-import { asAppError, refused } from './errors.js';
-import { Functions } from './functions.js';
+import { asAppError, differsFromLeader, refused } from './errors.js';
+import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from './functions.js';
 import { differencesFrom } from './outline.js';
 import { defineDigest } from './row-digest.js';
 import {
@@ -20,6 +20,11 @@ import {
 import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
+import { Recording } from './recording.js';
+import { type RecordedCommand, type RecordedMigrations, Replay, replayMigrations, type Step } from './replay.js';
+
+/** A savepoint takes an eighth of a simple command's time. Only this many entries after a failed write get one. */
+export const SAVEPOINT_ENTRIES = 10_000;
 
 /** A command has failed in a way that also undoes the earlier commands of its transaction. */
 export class TransactionLost extends Error {
@@ -53,6 +58,7 @@ export class Writer {
   readonly #file: SharedFile | undefined;
   readonly #functions: Functions;
   readonly #database: AppDatabase;
+  readonly #replay: Replay;
   readonly #states = new Map<DeclaredApp, object>();
   /** Shadow tables that have the rowids of a virtual table, which cannot have a trigger. */
   #virtualRows: readonly TableInfo[] = [];
@@ -60,6 +66,8 @@ export class Writer {
   #largeRowChecks: readonly string[] = [];
   #hasVirtualTables = false;
   #isMigrating = false;
+  /** The digest of `RecordedCommand`. */
+  #writtenDigest = 0;
 
   constructor(module: string, connection: Connection, file?: SharedFile) {
     this.#file = file;
@@ -67,8 +75,12 @@ export class Writer {
     this.connection = connection;
     this.#functions = new Functions(module, connection, refused);
     this.#database = new AppDatabase(connection, this.#functions, file?.reads.add);
-    defineDigest(connection, (change) => (this.#database.rowDigest = (this.#database.rowDigest + change) | 0));
-    connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
+    this.#replay = new Replay(this.#functions);
+    defineDigest(connection, (change) => {
+      this.#database.rowDigest = (this.#database.rowDigest + change) | 0;
+      this.#writtenDigest = (this.#writtenDigest + change) | 0;
+    });
+    connection.exec(CREATE_RESET_TABLE);
     this.#adoptSchema();
   }
 
@@ -92,8 +104,19 @@ export class Writer {
 
   rollBack(): void {
     if (this.connection.inTransaction) this.connection.run('ROLLBACK');
-    if (!this.#isMigrating) return;
-    // Virtual tables have cached the options that the migration set.
+    if (this.#isMigrating) this.reloadSchema();
+  }
+
+  /** Call before any connection changes the schema. The triggers of this one name tables and columns. */
+  releaseSchema(): void {
+    const { connection } = this;
+    for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_temp_schema WHERE type = 'trigger'"))
+      connection.exec(`DROP TRIGGER temp.${name}`);
+  }
+
+  /** Follows `releaseSchema`. */
+  reloadSchema(): void {
+    // Virtual tables have cached their options.
     this.connection.exec('PRAGMA writable_schema = RESET');
     this.#adoptSchema();
   }
@@ -105,10 +128,50 @@ export class Writer {
 
   /** @param mayRepeat whether the caller handles `SavepointNeeded`. */
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment, mayRepeat = false): StateTransaction {
+    return this.#begin(app, { mode, environment, recording: undefined }, mayRepeat);
+  }
+
+  /** Like `begin`, for a command whose writes `replay` repeats. */
+  record(app: DeclaredApp, environment: Environment, mayRepeat: boolean): RecordedTransaction {
+    const recording = new Recording(this.#functions);
+    const call: Call = { mode: 'write', environment, recording };
+    return Object.assign(this.#begin(app, call, mayRepeat), {
+      recorded: () => {
+        if (call.failure !== undefined) throw call.failure;
+        if (call.hasWritten !== true) return undefined;
+        return JSON.stringify([this.#writtenDigest, recording.steps] satisfies RecordedCommand);
+      },
+    });
+  }
+
+  /** @throws {CorruptionError} unless the statements have the outcomes and rows that they had at the leader. */
+  replay([digest, steps]: RecordedCommand, name: string, environment: Environment): void {
     const { connection } = this;
-    const state = this.#stateOf(app);
+    this.open();
+    this.#reset('write', environment);
+    if (this.#hasVirtualTables) connection.run('SAVEPOINT _lol_command');
+    for (const step of steps) {
+      let error: AppError | undefined;
+      try {
+        this.#replay.run(step, steps);
+      } catch (thrown) {
+        error = asAppError(thrown, true);
+        if (error === undefined) throw thrown;
+      }
+      if (error?.appCode !== step[3] || (error !== undefined && !connection.inTransaction))
+        throw differsFromLeader(`a statement of ${name} has another outcome (${error?.message ?? 'success'})`, error);
+    }
+    if (this.#writtenDigest !== digest) throw differsFromLeader(`the statements of ${name} change other rows`);
+    // See `#flush`.
+    if (this.#hasVirtualTables) connection.exec('SAVEPOINT _lol_flush; RELEASE _lol_command');
+  }
+
+  #begin(app: DeclaredApp, call: Call, mayRepeat: boolean): StateTransaction {
+    const { mode } = call;
+    const { connection } = this;
+    const state = this.stateOf(app);
     if (mode === 'write') this.open();
-    const call = this.#enter(mode, environment);
+    this.#enter(call);
     const hasSavepoint = mode === 'write' && (!mayRepeat || this.#hasVirtualTables);
     if (hasSavepoint) connection.run('SAVEPOINT _lol_command');
     let isKept = false;
@@ -140,32 +203,59 @@ export class Writer {
   }
 
   /**
-   * Begins a transaction, and leaves it open. Foreign keys are off in it, or the rebuild of a table would cascade.
+   * Begins a transaction, and leaves it open.
    * @param isNew whether the database is empty, and first gets the schema of the first step.
    */
   migrate(steps: readonly MigrationStep[], environment: Environment, isNew: boolean): void {
     const { connection } = this;
     // A wrapper is made outside of any call after a restart, so one that runs SQL has to fail now.
-    for (const { app } of steps) this.#stateOf(app);
-    this.#isMigrating = true;
-    for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_temp_schema WHERE type = 'trigger'"))
-      connection.exec(`DROP TRIGGER temp.${name}`);
-    connection.exec('PRAGMA foreign_keys = OFF');
-    this.open();
-    const call = this.#enter('schema', environment);
-    try {
+    for (const { app } of steps) this.stateOf(app);
+    this.#migrate(environment, undefined, (call) => {
       for (const [position, { app, changes, run }] of steps.entries()) {
         const declared = isNew && position === 0 ? declarationOf(app).steps : changes;
         runDeclared(connection, declarationOf(app), declared ?? [], (sql) => this.#database.exec(sql));
-        run(this.#stateOf(app));
+        run(this.stateOf(app));
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);
       }
       // These checks read whole tables.
       if (call.hasWritten !== true) return;
-      this.#flush();
-      for (const check of checksOf(this.#module, connection)) for (const problem of check) throw problem;
+      this.#check();
       indexLargeRows(connection);
+    });
+  }
+
+  /** Like `migrate`, for named migrations. @param work passes each of their statements to `run`. */
+  recordMigrations(environment: Environment, work: (run: (sql: string) => void) => void): readonly Step[] {
+    const { connection } = this;
+    const recording = new Recording(this.#functions);
+    this.#migrate(environment, recording, () => {
+      recording.include(connection, () => work((sql) => this.#database.exec(sql)));
+      this.#check();
+      recording.include(connection, () => indexLargeRows(connection));
+    });
+    return recording.steps;
+  }
+
+  /** Like `migrate`, without the checks, which the leader has made. */
+  replayMigrations(recorded: RecordedMigrations): void {
+    this.#migrate(recorded, undefined, () => replayMigrations(this.connection, this.#functions, recorded));
+  }
+
+  #check(): void {
+    this.#flush();
+    for (const check of checksOf(this.#module, this.connection)) for (const problem of check) throw problem;
+  }
+
+  /** Foreign keys are off in the transaction, or the rebuild of a table would cascade. */
+  #migrate(environment: Environment, recording: Recording | undefined, work: (call: Call) => void): void {
+    this.#isMigrating = true;
+    this.releaseSchema();
+    this.connection.exec('PRAGMA foreign_keys = OFF');
+    this.open();
+    const call = this.#enter({ mode: 'schema', environment, recording });
+    try {
+      work(call);
     } catch (error) {
       // The app may have wrapped a failure of this node in its own error.
       throw call.failure ?? error;
@@ -179,14 +269,19 @@ export class Writer {
     this.#database.transaction(() => undefined)();
   }
 
-  #enter(mode: Call['mode'], environment: Environment): Call {
-    // This gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands.
-    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_reset VALUES (0)');
-    this.#functions.use(environment);
-    return this.#database.enter({ mode, environment });
+  #enter(call: Call): Call {
+    this.#reset(call.mode, call.environment);
+    return this.#database.enter(call);
   }
 
-  #stateOf(app: DeclaredApp): object {
+  #reset(mode: Call['mode'], environment: Environment): void {
+    if (mode !== 'read') this.connection.run(RESET_COUNTERS);
+    this.#functions.use(environment);
+    this.#writtenDigest = 0;
+  }
+
+  /** The first argument of the app's functions. */
+  stateOf(app: DeclaredApp): object {
     const state = this.#states.get(app) ?? declarationOf(app).wrap?.(this.#database) ?? this.#database;
     this.#states.set(app, state);
     return state;

@@ -9,10 +9,7 @@ import { asAppError } from '../sql/errors.js';
 import { indexLargeRows } from '../sql/row-limits.js';
 import { createObject, hasTable, objectsOf, type SchemaObject, type TableInfo, tablesOf } from '../sql/schema.js';
 import { quoteName, tokenize } from '../sql/tokens.js';
-import { toBlob } from '../sql/values.js';
-
-/** A number is an integer. A blob, and a text that is not UTF-8, are in base64. */
-type Cell = null | number | string | [type: 'integer' | 'real' | 'blob' | 'text', value: string];
+import { type Cell, fromCell, toCell } from '../sql/cells.js';
 
 /** Characters after which a line ends. A line is written and read in one step. */
 const LINE_LENGTH = 32 * 1024;
@@ -50,7 +47,7 @@ function* dumpTerms(connection: Connection, table: string): Generator<Uint8Array
   let work = 0;
   try {
     for (const row of connection.prepare('SELECT CAST(term AS BLOB), doc, cnt FROM temp._lol_terms').iterate()) {
-      const text = JSON.stringify(row.map(toCell));
+      const text = JSON.stringify(row.map(dumpedCell));
       rows.push(text);
       // SQLite reads each occurrence of the term.
       work += text.length + Number(row[2] ?? row[1]);
@@ -84,7 +81,7 @@ function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Ar
   );
   // Only an imported file can have another encoding.
   const [[encoding] = []] = connection.all<[string]>('PRAGMA encoding');
-  const cellOf = encoding === 'UTF-8' ? toCell : fromUtf16(encoding, name);
+  const cellOf = encoding === 'UTF-8' ? dumpedCell : fromUtf16(encoding, name);
   let rows: string[] = [];
   let length = 0;
   for (const row of statement.iterate()) {
@@ -108,33 +105,24 @@ function orderOf(connection: Connection, table: TableInfo): string {
     .join();
 }
 
-function toCell(value: SqlValue): Cell {
-  if (value === null) return null;
-  if (typeof value === 'bigint')
-    return Number.isSafeInteger(Number(value)) ? Number(value) : ['integer', String(value)];
-  if (typeof value === 'number') return ['real', Object.is(value, -0) ? '-0' : String(value)];
-  if (typeof value === 'string') return ['blob', Buffer.from(value, 'hex').toString('base64')];
+/** For a value as `dumpTable` selects it. */
+function dumpedCell(value: SqlValue): Cell {
+  if (typeof value === 'string') return toCell(Buffer.from(value, 'hex'));
+  if (value === null || typeof value !== 'object') return toCell(value);
   const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
   return isUtf8(bytes) ? bytes.toString() : ['text', bytes.toString('base64')];
 }
 
-/** Like `toCell`, for a database whose texts are in UTF-16. */
+/** Like `dumpedCell`, for a database whose texts are in UTF-16. */
 function fromUtf16(encoding: string | undefined, table: string): (value: SqlValue) => Cell {
   const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
   return (value) => {
     try {
-      return value instanceof Uint8Array ? decoder.decode(value) : toCell(value);
+      return value instanceof Uint8Array ? decoder.decode(value) : dumpedCell(value);
     } catch {
       throw new InvalidArgumentError(`a text in ${table} is not valid ${encoding}, so it has no UTF-8: correct it`);
     }
   };
-}
-
-function fromCell(cell: Cell): SqlValue {
-  if (!Array.isArray(cell)) return typeof cell === 'number' ? BigInt(cell) : cell;
-  const [type, value] = cell;
-  if (type === 'integer') return BigInt(value);
-  return type === 'real' ? Number(value) : toBlob(Buffer.from(value, 'base64'));
 }
 
 /** Fills an empty database from the lines of `dump`. Indexes grow with the rows, so that no step is long. */

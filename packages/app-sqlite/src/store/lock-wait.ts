@@ -29,6 +29,12 @@ export class LockWait {
     if (this.host?.signal.aborted === true) throw new ClosedError('the database');
   }
 
+  /** @throws {ClosedError} if the group has stopped. */
+  async while(isLocked: () => boolean): Promise<void> {
+    while (isLocked()) await this.failed();
+    this.acquired();
+  }
+
   acquired(): void {
     if (this.#attempts >= SILENT_ATTEMPTS) {
       this.host?.setBlocked?.(false);

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { ClosedError, StorageFailedError } from '@lolraft/raft-core';
 import { errorCode, retryOpen, syncDirectory, syncFile } from '@lolraft/storage-kit';
-import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
+import { BUSY_TIMEOUT, Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { isBusy, isDamage, isOpenError, storageFailed, WITHOUT_PEER } from '../sql/errors.js';
 import { bytesOf, FreePages } from './free-pages.js';
 import { Thread } from './thread.js';
@@ -35,6 +35,8 @@ export class OpenFile {
   #hasSyncedNames = false;
   #isClosed = false;
   #writes = 0;
+  /** Whether another thread writes the file. */
+  #isLent = false;
 
   /** @param failed gets errors of background work that must stop the node. */
   constructor(
@@ -52,8 +54,7 @@ export class OpenFile {
     try {
       this.connection.exec(
         `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON;
-         PRAGMA wal_autocheckpoint = 0; PRAGMA journal_size_limit = ${limits.copy};
-         PRAGMA cache_size = -16000; PRAGMA cell_size_check = ON`,
+         PRAGMA journal_size_limit = ${limits.copy}; ${WRITER_SETTINGS}`,
       );
     } catch (error) {
       this.connection.close();
@@ -77,7 +78,8 @@ export class OpenFile {
       backpressure: () => (this.#isClosed ? undefined : this.backpressure()),
       // The WAL cannot be reused while a view is open.
       tryBegin: () =>
-        !(this.#isClosed || this.hasFailed || this.#views.size > 0 || this.connection.inTransaction) && this.tryBegin(),
+        !(this.#isClosed || this.hasFailed || this.#isLent || this.#views.size > 0 || this.connection.inTransaction) &&
+        this.tryBegin(),
       log,
     });
     const { ino } = statSync(file);
@@ -111,6 +113,11 @@ export class OpenFile {
     return this.#withoutWaiting(() => this.connection.run('BEGIN IMMEDIATE'));
   }
 
+  /** Whether another connection holds the write lock. */
+  isLocked(): boolean {
+    return !this.#withoutWaiting(() => this.connection.exec('BEGIN IMMEDIATE; ROLLBACK'));
+  }
+
   /** @returns false if a lock is held. */
   #withoutWaiting(run: () => void): boolean {
     this.connection.exec('PRAGMA busy_timeout = 0');
@@ -142,6 +149,17 @@ export class OpenFile {
       );
     }
     this.applying[0] = index;
+  }
+
+  /** Pauses the upkeep of the file while another thread writes it. Emptying the WAL could block this one for long. */
+  async lend<T>(work: (file: string) => Promise<T>): Promise<T> {
+    this.#isLent = true;
+    try {
+      await this.#wal.copying;
+      return await work(this.#file);
+    } finally {
+      this.#isLent = false;
+    }
   }
 
   /** Makes all commits so far durable. Pages that have left the WAL were synced when they were copied. */
@@ -182,6 +200,7 @@ export class OpenFile {
     // The writer would continue with its descriptor, but no snapshot or worker query could read that file.
     const stats = statSync(this.#file, { throwIfNoEntry: false });
     if (stats?.ino !== inode) throw this.#deleted();
+    if (this.#isLent) return;
     try {
       // Only a copy of the WAL cuts off the pages that the database has released.
       const isTooLong = stats.size > bytesOf(this.connection).all;

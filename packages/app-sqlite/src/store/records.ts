@@ -6,7 +6,8 @@ import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntr
 import type { Connection } from '../sql/binding.js';
 import { hasTable } from '../sql/schema.js';
 
-const FORMAT = 1;
+/** Builds that can only log calls refuse the second format. */
+const FORMATS = { calls: 1, changes: 2 };
 /** Before each response: its index as a double, and its length. */
 const HEAD_BYTES = 12;
 /** The digest of a command's rows follows as a response with the negated index, which older builds ignore. */
@@ -16,6 +17,8 @@ const TABLES = [
   'CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL)',
   'CREATE TABLE _lol_responses (last_index INTEGER PRIMARY KEY, bytes BLOB NOT NULL, checksum INTEGER NOT NULL)',
 ];
+
+export type RecordWriter = Pick<Connection, 'run'>;
 
 export interface Records {
   readonly position: AppliedPosition;
@@ -34,7 +37,7 @@ export function createRecords(connection: Connection, tasks: Tasks): void {
   saveTasks(connection, tasks, tasks.byId.keys());
 }
 
-export function saveTasks(connection: Connection, tasks: Tasks, ids: Iterable<string>): void {
+export function saveTasks(connection: RecordWriter, tasks: Tasks, ids: Iterable<string>): void {
   for (const id of ids) {
     const task = tasks.byId.get(id);
     if (task === undefined) connection.run('DELETE FROM _lol_tasks WHERE id = ?', JSON.stringify(id));
@@ -42,8 +45,9 @@ export function saveTasks(connection: Connection, tasks: Tasks, ids: Iterable<st
   }
 }
 
-export function saveState(connection: Connection, { position, installed, meta, tasks }: Records): void {
-  const json = JSON.stringify({ format: FORMAT, position, installed, meta, taskDigest: tasks.digest });
+export function saveState(connection: RecordWriter, { position, installed, meta, tasks }: Records): void {
+  const format = meta.base === undefined ? FORMATS.calls : FORMATS.changes;
+  const json = JSON.stringify({ format, position, installed, meta, taskDigest: tasks.digest });
   connection.run('REPLACE INTO _lol_state VALUES (0, ?, ?)', json, crc32(json));
 }
 
@@ -56,7 +60,8 @@ export function readRecords(connection: Connection): Records {
     format: number;
     taskDigest: number;
   };
-  if (format !== FORMAT) throw new UnknownEntryError(`the database has format ${format}: run a newer build of lol`);
+  if (!Object.values(FORMATS).includes(format))
+    throw new UnknownEntryError(`the database has format ${format}: run a newer build of lol`);
   const tasks = new Tasks();
   for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks'))
     tasks.put(JSON.parse(text) as TaskRecord);
@@ -74,7 +79,7 @@ export function checkInternalTables(connection: Connection): void {
 
 /** Stores the responses of one transaction in one row. */
 export function saveResponses(
-  connection: Connection,
+  connection: RecordWriter,
   commands: readonly AppliedCommand[],
   responses: readonly Uint8Array[],
   changes: ReadonlyMap<number, number>,
@@ -94,7 +99,7 @@ export function saveResponses(
   connection.run('INSERT INTO _lol_responses VALUES (?, ?, ?)', BigInt(index), bytes, crc32(bytes));
 }
 
-export function deleteResponses(connection: Connection, upTo: number): void {
+export function deleteResponses(connection: RecordWriter, upTo: number): void {
   connection.run('DELETE FROM _lol_responses WHERE last_index <= ?', BigInt(upTo));
 }
 

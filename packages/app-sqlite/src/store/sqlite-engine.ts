@@ -1,6 +1,7 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { DeclaredApp } from '@lolraft/app';
 import type {
+  DatabaseEvaluation,
   DatabaseLoader,
   Engine,
   EngineMachine,
@@ -12,28 +13,32 @@ import type {
   TaskRecord,
 } from '@lolraft/app/internal';
 import {
-  AppError,
+  type AppError,
   AppFailedError,
   type AppHost,
   type AppliedCommand,
+  type AppliedPosition,
+  ClosedError,
   type DurableState,
-  InvalidArgumentError,
   type MaybePromise,
   type SnapshotSource,
-  StorageFailedError,
   type StoredSnapshot,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { Connection } from '../sql/binding.js';
 import { loadBinding } from '../sql/load-binding.js';
-import { asAppError, asStorageError, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
+import { asStorageError, isDamage, isDiskError } from '../sql/errors.js';
+import type { RecordedCommand } from '../sql/replay.js';
 import { tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
-import { SavepointNeeded, TransactionLost, Writer } from '../sql/writer.js';
+import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost } from '../sql/writer.js';
+import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
+import { Evaluation } from './evaluation.js';
+import { InitialSchema } from './initial-schema.js';
 import { LockWait } from './lock-wait.js';
+import { Migrator } from './migrator.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
-import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
+import { deleteResponses, readResponses, type RecordWriter, saveResponses, saveState, saveTasks } from './records.js';
 import { SlowCalls } from './slow-calls.js';
 import { Store } from './store.js';
 import { threadProgram } from './thread.js';
@@ -42,34 +47,28 @@ import { threadProgram } from './thread.js';
 const SLICE = 8;
 /** Bytes of commands and responses between two checkpoints. A start reads that much. */
 const CHECKPOINT_BYTES = 4 * 1024 * 1024;
-/** Milliseconds for which a transaction waits for a free descriptor. */
-const DESCRIPTOR_TIMEOUT = 10_000;
-/** A savepoint takes an eighth of a simple command's time. Only this many entries after a failed write get one. */
-const SAVEPOINT_ENTRIES = 10_000;
 
-interface Batch {
+interface Batch extends DescriptorWait {
   readonly commands: readonly AppliedCommand[];
   /** Those of the committed commands. */
   readonly responses: Uint8Array[];
   /** Set after a lost transaction: each remaining command gets its own. */
   isOneByOne: boolean;
-  /** Set while SQLite cannot open a temporary file: the node stops retrying at this time of `performance.now`. */
-  openDeadline?: number | undefined;
 }
 
 /** Applies batches in transactions whose borders do not affect any result. */
 export class SqliteEngine implements Engine {
   readonly build: string;
   readonly durableState: DurableState | undefined;
-  readonly #module: string;
   readonly #machine: EngineMachine;
   readonly #store: Store;
   readonly #lockWait: LockWait;
   readonly #slowCalls: SlowCalls;
+  readonly #initialSchema: InitialSchema;
+  readonly #migrator: Migrator;
+  readonly #evaluation: Evaluation;
   /** By index: the digests of the rows that the commands of the last batch have changed. */
   readonly #changes = new Map<number, number>();
-  /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
-  #needsDate = false;
   #bytesSinceCheckpoint = 0;
   /** The next transaction deletes the responses up to this index. */
   #recordedIndex: number | undefined;
@@ -81,66 +80,23 @@ export class SqliteEngine implements Engine {
   #mayRepeat = false;
 
   constructor(machine: EngineMachine, options: EngineOptions) {
-    ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
+    const { module, build } = loadBinding(options.sqlite);
+    this.build = build;
     // Without the program, a node would stop at the first use of a thread, long after its start.
     if (options.folder !== undefined) threadProgram();
     this.#machine = machine;
-    this.#checkSchema();
+    this.#initialSchema = new InitialSchema(module, machine.latest.app);
     this.#slowCalls = new SlowCalls(options.log);
     this.#lockWait = new LockWait(options.log);
-    this.#store = new Store(this.#module, options);
+    this.#store = new Store(module, options);
+    const deps = { module, machine, store: this.#store, lockWait: this.#lockWait, slowCalls: this.#slowCalls };
+    this.#migrator = new Migrator(deps);
+    this.#evaluation = new Evaluation(deps);
     this.durableState = options.folder === undefined ? undefined : this.#port();
   }
 
-  /** The first entry records the schema. After that entry, the nodes would refuse a corrected one. */
-  #checkSchema(): void {
-    const error = this.#schemaError(() => {
-      this.#needsDate = true;
-      return 0;
-    });
-    // An initial row may satisfy its constraints only with the date of the entry.
-    if (error !== undefined && !(this.#needsDate && error.appCode === 'SQLITE_CONSTRAINT'))
-      throw new InvalidArgumentError(error.message);
-  }
-
   checkFirstEntry(now: number): void {
-    const error = this.#needsDate ? this.#schemaError(() => now) : undefined;
-    if (error !== undefined) throw error;
-    this.#needsDate = false;
-  }
-
-  #schemaError(date: () => number): AppError | undefined {
-    const { app } = this.#machine.latest;
-    const environment = {
-      get now(): number {
-        return date();
-      },
-      seed: '',
-    };
-    try {
-      this.#inMemory(app, environment).connection.close();
-      return undefined;
-    } catch (thrown) {
-      const error = asAppError(thrown);
-      if (error === undefined) throw thrown;
-      return new AppError(
-        error.appCode,
-        `correct the schema of version ${app.version} of ${app.name}: ${error.message}`,
-      );
-    }
-  }
-
-  /** A new database with the schema of `app`. */
-  #inMemory(app: DeclaredApp, environment: Environment): Writer {
-    const writer = new Writer(this.#module, new Connection(this.#module, ':memory:'));
-    try {
-      writer.migrate([{ app, run: () => undefined }], environment, true);
-      writer.commit();
-      return writer;
-    } catch (error) {
-      writer.connection.close();
-      throw error;
-    }
+    this.#initialSchema.checkFirstEntry(now);
   }
 
   #port(): DurableState {
@@ -214,10 +170,35 @@ export class SqliteEngine implements Engine {
     const deadline = this.durableState === undefined ? Infinity : performance.now() + SLICE;
     while (responses.length < commands.length) {
       if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
+      if (this.#store.migration !== undefined) return this.#store.migrationEnded().then(() => this.#continue(batch));
+      const migration = this.#machine.migrationIn(commands[responses.length] as AppliedCommand);
+      if (migration !== undefined && this.#migrator.needsThread(migration)) return this.#migrate(batch, migration);
       if (!this.#tryLock()) return this.#lockWait.failed().then(() => this.#continue(batch));
       if (!this.#transact(batch, deadline)) return setTimeout(OPEN_RETRY_INTERVAL).then(() => this.#continue(batch));
     }
     return responses;
+  }
+
+  /** The machine is ahead of the file until the thread has committed. Nothing reads them while a batch is applied. */
+  async #migrate(batch: Batch, recorded: string): Promise<Uint8Array[]> {
+    const command = batch.commands[batch.responses.length] as AppliedCommand;
+    const { tasks } = this.#machine;
+    const journal = (tasks.journal = new Map<string, TaskRecord | undefined>());
+    const responses: Uint8Array[] = [];
+    this.#changes.set(command.index, 0);
+    try {
+      await this.#migrator.applyInThread(recorded, (records) => {
+        responses.push(this.#machine.apply(command));
+        this.#store.position = this.#save(records, [command], responses, journal.keys());
+      });
+    } catch (error) {
+      if (error instanceof ClosedError) throw error;
+      throw new AppFailedError(command.index, this.#store.fail(error instanceof AppFailedError ? error.cause : error));
+    } finally {
+      tasks.journal = undefined;
+    }
+    batch.responses.push(...responses);
+    return batch.responses.length < batch.commands.length ? this.#continue(batch) : batch.responses;
   }
 
   /** Takes the write lock before any command runs, so that a wait has nothing to undo. */
@@ -255,13 +236,15 @@ export class SqliteEngine implements Engine {
     try {
       for (let next = batch.responses.length; next < batch.commands.length; next++) {
         const command = batch.commands[next] as AppliedCommand;
+        const isMigration = machine.migrationIn(command) !== undefined;
+        if (isMigration && commands.length > 0) break;
         commands.push(command);
         store.file?.applying.fill(command.index);
         this.#changes.set(command.index, 0);
         this.#mayRepeat = !isAlone && commands.length > 1 && command.index > this.#savepointsUntil;
         responses.push(machine.apply(command));
         // A migration may follow a pause, and must begin its own transaction.
-        if (isAlone || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
+        if (isAlone || isMigration || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
       }
       // A slow disk is no reason to skip an entry.
       store.file?.applying.fill(0);
@@ -296,19 +279,29 @@ export class SqliteEngine implements Engine {
 
   #commit(commands: readonly AppliedCommand[], responses: readonly Uint8Array[], changedTasks: Iterable<string>): void {
     const { writer } = this.#store;
-    const { connection } = writer;
-    const { meta, tasks } = this.#machine;
-    const { index, term } = commands.at(-1) as AppliedCommand;
-    const position = { id: this.#store.position.id, index, term };
     writer.open();
-    if (this.#recordedIndex !== undefined) deleteResponses(connection, this.#recordedIndex);
-    saveTasks(connection, tasks, changedTasks);
-    saveResponses(connection, commands, responses, this.#changes);
-    saveState(connection, { position, meta, tasks });
+    const position = this.#save(writer.connection, commands, responses, changedTasks);
     writer.commit();
     this.#recordedIndex = undefined;
     this.#store.position = position;
     this.#count(commands, responses);
+  }
+
+  /** Writes lol's records for the commands of a transaction. */
+  #save(
+    records: RecordWriter,
+    commands: readonly AppliedCommand[],
+    responses: readonly Uint8Array[],
+    changedTasks: Iterable<string>,
+  ): AppliedPosition {
+    const { meta, tasks } = this.#machine;
+    const { index, term } = commands.at(-1) as AppliedCommand;
+    const position = { id: this.#store.position.id, index, term };
+    if (this.#recordedIndex !== undefined) deleteResponses(records, this.#recordedIndex);
+    saveTasks(records, tasks, changedTasks);
+    saveResponses(records, commands, responses, this.#changes);
+    saveState(records, { position, meta, tasks });
+    return position;
   }
 
   #count(commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
@@ -318,7 +311,7 @@ export class SqliteEngine implements Engine {
 
   begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction {
     if (mode === 'write' && this.#knownFailure !== undefined) return failing(this.#knownFailure);
-    if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
+    if (!this.#machine.usesEngine) return this.#initialSchema.read(app, environment);
     const transaction = this.#store.writer.begin(app, mode, environment, this.#mayRepeat);
     const startedAt = this.#slowCalls.begin();
     return {
@@ -338,58 +331,27 @@ export class SqliteEngine implements Engine {
     };
   }
 
-  /** A query that arrives before the first entry reads the initial schema. */
-  #beforeFirstEntry(app: DeclaredApp, environment: Environment): StateTransaction {
-    const writer = this.#inMemory(app, environment);
-    const transaction = writer.begin(app, 'read', environment);
-    return {
-      ...transaction,
-      end: () => {
-        try {
-          transaction.end();
-        } finally {
-          writer.connection.close();
-        }
-      },
-    };
-  }
-
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
-    try {
-      this.#migrate(steps, environment, isTrial);
-    } catch (error) {
-      if (!isDiskError(error)) throw error;
-      throw new StorageFailedError(
-        `a migration cannot write its database (${errorMessage(error)}): check the disk and its free space` +
-          (isTrial ? '' : ', and restart this node'),
-        error,
-      );
-    }
+    this.#migrator.migrate(steps, environment, isTrial);
   }
 
-  #migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
-    const store = this.#store;
-    store.needsCheckpoint ||= !isTrial;
-    if (!this.#machine.usesEngine) {
-      store.create(this.#machine.tasks, (writer) => writer.migrate(steps, environment, true), isTrial);
-      return;
-    }
-    const { writer } = store;
-    // These statements were written for the old schema.
-    if (!isTrial) store.file?.reads.abortAll('the version of the app has just changed');
-    try {
-      writer.migrate(steps, environment, false);
-    } catch (error) {
-      throw isDamage(error) ? store.fail(error) : error;
-    } finally {
-      if (isTrial) writer.rollBack();
-    }
+  beginEvaluation(): DatabaseEvaluation | undefined {
+    return this.#evaluation.tryOpen() ? this.#evaluation : undefined;
   }
 
-  readonly beginEvaluation = refuseChanges;
-  readonly applyRecorded = refuseChanges;
-  readonly recordMigrations = refuseChanges;
-  readonly applyMigrations = refuseChanges;
+  applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined {
+    if (this.#knownFailure !== undefined) return this.#knownFailure;
+    this.#store.writer.replay(recorded as RecordedCommand, name, environment);
+    return undefined;
+  }
+
+  recordMigrations(names: readonly string[], environment: Environment, signal: AbortSignal): Promise<string> {
+    return this.#migrator.record(names, environment, signal);
+  }
+
+  applyMigrations(recorded: string): void {
+    this.#migrator.apply(recorded);
+  }
 
   async countRows(query: RunningQuery): Promise<[table: string, rows: number][]> {
     const { file, writer } = this.#store;
@@ -431,13 +393,6 @@ export class SqliteEngine implements Engine {
   }
 }
 
-/** A statement that changes many pages needs a temporary file, and a burst of connections can take all descriptors. */
-function waitsForDescriptor(batch: Batch, error: unknown): boolean {
-  if (!isDiskError(error) || !isOpenError(error)) return false;
-  batch.openDeadline ??= performance.now() + DESCRIPTOR_TIMEOUT;
-  return performance.now() < batch.openDeadline;
-}
-
 function throwStorageError(error: unknown): never {
   throw asStorageError(error);
 }
@@ -451,8 +406,4 @@ function failing(error: AppError): StateTransaction {
     commit: () => undefined,
     end: () => undefined,
   };
-}
-
-function refuseChanges(): never {
-  throw new InvalidArgumentError('an app in SQLite must log calls');
 }

@@ -21,6 +21,8 @@ export class Store {
   needsCheckpoint = false;
   /** Stops the group, also if no command follows a failure. */
   stop: ((error: Error) => void) | undefined;
+  /** Set while a thread runs a migration. Nothing else may write until it has `ended`, which never rejects. */
+  migration: { readonly ended: Promise<unknown>; readonly closing: AbortController } | undefined;
   readonly #module: string;
   readonly #folder: Folder | undefined;
   readonly #log: (line: string) => void;
@@ -205,7 +207,18 @@ export class Store {
       );
   }
 
+  /** Waits for the present `migration`. @throws {ClosedError} if `close` has ended it. */
+  async migrationEnded(): Promise<void> {
+    const { migration } = this;
+    await migration?.ended;
+    migration?.closing.signal.throwIfAborted();
+  }
+
   async close(): Promise<void> {
+    if (this.migration !== undefined) {
+      this.migration.closing.abort(new ClosedError('the database'));
+      await this.migration.ended;
+    }
     const open = this.file ?? this.#writer?.connection;
     this.file = undefined;
     this.#writer = undefined;

@@ -1,15 +1,17 @@
-// The program of a `Thread`. It imports no other package: Node 20 opens all modules of one at the same time.
+// The program of a `Thread`. Only a trial imports other packages: Node 20 opens all their modules at the same time.
 import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
-import { Connection } from '../sql/binding.js';
-import { Functions } from '../sql/functions.js';
+import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
+import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from '../sql/functions.js';
 import { withRankErrorCode } from '../sql/rank-errors.js';
-import type { ThreadData, ThreadError, ThreadRequest, ThreadResponse } from './thread.js';
+import type { MigrationRequest, ThreadData, ThreadError, ThreadRequest, ThreadResponse } from './thread.js';
+import type { SqlValue } from '../database.js';
+import { replayMigrations } from '../sql/replay.js';
 
 /** Milliseconds between two checks of the main thread. */
 const WATCH_INTERVAL = 2_000;
 
-const { module, file, access, applying } = workerData as ThreadData;
+const { module, file, access, applying, aborted } = workerData as ThreadData;
 
 function refused(what: string, reason: string): Error {
   return Object.assign(new Error(reason), { refused: what });
@@ -29,26 +31,56 @@ function open(): [Connection, Functions] {
   return [connection, functions];
 }
 
-function run({ sql, values, now }: ThreadRequest): ThreadResponse {
+function close(): void {
+  connection?.close();
+  connection = functions = undefined;
+}
+
+function run({ sql, values, now }: ThreadRequest): SqlValue[][] {
+  const [connection, functions] = open();
+  functions.use({ now });
+  if (sql !== 'BEGIN' && sql !== 'COMMIT')
+    return withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values));
+  connection.exec(sql);
+  return [];
+}
+
+function throwIfAborted(): void {
+  if (aborted !== undefined && Atomics.load(aborted, 0) !== 0) throw new Error('the migration was aborted');
+}
+
+async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
+  const [connection, functions] = open();
+  if ('finish' in request) {
+    for (const statement of request.finish) connection.run(...statement);
+    return [];
+  }
+  connection.exec(WRITER_SETTINGS);
+  if ('trial' in request) {
+    const { tryMigrations } = await import('../sql/try-migrations.js');
+    const { Writer } = await import('../sql/writer.js');
+    return [[tryMigrations(module, new Writer(module, connection), request.trial, throwIfAborted)]];
+  }
+  connection.exec(`PRAGMA foreign_keys = OFF; ${CREATE_RESET_TABLE}; BEGIN IMMEDIATE; ${RESET_COUNTERS}`);
+  replayMigrations(connection, functions, request.replay, throwIfAborted);
+  return [];
+}
+
+async function respond(request: ThreadRequest | MigrationRequest): Promise<ThreadResponse> {
   try {
-    const [connection, functions] = open();
-    functions.use({ now });
-    if (sql !== 'BEGIN' && sql !== 'COMMIT')
-      return { rows: withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values)) };
-    connection.exec(sql);
-    return { rows: [] };
+    return { rows: 'sql' in request ? run(request) : await migrate(request) };
   } catch (error) {
-    const { message, code, errcode, refused } = error as ThreadError;
-    return { message, code, errcode, refused };
+    if (access === 'write') close();
+    const { message, appCode, code, errcode, refused } = error as ThreadError;
+    return { message, appCode, code, errcode, refused };
   } finally {
-    if (connection?.inTransaction === false) {
-      connection.close();
-      connection = functions = undefined;
-    }
+    if (connection?.inTransaction === false) close();
   }
 }
 
-parentPort?.on('message', (request: ThreadRequest) => parentPort?.postMessage(run(request)));
+parentPort?.on('message', (request: ThreadRequest | MigrationRequest) => {
+  void respond(request).then((response) => parentPort?.postMessage(response));
+});
 
 // A blocked main thread cannot log, and an operator needs the index to skip the entry.
 let seen = 0;
@@ -57,11 +89,11 @@ setInterval(() => {
   const index = applying?.[0] ?? 0;
   if (index !== 0 && index === seen && index !== reported) {
     reported = index;
-    writeSync(
-      2,
-      `${file}: the entry at index ${index} has blocked this node for over ${WATCH_INTERVAL} ms. ` +
-        'If it never ends, skip it with "raftctl log skip": see docs/sqlite.md\n',
-    );
+    const [what, advice] =
+      index > 0
+        ? [`the entry at index ${index}`, 'skip it with "raftctl log skip": see docs/sqlite.md']
+        : ['a command that is not in the log yet', 'correct the command, and restart this node'];
+    writeSync(2, `${file}: ${what} has blocked this node for over ${WATCH_INTERVAL} ms. If it never ends, ${advice}\n`);
   }
   seen = index;
 }, WATCH_INTERVAL);

@@ -2,18 +2,22 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { SqlValue } from '../database.js';
 import { ownFolder, programFolder, resolveInstalled } from '../installed.js';
 import { asAppError, refused } from '../sql/errors.js';
+import type { RecordedMigrations } from '../sql/replay.js';
+import type { Trial } from '../sql/try-migrations.js';
 
 export interface ThreadData {
   readonly module: string;
   readonly file: string;
   readonly access: 'read' | 'write';
-  /** Shared memory with the index of the entry that the main thread applies, or 0. */
+  /** Shared memory with the index of the entry that the main thread applies, or 0. An evaluation negates it. */
   readonly applying?: Float64Array;
+  /** Shared memory. A migration ends before its next statement unless this is 0. */
+  readonly aborted?: Int32Array;
 }
 
 export interface ThreadRequest {
@@ -23,7 +27,16 @@ export interface ThreadRequest {
   readonly now: number;
 }
 
+export type BoundStatement = readonly [sql: string, ...values: SqlValue[]];
+
+/** A trial gives one cell with its recorded text. A replay leaves its transaction open, and `finish` must end that. */
+export type MigrationRequest =
+  | { readonly trial: Trial }
+  | { readonly replay: RecordedMigrations }
+  | { readonly finish: readonly BoundStatement[] };
+
 export interface ThreadError {
+  readonly appCode: string | undefined;
   readonly message: string;
   readonly code: unknown;
   readonly errcode: unknown;
@@ -65,7 +78,7 @@ export class Thread {
   }
 
   /** The previous statement must have ended. @throws {AppError} if the statement is at fault. */
-  run(request: ThreadRequest): Promise<SqlValue[][]> {
+  run(request: ThreadRequest | MigrationRequest): Promise<SqlValue[][]> {
     const rows = this.#run(request);
     this.idle = Promise.allSettled([rows]);
     return rows;
@@ -88,13 +101,14 @@ export class Thread {
     return worker;
   }
 
-  async #run(request: ThreadRequest): Promise<SqlValue[][]> {
+  async #run(request: ThreadRequest | MigrationRequest): Promise<SqlValue[][]> {
     const worker = (this.#worker ??= this.#start());
     worker.postMessage(request);
     worker.ref();
     const [response] = (await once(worker, 'message')) as [ThreadResponse];
     worker.unref();
     if ('rows' in response) return response.rows;
+    if (response.appCode !== undefined) throw new AppError(response.appCode, response.message);
     if (response.refused !== undefined) throw refused(response.refused, response.message);
     const error = Object.assign(new Error(response.message), response);
     const appError = asAppError(error);

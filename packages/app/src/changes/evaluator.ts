@@ -1,3 +1,4 @@
+import { UnavailableError } from '@lolraft/raft-core';
 import type { EntrySlot, Evaluator } from '@lolraft/raft-core/internal';
 import type { Machine } from '../machine/machine.js';
 import { decodeMessage, type Entry, isMessage, isMigrationEntry } from '../machine/messages.js';
@@ -44,7 +45,14 @@ export class LeaderEvaluator implements Evaluator {
     if (!this.#mayRun()) return this.placeholder(payload);
     const working = (this.#working ??= this.#newWorkingState(slot));
     if (working === undefined || working.database?.isOpen === false) return undefined;
-    const evaluated = working.evaluate(OF_CALLS.has(entry.type) ? { ...entry, type: 'init' } : entry, input, slot);
+    let evaluated: ReturnType<WorkingState['evaluate']>;
+    try {
+      evaluated = working.evaluate(OF_CALLS.has(entry.type) ? { ...entry, type: 'init' } : entry, input, slot);
+    } catch (error) {
+      // See `DatabaseEvaluation.begin`.
+      if (working.database !== undefined && error instanceof UnavailableError) return undefined;
+      throw error;
+    }
     this.#lastIndex = slot.index;
     this.#inFlight.push(slot);
     if (working.database === undefined) this.#machine.changes.ownEntries.set(baseAfter(slot), evaluated);

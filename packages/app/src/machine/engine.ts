@@ -38,6 +38,7 @@ export interface RecordedTransaction extends StateTransaction {
 export interface DatabaseEvaluation {
   /** Whether another command may follow. */
   readonly isOpen: boolean;
+  /** If the transaction's `end` throws `UnavailableError`, the command must run again in a later evaluation. */
   begin(...call: Parameters<Engine['begin']>): RecordedTransaction;
   /** Undoes all changes. */
   end(): void;

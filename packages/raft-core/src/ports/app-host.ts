@@ -117,4 +117,7 @@ export interface AppHost {
    * it votes and stores entries, and leads only while no other node can.
    */
   setBlocked?(isBlocked: boolean): void;
+
+  /** @internal Gives the group a turn, in which it passes the queued writes to its `Evaluator` again. */
+  retryEvaluation?(): void;
 }

@@ -98,6 +98,7 @@ export class Attachment {
         this.#deps.administration.change([{ type: 'clusterVersion', version, ...options }], {}),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
       setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
+      retryEvaluation: () => this.#deps.wake(),
     };
     this.#callApp(() => app.attachToHost?.(appHost));
   }

@@ -1,0 +1,64 @@
+import { AppError } from '@lolraft/raft-core';
+import type { Connection } from './binding.js';
+import { type Cell, toCell } from './cells.js';
+import { asAppError } from './errors.js';
+import type { Functions } from './functions.js';
+import type { Step } from './replay.js';
+import { splitStatements } from './tokens.js';
+
+/** The writes and savepoints of one command, or of the pending migrations. */
+export class Recording {
+  readonly #functions: Functions;
+  readonly #steps: Step[] = [];
+  /** By text: the position of its first step. */
+  readonly #positions = new Map<string, number>();
+  /** The steps without an outcome that every node would get. A stack overflow can end one at any point. */
+  #unfinished = 0;
+
+  constructor(functions: Functions) {
+    this.#functions = functions;
+  }
+
+  /** @throws {AppError} if other nodes could not repeat them. */
+  get steps(): readonly Step[] {
+    if (this.#unfinished > 0)
+      throw new AppError('COMMAND_FAILED', 'the call stack has overflowed within a statement: end the recursion');
+    return this.#steps;
+  }
+
+  run<T>(sql: string, values: readonly Cell[], execute: () => T): T {
+    this.#unfinished++;
+    const step = this.#add(sql, values);
+    try {
+      const result = execute();
+      this.#unfinished--;
+      return result;
+    } catch (error) {
+      const code = error instanceof RangeError ? undefined : asAppError(error, true)?.appCode;
+      if (code === undefined) throw error;
+      step[3] = code;
+      this.#unfinished--;
+      throw error;
+    }
+  }
+
+  /** Also records what lol itself runs on the connection during `work`. */
+  include(connection: Connection, work: () => void): void {
+    connection.onRun = (text, values) => {
+      for (const sql of splitStatements(text)) this.#add(sql, values.map(toCell));
+    };
+    try {
+      work();
+    } finally {
+      connection.onRun = undefined;
+    }
+  }
+
+  #add(sql: string, values: readonly Cell[]): Step {
+    const first = this.#positions.get(sql);
+    if (first === undefined) this.#positions.set(sql, this.#steps.length);
+    const step: Step = [first ?? sql, values, this.#functions.draws];
+    this.#steps.push(step);
+    return step;
+  }
+}

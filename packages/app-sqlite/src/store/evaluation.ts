@@ -1,0 +1,110 @@
+import { setTimeout } from 'node:timers/promises';
+import type { DeclaredApp } from '@lolraft/app';
+import {
+  type DatabaseEvaluation,
+  type Environment,
+  errorMessage,
+  type RecordedTransaction,
+} from '@lolraft/app/internal';
+import { ClosedError, UnavailableError } from '@lolraft/raft-core';
+import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost, type Writer } from '../sql/writer.js';
+import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
+import type { LockWait } from './lock-wait.js';
+import { OPEN_RETRY_INTERVAL } from './open-file.js';
+import type { SlowCalls } from './slow-calls.js';
+import type { Store } from './store.js';
+
+interface EvaluationDeps {
+  readonly store: Store;
+  readonly lockWait: LockWait;
+  readonly slowCalls: SlowCalls;
+}
+
+/** Runs the leader's commands in a transaction that is never committed. */
+export class Evaluation implements DatabaseEvaluation {
+  readonly #deps: EvaluationDeps;
+  readonly #descriptorWait: DescriptorWait = {};
+  /** Set while the transaction is open. */
+  #writer: Writer | undefined;
+  #isWaiting = false;
+  /** The index up to which commands get savepoints. */
+  #savepointsUntil = 0;
+
+  constructor(deps: EvaluationDeps) {
+    this.#deps = deps;
+  }
+
+  get isOpen(): boolean {
+    return this.#writer !== undefined;
+  }
+
+  /** After false, the group is woken when another attempt may succeed. */
+  tryOpen(): boolean {
+    const { store, lockWait } = this.#deps;
+    if (this.#isWaiting) return false;
+    try {
+      const { writer } = store;
+      if (store.migration !== undefined) this.#waitFor(store.migration.ended);
+      else if (store.file?.tryBegin() === false)
+        this.#waitFor(lockWait.while(() => store.migration === undefined && store.file?.isLocked() === true));
+      else this.#writer = writer;
+    } catch (error) {
+      throw store.fail(error);
+    }
+    return this.isOpen;
+  }
+
+  begin(app: DeclaredApp, _mode: unknown, name: string, environment: Environment): RecordedTransaction {
+    const { store, slowCalls } = this.#deps;
+    const { index = 0 } = environment;
+    const transaction = store.writer.record(app, environment, index > this.#savepointsUntil);
+    const startedAt = slowCalls.begin();
+    store.file?.applying.fill(-index);
+    return {
+      state: transaction.state,
+      recorded: () => transaction.recorded(),
+      commit: () => transaction.commit(),
+      end: () => {
+        store.file?.applying.fill(0);
+        try {
+          transaction.end();
+        } catch (error) {
+          this.#endEarly(error, index);
+        }
+        this.#descriptorWait.openDeadline = undefined;
+        slowCalls.end(name, index, startedAt);
+      },
+    };
+  }
+
+  end(): void {
+    const writer = this.#writer;
+    this.#writer = undefined;
+    writer?.rollBack();
+  }
+
+  /** The earlier commands are recorded already. The later ones wait until those are applied. */
+  #endEarly(error: unknown, index: number): void {
+    this.end();
+    if (error instanceof SavepointNeeded) this.#savepointsUntil = index + SAVEPOINT_ENTRIES;
+    if (error instanceof SavepointNeeded || error instanceof TransactionLost) return;
+    if (!waitsForDescriptor(this.#descriptorWait, error)) throw this.#deps.store.fail(error);
+    this.#waitFor(setTimeout(OPEN_RETRY_INTERVAL));
+    throw new UnavailableError(`this node cannot write its database now: ${errorMessage(error)}`, 'not_applied');
+  }
+
+  #waitFor(condition: Promise<unknown>): void {
+    const { store, lockWait } = this.#deps;
+    this.#isWaiting = true;
+    condition.then(
+      () => {
+        this.#isWaiting = false;
+        lockWait.host?.retryEvaluation?.();
+      },
+      (error: unknown) => {
+        // A group that has stopped evaluates nothing more.
+        if (!(error instanceof ClosedError)) store.fail(error);
+      },
+    );
+  }
+}

@@ -1,0 +1,176 @@
+import { type EngineMachine, type Environment, errorMessage, type MigrationStep } from '@lolraft/app/internal';
+import { RaftError, StorageFailedError } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
+import { retryOpen } from '@lolraft/storage-kit';
+import type { SqlValue } from '../database.js';
+import { asAppError, differsFromLeader, isBusy, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
+import type { RecordedMigrations } from '../sql/replay.js';
+import { newTrial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
+import type { Writer } from '../sql/writer.js';
+import type { LockWait } from './lock-wait.js';
+import { OPEN_RETRY_INTERVAL } from './open-file.js';
+import type { RecordWriter } from './records.js';
+import type { Store } from './store.js';
+import { type BoundStatement, type MigrationRequest, Thread } from './thread.js';
+import { declarationOf } from '../sql/schema.js';
+
+interface MigratorDeps {
+  readonly module: string;
+  readonly machine: EngineMachine;
+  readonly store: Store;
+  readonly lockWait: LockWait;
+}
+
+/** Changes the schema. Named migrations of a file run in a thread, so that the node keeps sending heartbeats. */
+export class Migrator {
+  readonly #deps: MigratorDeps;
+  /** Set while the machine applies an entry whose statements a thread has run. */
+  #isReplayed = false;
+
+  constructor(deps: MigratorDeps) {
+    this.#deps = deps;
+  }
+
+  /** See `Engine.migrate`. */
+  migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
+    const isNew = !this.#deps.machine.usesEngine;
+    try {
+      this.#change((writer) => writer.migrate(steps, environment, isNew), isTrial);
+    } catch (error) {
+      throw withDiskAdvice(error, isTrial);
+    }
+  }
+
+  #change(run: (writer: Writer) => void, isTrial: boolean): void {
+    const { machine, store } = this.#deps;
+    store.needsCheckpoint ||= !isTrial;
+    if (!machine.usesEngine) {
+      store.create(machine.tasks, run, isTrial);
+      return;
+    }
+    const { writer } = store;
+    // These statements were written for the old schema.
+    if (!isTrial) store.file?.reads.abortAll('the version of the app has just changed');
+    try {
+      run(writer);
+    } catch (error) {
+      throw isDamage(error) ? store.fail(error) : error;
+    } finally {
+      if (isTrial) writer.rollBack();
+    }
+  }
+
+  /** See `Engine.recordMigrations`. */
+  async record(names: readonly string[], { now, seed = '' }: Environment, signal: AbortSignal): Promise<string> {
+    const { module, machine, store } = this.#deps;
+    const trial = newTrial(declarationOf(machine.latest.app), { now, seed }, names);
+    if (trial.pending.every(({ statements }) => statements.length === 0))
+      return JSON.stringify({ now, seed, steps: [] } satisfies RecordedMigrations);
+    const run = (writer: Writer): string => tryMigrations(module, writer, trial);
+    if (store.files === undefined) return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
+    try {
+      return await this.#inThread({ trial }, (rows) => rows[0]?.[0] as string, signal);
+    } catch (error) {
+      throw isDamage(error) ? store.fail(error) : withDiskAdvice(error, true);
+    }
+  }
+
+  /** See `Engine.applyMigrations`. No transaction may be open, unless there are no statements. */
+  apply(text: string): void {
+    if (this.#isReplayed) return;
+    const recorded = parse(text);
+    if (recorded.steps.length === 0 && this.#deps.machine.usesEngine) return;
+    try {
+      this.#change((writer) => writer.replayMigrations(recorded), false);
+    } catch (error) {
+      throw replayError(error);
+    }
+  }
+
+  /** Whether the entry with this text is for `applyInThread`. */
+  needsThread(text: string): boolean {
+    return this.#deps.store.files !== undefined && parse(text).steps.length > 0;
+  }
+
+  /** @param applyEntry runs after the statements. What it writes is committed together with them. */
+  async applyInThread(text: string, applyEntry: (records: RecordWriter) => void): Promise<void> {
+    const { machine, store } = this.#deps;
+    if (!machine.usesEngine) store.create(machine.tasks, (writer) => writer.open(), false);
+    const { writer } = store;
+    store.file?.reads.abortAll('the schema of the app changes');
+    writer.releaseSchema();
+    let hasRun = false;
+    const commit = async (_: unknown, thread: Thread): Promise<void> => {
+      const records: BoundStatement[] = [];
+      this.#isReplayed = hasRun = true;
+      try {
+        applyEntry({ run: (...statement) => void records.push(statement) });
+      } finally {
+        this.#isReplayed = false;
+      }
+      await thread.run({ finish: [...records, ['COMMIT']] });
+      writer.reloadSchema();
+      store.needsCheckpoint = true;
+    };
+    await this.#inThread({ replay: parse(text) }, commit).catch((error: unknown) => {
+      throw hasRun ? error : replayError(error);
+    });
+  }
+
+  /** Runs a request and then `finish` as the store's `migration`. The end of the thread undoes an open transaction. */
+  async #inThread<T>(
+    request: MigrationRequest,
+    finish: (rows: SqlValue[][], thread: Thread) => T | Promise<T>,
+    signal?: AbortSignal,
+  ): Promise<T> {
+    const { module, store, lockWait } = this.#deps;
+    while (store.migration !== undefined) await store.migrationEnded();
+    const closing = new AbortController();
+    const stop = signal === undefined ? closing.signal : AbortSignal.any([signal, closing.signal]);
+    const aborted = new Int32Array(new SharedArrayBuffer(4));
+    const work = async (file: string): Promise<T> => {
+      const thread = new Thread({ module, file, access: 'write', aborted });
+      const attempt = async (): Promise<SqlValue[][]> => {
+        await lockWait.while(() => !stop.aborted && store.file?.isLocked() === true);
+        stop.throwIfAborted();
+        return thread.run(request).finally(() => stop.throwIfAborted());
+      };
+      const unsubscribe = onAbort(stop, () => void Atomics.store(aborted, 0, 1));
+      try {
+        return await finish(
+          await retryOpen(attempt, (error) => !stop.aborted && isTemporary(error), OPEN_RETRY_INTERVAL),
+          thread,
+        );
+      } finally {
+        unsubscribe();
+        await thread.close();
+      }
+    };
+    const result = (store.file?.lend(work) ?? work(':memory:')).finally(() => (store.migration = undefined));
+    store.migration = { ended: Promise.allSettled([result]), closing };
+    return result;
+  }
+}
+
+function parse(text: string): RecordedMigrations {
+  return JSON.parse(text) as RecordedMigrations;
+}
+
+/** A foreign lock, or no free descriptor for the thread, its modules or a file of SQLite. */
+function isTemporary(error: unknown): boolean {
+  return isBusy(error) || (isOpenError(error) && !(error instanceof RaftError));
+}
+
+function replayError(error: unknown): unknown {
+  if (asAppError(error) === undefined) return withDiskAdvice(error, false);
+  return differsFromLeader(`a migration fails only here (${errorMessage(error)})`, error);
+}
+
+function withDiskAdvice(error: unknown, isTrial: boolean): unknown {
+  if (!isDiskError(error)) return error;
+  return new StorageFailedError(
+    `a migration cannot write its database (${errorMessage(error)}): check the disk and its free space` +
+      (isTrial ? '' : ', and restart this node'),
+    error,
+  );
+}
