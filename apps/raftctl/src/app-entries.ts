@@ -1,40 +1,52 @@
 // How `app log`, `log dump` and `archive log` show the entries of a declared app.
-import { commandOf, decode, type LogRecord, readEntry } from '@lolraft/app/internal';
+import { decode, type EntryOutcome, listedAs, type LogRecord, readEntry } from '@lolraft/app/internal';
 import { printableJson } from '@lolraft/cli';
 import { printable } from '@lolraft/raft-core/internal';
 import { valueToJson } from './json-values.js';
 
-export interface ShownEntry extends Pick<LogRecord, 'name' | 'timer' | 'shardKey' | 'inputLength'> {
+export interface ShownEntry
+  extends Pick<LogRecord, 'name' | 'timer' | 'shardKey' | 'inputLength' | 'error' | 'migrations'> {
   readonly date: string;
   /** JSON. Undefined if the command has none, or if the log lacks it. */
   readonly input?: unknown;
   /** Only for an entry that runs no command: its type and fields. */
   readonly operation?: object;
+  /** In a log of changes: set for a stale entry, and for a call that was repeated or has not run. */
+  readonly hasNoEffect?: true;
 }
 
 export function shownCommand(command: Omit<LogRecord, 'index'>): ShownEntry {
-  const { date, name, input = '', inputLength, timer, shardKey } = command;
-  return { date: dateText(date), name, input: inputJson(input), inputLength, timer, shardKey };
+  const { date, name, input = '', inputLength, timer, shardKey, error, migrations } = command;
+  return { date: dateText(date), name, input: inputJson(input), inputLength, timer, shardKey, error, migrations };
 }
 
 /** Undefined unless the payload is an entry of a declared app. */
-export function shownEntry(payload: Uint8Array): ShownEntry | undefined {
+export function shownEntry(payload: Uint8Array, outcome: EntryOutcome): ShownEntry | undefined {
   const entry = readEntry(payload);
   if (entry === undefined) return undefined;
-  const command = commandOf(entry);
+  const command = listedAs(entry, outcome);
   if (command !== undefined) return shownCommand(command);
   const { now, key, seed: _seed, init: _init, state: _state, ...operation } = entry.header;
-  return { date: dateText(now), operation, shardKey: key };
+  const { changes } = entry;
+  const isUnused = changes !== undefined && (changes.base === undefined || operation.type === 'command');
+  return {
+    date: dateText(now),
+    operation,
+    shardKey: key,
+    ...((outcome === 'stale' || isUnused) && { hasNoEffect: true }),
+  };
 }
 
 /** The date, the name and the input. */
 export function entryCells(entry: ShownEntry): [string, string, string] {
-  const { date, name = '(timer)', input, inputLength, timer, operation } = entry;
-  if (operation !== undefined) return [date, '(lol)', printableJson(operation)];
+  const { date, name = '(timer)', input, inputLength, timer, operation, hasNoEffect, error, migrations } = entry;
+  if (operation !== undefined) return [date, hasNoEffect ? '(no effect)' : '(lol)', printableJson(operation)];
   const parts = [
     input !== undefined && printableJson(input),
     inputLength !== undefined && `(${inputLength} characters)`,
     timer !== undefined && `(by the timer ${printable(timer)})`,
+    error !== undefined && `(failed: ${printable(error)})`,
+    migrations !== undefined && printable(migrations.join(', ')),
   ];
   return [date, printable(name), parts.filter((part) => part !== false).join(' ')];
 }

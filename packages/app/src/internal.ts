@@ -42,6 +42,7 @@ export { DATABASE, type Meta } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
 export { hasDatabase, SCHEMA_FIELD, type SqlStep } from './state/database.js';
 export { checkMigrationOrder } from './changes/declared-migrations.js';
+export { textsOf } from './state/tree.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';
@@ -57,8 +58,11 @@ export { WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';
 export { inspectService } from './inspect/inspect-service.js';
+export { type RestorePlan, versionPlan } from './inspect/restore-plan.js';
 // For raftctl.
-export { commandOf, dateOfEntry, readEntry } from './inspect/logged-command.js';
+export { dependsOnState, EntryOutcomes, type EntryOutcome } from './inspect/entry-outcomes.js';
+export { type StoredApp, storedAppOf } from './inspect/stored-app.js';
+export { commandOf, dateOfEntry, listedAs, readEntry } from './inspect/logged-command.js';
 export {
   type AppDescription,
   type GroupReport,

@@ -2,7 +2,7 @@
 export { openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
 export { bucketOf, checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
-export { type CheckedBackup, checkRestoreEarly, readBackup } from './archive/options.js';
+export { type CheckedBackup, checkRestoreEarly, readBackup, type RestoreTarget } from './archive/options.js';
 export {
   type Backup,
   listBackups,
@@ -14,7 +14,8 @@ export {
   SHARDS,
   segmentsAfter,
 } from './archive/parts.js';
-export type { ReplayApp } from './archive/replay.js';
+export { type ReplayApp, replayBundle } from './archive/replay.js';
+export { type Bundle, openBundle } from './archive/bundle.js';
 export { findRestorePoint } from './archive/restore-point.js';
 export { listHistories } from './archive/choose-history.js';
 export { type History, historyText } from './archive/histories.js';

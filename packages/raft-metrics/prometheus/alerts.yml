@@ -247,8 +247,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The migration to a new version of the app has failed
-          description: The old version stays in force. The log of the leader has the error. See docs/deploying.md.
+          summary: A migration of the app has failed
+          description: The state is unchanged. "raftctl app status" has the error. See docs/deploying.md.
       - alert: LolRaftAppTasksLate
         # A node measures the lag by its own clock.
         expr: max by (job, kind, name) (lol_app_task_lag_seconds unless on (job, instance) lol_app_clock_wrong > 0) > 300

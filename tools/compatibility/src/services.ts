@@ -168,10 +168,11 @@ function app(name: string, program: Program, isSharded: boolean): Service {
   };
 }
 
+/** While this file exists, servers and clients run the first version. */
+const marker = (cluster: Cluster): string => path.join(cluster.folder, 'first-version');
+
 /** See `fixtures/programs/declared.mjs`. */
 function declaredApp(name: string, program: Program, isSharded: boolean): Service {
-  // While this file exists, servers and clients run the first version.
-  const marker = (cluster: Cluster): string => path.join(cluster.folder, 'first-version');
   return {
     ...app(name, program, isSharded),
     backupTool: 'raftctl',
@@ -196,7 +197,7 @@ function declaredApp(name: string, program: Program, isSharded: boolean): Servic
 }
 
 /** See `fixtures/programs/ledger.mjs`. */
-export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev')[]): Service {
+export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'changes')[]): Service {
   const call = (cluster: Cluster, ...args: string[]): Promise<string> =>
     cluster.run('ledger.mjs', [...args, ...variant]);
   const write = async (cluster: Cluster): Promise<void> => {
@@ -218,6 +219,24 @@ export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev')[]): Se
   };
 }
 
+/** A ledger that replicates changes. Its second build has a migration. */
+function changesLedger(...variant: readonly 'sqlite'[]): Service {
+  const service = ledger('changes', ...variant);
+  return {
+    ...service,
+    backupTool: 'raftctl',
+    async start(cluster, options) {
+      if (options?.storage !== undefined) writeFileSync(marker(cluster), '');
+      await service.start(cluster, options);
+    },
+    async upgrade(cluster) {
+      await cluster.stop();
+      rmSync(marker(cluster));
+      await service.start(cluster);
+    },
+  };
+}
+
 /** It needs `installStarter`. */
 export const starter = app('starter', 'starter.mjs', false);
 
@@ -235,6 +254,8 @@ export const SERVICES: readonly Service[] = [
   ledger(),
   ledger('sqlite'),
   ledger('shards'),
+  changesLedger(),
+  changesLedger('sqlite'),
 ];
 
 export function serviceNamed(name: string): Service {

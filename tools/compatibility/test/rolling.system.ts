@@ -1,22 +1,14 @@
 import { rejects } from 'node:assert/strict';
-import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { ProcessCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { connect, defineApp } from 'lolraft';
+import { connect } from 'lolraft';
 import { describe, it } from 'mocha';
-import { FIXTURES, ROOT } from '../src/fixtures.js';
+import { calls, IDS, installRolling } from './support/rolling.js';
 
 /** The soak builds the released checkout, and names its program kvs. */
 const KVS = process.env['LOL_RELEASED_KVS'];
-const IDS = ['n1', 'n2', 'n3'];
-const calls = defineApp({
-  name: 'rolling',
-  state: () => ({}),
-  commands: { add: (_, n: number) => n },
-  queries: { count: () => 0 },
-});
 
 (KVS === undefined ? describe.skip : describe)('a declared app on a mix of the released build and this one', () => {
   for (const kind of ['memory', 'SQLite', 'random'])
@@ -25,25 +17,8 @@ const calls = defineApp({
       async () => {
         await prepareSqlite();
         await using cluster = await new ProcessCluster().add(...IDS);
-        for (const [build, root] of Object.entries({ old: path.join(KVS!, '../../../..'), new: ROOT })) {
-          mkdirSync(path.join(cluster.folder, build));
-          symlinkSync(path.join(root, 'node_modules'), path.join(cluster.folder, build, 'node_modules'));
-          copyFileSync(path.join(FIXTURES, 'programs/rolling.mjs'), path.join(cluster.folder, build, 'main.mjs'));
-        }
-        const members = JSON.stringify(Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address])));
-        const binding = SQLITE_BINDING.startsWith('node:')
-          ? SQLITE_BINDING
-          : path.resolve(ROOT, 'node_modules', SQLITE_BINDING);
-        const start = (id: string, build: string) =>
-          cluster.start(id, [
-            process.execPath,
-            path.join(cluster.folder, build, 'main.mjs'),
-            kind,
-            id,
-            cluster.node(id).dataDir,
-            members,
-            binding,
-          ]);
+        const commandOf = installRolling(cluster, kind, path.join(KVS!, '../../../..'));
+        const start = (id: string, build: string) => cluster.start(id, commandOf(id, build));
         await Promise.all(IDS.map((id) => start(id, 'old')));
 
         await using app = connect(calls, cluster.addresses, { timeout: 120_000 });

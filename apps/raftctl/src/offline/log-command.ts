@@ -10,6 +10,8 @@ const SKIP_HELP = `
 Stop all members, and run this on each with the same index before you start any. If it is interrupted, run it again.
 It also replaces the client's retries of the command, and the later reports of the comparison of replicas.
 If the entry fires a timer of a declared app, that timer is recorded as a failure.
+With replicate: 'changes', the timer fires again, and an entry that other changes follow is refused. Begin with the
+member that has the longest log, so that no later one refuses.
 `;
 
 export function logCommand(calls: Calls): Command {

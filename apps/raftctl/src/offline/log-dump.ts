@@ -1,3 +1,4 @@
+import { dependsOnState, EntryOutcomes } from '@lolraft/app/internal';
 import { bytesToJson, EXIT, printableJson, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
@@ -39,8 +40,13 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
       terminal.print(`group ${groupText(shown)}:`);
       terminal.print([...COLUMNS.map(([name, width]) => name.padEnd(width)), 'STATE'].join('  '));
     }
+    let outcomes: EntryOutcomes | undefined;
     for await (const entry of inspector.entries(group.group, from, to)) {
-      terminal.print(json ? printableJson({ ...shown, ...entryJson(entry, options) }) : row(entry, options));
+      const command = options.payload && commandIn(entry);
+      if (outcomes === undefined && command !== undefined && dependsOnState(command))
+        outcomes = await readOutcomes(inspector.entries(group.group, entry.index));
+      const app = command && shownEntry(command, outcomes?.of(entry.index));
+      terminal.print(json ? printableJson({ ...shown, ...entryJson(entry, options), app }) : row(entry, options, app));
       await terminal.drained();
     }
   }
@@ -60,25 +66,34 @@ export function payloadOf({ bytes }: InspectedEntry): Uint8Array {
   return bytes.subarray(Math.min(ENTRY_HEADER_BYTES, bytes.length));
 }
 
-function row(entry: InspectedEntry, flags: DumpFlags): string {
+function row(entry: InspectedEntry, flags: DumpFlags, app: ShownEntry | undefined): string {
   const { index, header, bytes, problem } = entry;
   const cells =
     header === undefined
       ? [index, '-', '-', '-', bytes.length]
       : [index, header.term, kindName(header.kind), header.time, bytes.length];
   const padded = cells.map((cell, i) => String(cell).padEnd(COLUMNS[i]?.[1] ?? 0));
-  return [...padded, problem ?? `ok${payloadText(entry, flags)}`].join('  ');
+  return [...padded, problem ?? `ok${payloadText(entry, flags, app)}`].join('  ');
 }
 
-function payloadText(entry: InspectedEntry, { payload }: DumpFlags): string {
+function payloadText(entry: InspectedEntry, { payload }: DumpFlags, app: ShownEntry | undefined): string {
   if (entry.header?.kind === EntryKind.Configuration) return `  ${configurationText(payloadOf(entry))}`;
   if (payload !== true) return '';
-  const app = appEntryOf(entry);
   return `  ${app === undefined ? printableJson(bytesToJson(payloadOf(entry))) : entryCells(app).join('  ').trimEnd()}`;
 }
 
-function appEntryOf(entry: InspectedEntry): ShownEntry | undefined {
-  return entry.header?.kind === EntryKind.Command ? shownEntry(payloadOf(entry)) : undefined;
+/** The payload, if the entry is a command. */
+export function commandIn(entry: InspectedEntry): Uint8Array | undefined {
+  return entry.header?.kind === EntryKind.Command ? payloadOf(entry) : undefined;
+}
+
+async function readOutcomes(entries: AsyncIterable<InspectedEntry>): Promise<EntryOutcomes> {
+  const outcomes = new EntryOutcomes();
+  for await (const entry of entries) {
+    const command = commandIn(entry);
+    if (command !== undefined && entry.problem === undefined) outcomes.add(entry.index, command);
+  }
+  return outcomes;
 }
 
 function entryJson(entry: InspectedEntry, flags: DumpFlags): object {
@@ -90,6 +105,5 @@ function entryJson(entry: InspectedEntry, flags: DumpFlags): object {
     ok: problem === undefined,
     problem,
     payload: flags.payload === true ? bytesToJson(payloadOf(entry)) : undefined,
-    app: flags.payload === true ? appEntryOf(entry) : undefined,
   };
 }

@@ -1,5 +1,6 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { dependsOnState } from '@lolraft/app/internal';
 import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
@@ -16,7 +17,7 @@ import { decodeCheck } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
-import { payloadOf } from './log-dump.js';
+import { commandIn, payloadOf } from './log-dump.js';
 import { shownGroup } from './replicas.js';
 import { asFailedTimer } from './timer-entry.js';
 
@@ -55,6 +56,7 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   let skipped: Entry | undefined;
   const format = await existingFormat(directory);
   const stored = await storedNameOf(format, directory, group);
+  await refuseIfChangesFollow(format, directory, stored, index);
   // This call changes no entry: the storage checks that the index is replaceable before any report is cleared.
   await format.replaceEntry(directory, stored, index, async (entry) => {
     if (entry.kind !== EntryKind.Command)
@@ -86,6 +88,29 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
 async function storedNameOf(format: DirectoryFormat, directory: string, id: GroupId): Promise<GroupId> {
   await using inspector = await format.inspect(directory);
   return inspector.groups.find(({ group }) => shownGroup(group).group === id)?.group ?? id;
+}
+
+/** Without the entry, later changes would be stale, or would meet another state than that of their leader. */
+async function refuseIfChangesFollow(
+  format: DirectoryFormat,
+  directory: string,
+  group: GroupId,
+  index: number,
+): Promise<void> {
+  await using inspector = await format.inspect(directory);
+  // The storage reports an unknown group.
+  if (!inspector.groups.some((each) => each.group === group)) return;
+  let [count, last] = [0, 0];
+  for await (const entry of inspector.entries(group, index + 1)) {
+    const command = commandIn(entry);
+    if (command !== undefined && dependsOnState(command)) [count, last] = [count + 1, entry.index];
+  }
+  if (count > 0)
+    throw new InvalidArgumentError(
+      `entry ${index} cannot be skipped, because later changes depend on it (${count}, up to entry ${last}), and ` +
+        'their acknowledged writes would be lost. If another member can apply it, replace the directory of this one. ' +
+        `Otherwise restore the archive with --before ${index}: see docs/runbooks/backup-and-restore.md`,
+    );
 }
 
 /** The indexes of the later copies of a command in its session, and of the later reports of the comparison. */

@@ -27,6 +27,7 @@ up. All groups are checked, unless --group names one. Nothing is reserved: stop 
 
 Those voters must also be connected to each other. One that is loading, or whose disk is full or hangs, does not count.
 While members change, the old and the new voters each need a majority. Of one or two voters, none can stop.
+While a node is not ready because of a migration, only such a node can stop.
 
 Exit codes: 0 it can stop; 1 it cannot; 2 there is no such node.
 `;

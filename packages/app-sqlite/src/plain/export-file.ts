@@ -5,27 +5,38 @@ import { Connection } from '../sql/binding.js';
 import { asAppError, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { DumpReader, WITHOUT_JOURNAL } from '../store/dump.js';
+import { exportState, type ToJson } from './export-state.js';
 
 function noDatabase(): InvalidArgumentError {
-  return new InvalidArgumentError('there is no SQLite database to export: the app has another state, or no entry yet');
+  return new InvalidArgumentError(
+    'there is no SQLite database to export: the app is not declared, has shards, or has no entry yet',
+  );
 }
 
 /**
- * Writes the database in the state of a snapshot to a plain SQLite file, which must be empty.
+ * Writes the state of a snapshot to a plain SQLite file, which must be empty.
  * @param sqlite the module of the binding.
+ * @param toJson a state in memory needs it. An older raftctl passes none.
  * @returns the number of timers and effects, which the file lacks.
  * @throws {RaftError}
  */
-export async function exportFile(state: AsyncIterable<Uint8Array>, file: string, sqlite: string): Promise<number> {
+export async function exportFile(
+  snapshot: AsyncIterable<Uint8Array>,
+  file: string,
+  sqlite: string,
+  toJson?: ToJson,
+): Promise<number> {
   const connection = new Connection(loadBinding(sqlite).module, file, 'load');
   try {
     connection.exec(WITHOUT_JOURNAL);
-    const reader = new DumpReader(connection, 'plain');
+    let reader = undefined as DumpReader | undefined;
     const check = ({ manifest }: Meta): void => {
-      if (manifest === undefined || !hasSchema(manifest)) throw noDatabase();
+      if (manifest !== undefined && hasSchema(manifest)) reader = new DumpReader(connection, 'plain');
+      else if (manifest === undefined || toJson === undefined) throw noDatabase();
     };
-    const { tasks } = await readSnapshot(ofDeclaredApp(state), check, (items) => reader.add(items));
-    reader.finish();
+    const { state, tasks } = await readSnapshot(ofDeclaredApp(snapshot), check, (items) => reader?.add(items));
+    if (reader === undefined) exportState(state, connection, toJson as ToJson);
+    else reader.finish();
     await syncFile(file);
     return [...tasks.values()].length;
   } catch (cause) {

@@ -95,12 +95,16 @@ function* fragmentsOf(texts: string[], length: number): Generator<string, void, 
   yield rest;
 }
 
-/** Puts the leader's version in force on a restored state that had a log of changes. @throws if it does not fit. */
-export async function returnToCalls(leader: Leader): Promise<void> {
-  const { latest, engine, meta, state } = leader.machine;
+/** @throws unless the machine's code, which logs calls, declares the state that a log of changes has left. */
+export function checkFitsCalls({ latest, engine, meta, state }: Leader['machine']): void {
   engine?.migrate([{ app: latest.app, run: () => undefined }], meta, true);
   const missing = missingFields(latest.manifest, undefined, state);
   if (missing.length > 0)
     throw invalidValue(`state() has ${missing.join(', ')}, and the restored state has not: declare the state as it is`);
-  await writeEntry(leader, { type: 'logCalls', target: latest.manifest });
+}
+
+/** Puts the leader's version in force on a restored state that had a log of changes. @throws if it does not fit. */
+export async function returnToCalls(leader: Leader): Promise<void> {
+  checkFitsCalls(leader.machine);
+  await writeEntry(leader, { type: 'logCalls', target: leader.machine.latest.manifest });
 }

@@ -7,6 +7,7 @@ import type { AppStatus } from '../status.js';
 import type { LocalReport } from './call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
+import { type RestorePlan, restorePlan } from '../inspect/restore-plan.js';
 
 /** A declared app as the `app` of one `RaftNode`. */
 export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, Uint8Array>, Background<A> {
@@ -14,6 +15,10 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   localStatus(): AppStatus;
   /** @internal */
   localReport(): LocalReport;
+  /** @internal Call it after `install`. */
+  restorePlan(): RestorePlan | undefined;
+  /** @internal As far as this node has applied its log. */
+  replicatesChanges(): boolean;
   /** @internal See `Workers.isPaused`. */
   pauseWork(): void;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
@@ -60,6 +65,8 @@ export function hostedApp<A extends DeclaredApp>(
     ...replica.app,
     localStatus: () => replica.requests.status(),
     localReport: () => ({ ...replica.report(), calls: workers.calls.list() }),
+    restorePlan: () => restorePlan(replica.machine),
+    replicatesChanges: () => replica.machine.replicatesChanges,
     pauseWork: () => void (workers.isPaused = true),
     close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),

@@ -54,13 +54,14 @@ export function inspectService(deps: InspectDeps): MountedService {
     }),
     // The log has the inputs of all callers, also those that no query reveals.
     Log: method('admin', async (request, context) => {
-      const { limit, name, before } = request;
+      const { limit, name, before, base } = request;
       const query = {
         limit: positive(limit),
         name: name === undefined ? undefined : text(name),
         before: before === undefined ? undefined : positive(before),
       };
-      return recentCommands((await upToDate(deps, request, context)).host, query);
+      const { host, replica } = await upToDate(deps, request, context);
+      return recentCommands(host, { ...query, base: base === undefined ? replica.machine.meta.base : text(base) });
     }),
   };
   return { name: INSPECT_SERVICE, methods, maxCalls: MAX_CALLS };
@@ -86,6 +87,7 @@ function describe({ app: latest, keys, replicas }: InspectDeps): AppDescription 
     name: app.name,
     cluster: running[0] && (running[0].requests.host?.clusterName ?? app.name),
     version: app.version,
+    replicate: running[0]?.machine.replicatesChanges === true ? 'changes' : undefined,
     storage: hasDatabase(app) ? 'sqlite' : 'memory',
     isSharded: keys !== undefined,
     commands:
@@ -129,7 +131,10 @@ async function report(replica: Replica, timeLeft: () => number): Promise<GroupRe
     usesEngine && engine !== undefined
       ? await query.settleWith(engine.countRows(query))
       : [...state.tables].map(([name, { size }]) => [name, size] as const);
-  return { report: replica.report(), tables };
+  const { build, host } = replica.requests;
+  // The error of another member has its id already.
+  const own = build.error !== undefined && host !== undefined && { upgradeError: `${host.node}: ${build.error}` };
+  return { report: { ...replica.report(), ...own }, tables };
 }
 
 function timeoutOf({ remaining }: MethodContext): number {

@@ -2,7 +2,7 @@ import { UnknownEntryError } from '@lolraft/raft-core';
 import { type Changes, decodeChanges } from '../changes/entry.js';
 import { decodeMessage, type Entry, hasChanges, isMessage, type Message, UNCHECKED } from '../machine/messages.js';
 
-/** A command as its entry records it. The log does not record whether it has succeeded. */
+/** A command as its entry records it. A log of calls does not record whether it has succeeded. */
 export interface LoggedCommand {
   /** Milliseconds since 1970. */
   readonly date: number;
@@ -15,6 +15,10 @@ export interface LoggedCommand {
   /** The key of the timer that has run the command. */
   readonly timer?: string | undefined;
   readonly shardKey?: string | undefined;
+  /** Only in a log of changes: the code of the command's error. */
+  readonly error?: string | undefined;
+  /** Set if this is no command, but the entry that applies these migrations. */
+  readonly migrations?: readonly string[] | undefined;
 }
 
 /** Only an evaluated entry has `changes`. */
@@ -38,6 +42,17 @@ export function readEntry(payload: Uint8Array, withChanges = true): LoggedEntry 
     if (error instanceof SyntaxError || error instanceof UnknownEntryError) return undefined;
     throw error;
   }
+}
+
+/** The command or migration that an operator's list has for an entry, if any. @param outcome see `EntryOutcome`. */
+export function listedAs(entry: LoggedEntry, outcome: 'stale' | 'failed' | undefined): LoggedCommand | undefined {
+  const { header, changes } = entry;
+  if (outcome === 'stale') return undefined;
+  if (header.type === 'commitMigration' && header.migrations.length > 0)
+    return { date: header.now, name: '(migration)', migrations: header.migrations.map(({ name }) => name) };
+  const command = commandOf(entry);
+  const error = outcome === 'failed' ? 'SQLITE_CONSTRAINT' : changes?.error?.[0];
+  return command && error !== undefined ? { ...command, error } : command;
 }
 
 /** Undefined for an entry that runs no command. */

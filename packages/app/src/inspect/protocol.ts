@@ -11,6 +11,8 @@ export interface AppDescription {
   readonly cluster: string | undefined;
   /** The version in force at the responding node, or that of its code if none is. The other fields are about it. */
   readonly version: number;
+  /** If set, the members may have different functions, and those of the leader count. */
+  readonly replicate?: 'changes' | undefined;
   readonly storage: 'memory' | 'sqlite';
   readonly isSharded: boolean;
   readonly commands: readonly string[];
@@ -28,6 +30,8 @@ export interface LogQuery {
   readonly name?: string | undefined;
   /** Only the entries below this index. */
   readonly before?: number | undefined;
+  /** With a log of changes: `Meta.base` of the state before that index. */
+  readonly base?: string | undefined;
 }
 
 export interface LogRecord extends LoggedCommand {
@@ -43,6 +47,8 @@ export interface LogPage {
   readonly records: readonly LogRecord[];
   /** The `before` of the next page. Undefined at the start of the log. */
   readonly next?: number | undefined;
+  /** The `base` of the next page. */
+  readonly base?: string | undefined;
 }
 
 /** The request and the response of each method. Only shards need the name of a `group`. */

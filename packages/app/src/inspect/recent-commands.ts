@@ -1,5 +1,6 @@
 import { type AppHost, type Entry, EntryKind } from '@lolraft/raft-core';
-import { commandOf, readEntry } from './logged-command.js';
+import { outcomeBy } from './entry-outcomes.js';
+import { listedAs, type LoggedCommand, readEntry } from './logged-command.js';
 import type { LogPage, LogQuery, LogRecord } from './protocol.js';
 
 /** @limit Characters of an input that `raftctl app log` shows. `raftctl log dump` also shows longer ones. */
@@ -14,7 +15,9 @@ const READ_BYTES = 1024 * 1024;
 type Log = Pick<AppHost, 'readLog' | 'clock'>;
 
 /** Searches the applied entries from the end. A page may be empty although another one follows. */
-export async function recentCommands(log: Log, { limit, name, before = Infinity }: LogQuery): Promise<LogPage> {
+export async function recentCommands(log: Log, query: LogQuery): Promise<LogPage> {
+  const { limit, name, before = Infinity } = query;
+  let { base } = query;
   const records: LogRecord[] = [];
   let [length, scanned, count] = [0, 0, READ_ENTRIES];
   for (let next = before; ; ) {
@@ -29,21 +32,23 @@ export async function recentCommands(log: Log, { limit, name, before = Infinity 
       continue;
     }
     for (next = lastIndex + 1; next > batch.firstIndex; ) {
-      const record = recordOf(batch.entry(--next));
-      if (record === undefined || (name !== undefined && record.name !== name)) continue;
+      const stored = batch.entry(--next);
+      const entry = stored.kind === EntryKind.Command ? readEntry(stored.payload) : undefined;
+      const outcome = outcomeBy(base, next);
+      if (outcome !== 'stale') base = entry?.changes?.base ?? base;
+      const command = entry && listedAs(entry, outcome);
+      if (command === undefined || (name !== undefined && command.name !== name)) continue;
+      const record = recordOf(stored, command);
       records.push(record);
       length += JSON.stringify(record).length;
-      if (records.length >= limit || length >= PAGE_LENGTH) return { records, next };
+      if (records.length >= limit || length >= PAGE_LENGTH) return { records, next, base };
     }
-    if (scanned >= SCAN_BYTES) return { records, next };
+    if (scanned >= SCAN_BYTES) return { records, next, base };
     count = Math.min(2 * count, READ_ENTRIES);
   }
 }
 
-function recordOf({ index, kind, session, sequence, payload }: Entry): LogRecord | undefined {
-  const entry = kind === EntryKind.Command ? readEntry(payload) : undefined;
-  const command = entry && commandOf(entry);
-  if (command === undefined) return undefined;
+function recordOf({ index, session, sequence }: Entry, command: LoggedCommand): LogRecord {
   const record = { index, ...command, call: session === 0 ? undefined : `${session} ${sequence}` };
   const inputLength = command.input?.length ?? 0;
   return inputLength > MAX_LOGGED_INPUT ? { ...record, input: undefined, inputLength } : record;

@@ -4,7 +4,14 @@ import type { MigrationRecord } from '../state/database.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
-import { decodeMessage, encodeChangesMessage, encodeMessage, textOf, type UpgradeFailure } from './messages.js';
+import {
+  decodeMessage,
+  encodeChangesMessage,
+  encodeMessage,
+  isMessage,
+  textOf,
+  type UpgradeFailure,
+} from './messages.js';
 import { comparedFields, isTask, type Task, type TaskRecord, Tasks } from './tasks.js';
 
 /** The metadata of the replicated state. */
@@ -212,6 +219,13 @@ export async function readSnapshot(
     tables: new Map(tables.map((name, position) => [name, trees[position] as RowTree])),
   };
   return { meta, state, tasks, classSnapshot };
+}
+
+/** Undefined for the snapshot of another kind of app. It reads only the first line. */
+export async function metaOfSnapshot(pieces: AsyncIterable<Uint8Array>): Promise<Meta | undefined> {
+  for await (const bytes of splitLines(pieces))
+    return isMessage(bytes) ? decodeMessage<Header>(bytes).header : undefined;
+  return undefined;
 }
 
 /** The version of the app that is in force in a snapshot. It reads to the end, so an error of the source shows. */

@@ -35,6 +35,11 @@ export async function assignShardKeys(
   // No function of the app runs here, so there is nothing to log.
   const machine = new Machine(versionOf(app), new Runner(() => undefined));
   await machine.install(snapshot);
+  if (machine.replicatesChanges)
+    throw new InvalidArgumentError(
+      `this backup of ${app.name} has a log of changes, and shards log calls: ` +
+        'first restore it without shards, with code that logs calls, and take a backup of that cluster',
+    );
   const obstacles: string[] = [];
   for (const [, task] of entriesOf(machine.tasks.byId, '')) {
     // A stored result has no input from which to take a shard key.

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { LocalReport } from '@lolraft/app/internal';
+import { type LocalReport, versionOf } from '@lolraft/app/internal';
 import type { MetricSource, ValueDescription, ValueSeries } from '@lolraft/raft-metrics';
 import type { LocalApp } from './local-app.js';
 
@@ -31,8 +31,21 @@ const METRICS: readonly AppMetric[] = [
   },
   { name: 'lol_app_version', help: 'The version of the app that is in force.', read: ({ report }) => report.version },
   {
+    name: 'lol_app_migrations',
+    help: "Applied migrations of an app with replicate: 'changes'. Its version does not change with a deploy.",
+    read: ({ report }) => report.migrations?.length ?? 0,
+  },
+  {
+    name: 'lol_app_migrations_pending',
+    help: "Named migrations of this node's code that are not applied. A failed one stays pending.",
+    read: ({ app, report }) => {
+      const applied = new Set(report.migrations);
+      return versionOf(app).migrations?.filter(({ name }) => !applied.has(name)).length ?? 0;
+    },
+  },
+  {
     name: 'lol_app_upgrade_failed',
-    help: '1 if the last migration has failed.',
+    help: "1 if the last migration has failed, or if a member's migrations conflict with the applied ones.",
     read: ({ report }) => Number(report.upgradeError !== undefined),
   },
   { name: 'lol_app_timers', help: 'Timers that have not fired.', read: ({ report }) => report.timers },

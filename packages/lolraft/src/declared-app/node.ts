@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, dateOfEntry, hasDatabase } from '@lolraft/app/internal';
+import { type DatabaseDeclaration, dateOfEntry, hasDatabase, type RestorePlan } from '@lolraft/app/internal';
 import type { ReplayApp } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -85,11 +85,11 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const folder = folders.state;
   const app = development?.app ?? hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder });
   if (options.drill === true) app.pauseWork();
-  const openApp = (scratch: string): ReplayApp => {
+  const openApp = (scratch: string): ReplayApp & { readonly app: HostedApp<A> } => {
     const other = hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder: scratch });
     return { app: other, close: () => other.close() };
   };
-  let backupVersion: number | undefined;
+  let plan: RestorePlan | undefined;
   let importFolder: string | undefined;
   const removeImport = async (): Promise<void> => {
     if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
@@ -98,7 +98,8 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     openApp,
     dateOf: dateOfEntry,
     appName: options.app.name,
-    versions: () => ({ state: backupVersion, code: options.app.version }),
+    restorePlan: () => plan,
+    replicatesChanges: () => app.replicatesChanges(),
     importFile: async (file) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = folders.scratch('import');
@@ -113,7 +114,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       if (development?.isBackupChecked === true) return;
       // This moves a database aside that has lost its log. The backup would replace it.
       await app.install(undefined);
-      backupVersion = await folders.tryBackup(backup, openApp);
+      await folders.tryBackup(backup, openApp, (trial) => (plan = trial.restorePlan()));
     },
     close: async () => {
       await app.close();
@@ -124,7 +125,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     notes: appNotes(app),
-    readiness: [{ name: 'app', kind: 'migration', problem: () => app.localReport().buildProblem }],
+    readiness: [{ name: 'app', kind: 'migration', severity: 'error', problem: () => app.localReport().buildProblem }],
   }).finally(removeImport);
   try {
     const group = node.host.group(DEFAULT_GROUP);

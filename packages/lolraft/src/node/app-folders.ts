@@ -31,18 +31,19 @@ export class AppFolders {
 
   /**
    * Installs a backup in a separate instance, because a restore may still be refused, and must leave no files then.
-   * @returns the version of the app in the backup, if it has versions.
+   * @param inspect gets that instance before it is closed.
    */
-  async tryBackup(
+  async tryBackup<T extends ReplayApp>(
     backup: StoredSnapshot,
-    openApp: (folder: string) => MaybePromise<ReplayApp>,
-  ): Promise<number | undefined> {
+    openApp: (folder: string) => MaybePromise<T>,
+    inspect?: (app: T['app']) => unknown,
+  ): Promise<void> {
     const folder = this.scratch('state');
-    let trial: ReplayApp | undefined;
+    let trial: T | undefined;
     try {
       trial = await openApp(folder);
       await trial.app.install(backup);
-      return trial.app.comparison?.version?.();
+      inspect?.(trial.app);
     } finally {
       await trial?.close();
       await rm(folder, { recursive: true, force: true });

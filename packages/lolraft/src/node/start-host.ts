@@ -42,7 +42,7 @@ export interface NodeHealth {
 
 /** What a kind of app supplies to its node. */
 export interface AppKind
-  extends Pick<RunOptions['backup'], 'openApp' | 'dateOf' | 'versions'>,
+  extends Pick<RunOptions['backup'], 'openApp' | 'dateOf' | 'restorePlan'>,
     Pick<RunOptions, 'appName'> {
   /** A group that all initial members run. */
   readonly group: string;
@@ -129,7 +129,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
         openBucket,
         openApp: kind.openApp,
         dateOf: kind.dateOf,
-        versions: kind.versions,
+        restorePlan: kind.restorePlan,
         openSent: (sent) => kind.openBackup(sent),
         async open(stored, fetch) {
           const { groups, removed = [] } = stored;

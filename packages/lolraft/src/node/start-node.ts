@@ -27,7 +27,7 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 }
 
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
-export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'versions' | 'appName'> {
+export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'restorePlan' | 'appName'> {
   /** Throws if the app must not start from this backup. */
   readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<unknown>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
@@ -43,6 +43,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'vers
   readonly readiness?: readonly Check[];
   /** What the status page shows of the app. */
   readonly overview?: AppParts['overview'];
+  readonly replicatesChanges?: AppParts['replicatesChanges'];
 }
 
 /** Errors that come from the app, so the read has reached it. */
@@ -78,7 +79,7 @@ export async function startNode<C, R, Q, A>(
     group: DEFAULT_GROUP,
     openApp: lifecycle.openApp,
     dateOf: lifecycle.dateOf,
-    versions: lifecycle.versions,
+    restorePlan: lifecycle.restorePlan,
     appName: lifecycle.appName,
     openBackup: (file) => openBackup(file, lifecycle.checkBackup, lifecycle.importFile),
     async compose() {
@@ -90,6 +91,7 @@ export async function startNode<C, R, Q, A>(
         notes: lifecycle.notes ?? [],
         readiness: lifecycle.readiness ?? [],
         overview: lifecycle.overview,
+        replicatesChanges: lifecycle.replicatesChanges,
         metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
         services: (host) => [
           ...(typeof services === 'function' ? services(RaftNode.of(host, codec)) : services),

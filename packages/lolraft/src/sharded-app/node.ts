@@ -1,5 +1,5 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import { refuseLead, versionOfSnapshot } from '@lolraft/app/internal';
+import { refuseLead, versionOfSnapshot, versionPlan } from '@lolraft/app/internal';
 import { type Membership, NodeSecurity, openBackup } from '@lolraft/node/internal';
 import {
   type ClientTransport,
@@ -141,7 +141,7 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
   return {
     group: DIRECTORY,
     appName: app.name,
-    versions: () => ({ state: backupVersion, code: app.version }),
+    restorePlan: () => versionPlan(backupVersion, app.version),
     openApp: undefined,
     async openBackup(file) {
       saved = await openBackup(file, () => undefined);

@@ -16,6 +16,7 @@ import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
 import { setMaxListeners } from 'node:events';
+import { SwitchBackup } from './switch-backup.js';
 
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
@@ -55,6 +56,7 @@ export class Archiver {
   readonly report: ArchiveReport;
   readonly #options: ArchiverOptions;
   readonly #tail = new LogTail();
+  readonly #switchBackup: SwitchBackup;
   readonly #startedAt = performance.now();
   #member: MemberWork | undefined;
   #term: TermWork | undefined;
@@ -64,6 +66,7 @@ export class Archiver {
 
   constructor(options: ArchiverOptions) {
     this.#options = options;
+    this.#switchBackup = new SwitchBackup(options.app, options.log);
     this.report = new ArchiveReport(options.archive.location, options.log);
   }
 
@@ -76,7 +79,10 @@ export class Archiver {
       const lastStored = Math.max(own.log.baseIndex, ...stored.groups.map(({ lastIndex }) => lastIndex));
       this.#replayStart = new ReplayStart(lastStored, own.status().appliedIndex);
       host.events.on('batchApplied', ({ group, index, entries }) => {
-        const batch = group === id ? this.#group?.log.cached(index - entries + 1, index, Infinity) : undefined;
+        const current = group === id ? this.#group : undefined;
+        if (current === undefined) return;
+        this.#switchBackup.onApplied(current, host.clusterId);
+        const batch = current.log.cached(index - entries + 1, index, Infinity);
         if (batch === undefined) return;
         this.#tail.add(batch, Date.now());
         this.#replayStart.onApplied(batch);
@@ -93,6 +99,7 @@ export class Archiver {
   /** It first stores the last entries, unless that takes long. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
+    this.#switchBackup.drop();
     this.#term?.stop.abort();
     const member = this.#member;
     const history = member?.check.history;
@@ -127,6 +134,9 @@ export class Archiver {
       this.#term = leads ? this.#lead(member as MemberWork, history, key as string) : undefined;
     }
     const term = this.#term;
+    // The upload outlasts the term, because no other node has that state.
+    if (leads && term?.upload?.end !== undefined)
+      void this.#switchBackup.store({ ...this.#depsOf(group, (member as MemberWork).stop), history });
     if (term !== undefined)
       this.report.checkDates(this.#options.schedule, performance.now() - term.startedAt, term.upload !== undefined);
     this.report.logNew();

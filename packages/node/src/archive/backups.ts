@@ -171,7 +171,10 @@ export class Backups {
   }
 }
 
-async function* throttled(source: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
+export async function* throttled(
+  source: AsyncIterable<Uint8Array>,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array, void> {
   let dueAt = performance.now();
   for await (const chunk of source) {
     yield chunk;

@@ -55,7 +55,7 @@ export interface RestoreOptions extends RestoreTarget {
   readonly from: string | Archive;
   /** Goes on if this code gives other results than the cluster had, and logs those entries. Default: false. */
   readonly acceptDifferences?: boolean | undefined;
-  /** With `at` or `before`: lets a later version of the app migrate the restored state. Default: false. */
+  /** With `at` or `before`: lets the app's code migrate the restored state. Default: false. */
   readonly migrate?: boolean | undefined;
 }
 

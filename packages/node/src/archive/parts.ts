@@ -23,7 +23,7 @@ export interface Point {
 interface Part extends Point {
   readonly name: string;
   readonly history: string;
-  /** Bytes. 0 for a backup of shards. */
+  /** Bytes. 0 for a backup whose size was not known in advance, such as one of shards. */
   readonly size: number;
 }
 

@@ -28,14 +28,17 @@ export const RESTORE_FOLDER = 'restore.partial';
 /** Milliseconds between two log lines about the progress of a restore. */
 const PROGRESS_INTERVAL = 5_000;
 
+/** Why the app's code cannot use a restored state; or how it would change it, and which code would not. */
+type RestorePlan = { readonly conflict: string } | { readonly change: string; readonly fittingCode: string };
+
 export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'label'> {
   /** Undefined if the node has no data directory. */
   readonly dataDirectory: string | undefined;
   readonly openBucket: OpenBucket;
   /** An app for a replay, which may keep files in `folder`. Undefined with shards. */
   readonly openApp: ((folder: string) => MaybePromise<ReplayApp>) | undefined;
-  /** For an app with versions: that of the state in the backup which was last verified, and that of the code. */
-  readonly versions?: (() => { readonly state: number | undefined; readonly code: number }) | undefined;
+  /** For the backup that was last verified. Undefined if the code uses its state as it is. */
+  readonly restorePlan?: (() => RestorePlan | undefined) | undefined;
 }
 
 /** Turns what a node is to restore into the file of a backup, and logs the progress until `clear`. */
@@ -117,15 +120,15 @@ export class RestoreFiles {
 
   /** Call it after the app has verified the backup. @throws {InvalidArgumentError} */
   checkMigration(warn: (text: string) => void): void {
-    const { state = 0, code = 0 } = this.#options.versions?.() ?? {};
-    if (state === 0 || state >= code) return;
-    const text = `the restored state has version ${state} of the app, and this code migrates it to version ${code}`;
+    const plan = this.#options.restorePlan?.();
+    if (plan === undefined) return;
+    if ('conflict' in plan) throw new InvalidArgumentError(`this code does not fit the backup: ${plan.conflict}`);
     if (this.#request?.mayMigrate === false)
       throw new InvalidArgumentError(
-        `${text}. Restore with the code of version ${state}. If the migration is correct, add --migrate to ` +
+        `${plan.change}. Restore with ${plan.fittingCode}. If the migration is correct, add --migrate to ` +
           '"raftctl init", or set restore.migrate',
       );
-    warn(text);
+    warn(plan.change);
   }
 
   /** The cluster that the last backup comes from. */

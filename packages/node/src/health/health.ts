@@ -102,7 +102,7 @@ export class Health implements Disposable {
       this.#placement === undefined
         ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
         : placementResults(this.#placement, groups);
-    const warnings = (this.#options.notes ?? []).map((note) => ({
+    const warnings = this.#notes().map((note) => ({
       name: note.name,
       problem: failedChecks([note])[0]?.text,
       isNote: true,
@@ -112,11 +112,17 @@ export class Health implements Disposable {
 
   /** @internal The failed checks that are about no group. A survey covers the others. */
   failedChecks(): FailedCheck[] {
-    const { live = [], ready = [], notes = [] } = this.#options;
+    const { live = [], ready = [] } = this.#options;
     const shutdown = { name: 'shutdown', kind: 'shutdown', problem: () => this.#shutdownResult().problem };
     const placement = { name: 'placement', kind: 'notMember', problem: () => this.#placement?.problem?.() };
     const errors = failedChecks([shutdown, placement, ...live, ...ready]);
-    return [...errors.map((check): FailedCheck => ({ ...check, severity: 'error' })), ...failedChecks(notes)];
+    return [...errors.map((check): FailedCheck => ({ ...check, severity: 'error' })), ...failedChecks(this.#notes())];
+  }
+
+  /** A note that is also a readiness check is listed only as that. */
+  #notes(): Check[] {
+    const { ready = [], notes = [] } = this.#options;
+    return notes.filter((note) => !ready.includes(note));
   }
 
   #shutdownResult(): CheckResult {

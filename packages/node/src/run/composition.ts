@@ -42,6 +42,8 @@ export interface AppParts {
   readonly notes?: readonly Check[];
   /** @internal Problems of the app with which the node is not ready. */
   readonly readiness?: readonly Check[];
+  /** @internal Whether the next entries can be replayed without the app's code. It is called for each batch. */
+  readonly replicatesChanges?: (() => boolean) | undefined;
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
   /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */

@@ -164,7 +164,8 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         // A peer may be refused, or a group may stop, before the start resolves.
         (placed ? logShardedHost : logHost)(starting, log);
         logMissingLeader(starting, groupId(group), log);
-        monitoring.notes.push(...(app.notes ?? []));
+        // The host reports only notes to `raftctl status` and to the other nodes.
+        monitoring.notes.push(...(app.notes ?? []), ...(app.readiness ?? []));
         monitoring.readiness.push(...(app.readiness ?? []));
         return [
           ...(app.services?.(starting) ?? []),

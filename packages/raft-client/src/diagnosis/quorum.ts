@@ -116,6 +116,10 @@ export interface StopObstacle {
 export function stopObstacle({ quorums, problems }: Findings, node: string): StopObstacle | undefined {
   const files = problems.find((problem) => problem.kind === 'files' && problem.subject === node);
   if (files !== undefined) return { reason: `it would not start again (${files.text})`, isPermanent: false };
+  // Such a node still votes. But a rollout that went on would replace all builds that can serve.
+  const unfit = problems.filter(({ kind, severity }) => kind === 'migration' && severity === 'error');
+  if (unfit[0] !== undefined && unfit.every(({ subject }) => subject !== node))
+    return { reason: `the build of another node cannot serve (${unfit[0].text})`, isPermanent: false };
   const works = worksDespite(problems);
   const obstacles = quorums.flatMap(({ group, members, isConfirmed }): StopObstacle[] => {
     const own = members.filter(({ id }) => id === node);

@@ -129,7 +129,11 @@ function summaryOf({ id, record, isEnd, backups, segments, end }: Listing, probl
     gaps: shards ? [] : gaps.filter(({ from, to }, i) => from <= to && !isPending(from, periods[i]?.from)),
     backups: backups
       .filter(isIntact)
-      .map(({ name, index, date, size }) => ({ name, date: dateText(date), ...(!shards && { index, bytes: size }) }))
+      .map(({ name, index, date, size }) => ({
+        name,
+        date: dateText(date),
+        ...(!shards && { index, bytes: size || undefined }),
+      }))
       .reverse(),
     damaged: problems && [...backups, ...segments].flatMap(({ name }) => problems.get(name) ?? []),
   };
@@ -146,7 +150,7 @@ function headingOf(history: History): string {
 }
 
 function summaryText({ shards, periods, gaps, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
-  const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes}`]));
+  const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes ?? '-'}`]));
   return [
     ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
     ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),

@@ -1,3 +1,4 @@
+import { dependsOnState, EntryOutcomes } from '@lolraft/app/internal';
 import { EXIT, printableJson } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
 import {
@@ -8,6 +9,7 @@ import {
   readLog,
   DatedBatch,
   historyText,
+  type Segment,
   SHARDS,
   segmentsAfter,
 } from '@lolraft/node/internal';
@@ -15,6 +17,9 @@ import { type Archive, EntryKind, InvalidArgumentError } from '@lolraft/raft-cor
 import { parseDate } from '@lolraft/transport-kit/internal';
 import type { Call } from '../../command.js';
 import { describeCommand } from './describe-command.js';
+
+/** Milliseconds of log after `--until` that are read too, because only a later entry shows that one is stale. */
+const LOOKAHEAD = 60_000;
 
 export interface LogFlags {
   readonly cluster?: string;
@@ -53,6 +58,7 @@ async function printLog(
   const skipped = segments.slice(0, start).reduce((max, { index }) => Math.max(max, index), 0);
   const after = Math.max(skipped, Math.min((segments[0]?.first ?? 0) - 1, (backups.at(-1) as Backup).index));
   let code: number = EXIT.ok;
+  let outcomes: EntryOutcomes | undefined;
   for await (const read of readLog(archive, segments, { after })) {
     if (!(read instanceof DatedBatch)) {
       const cause = read.damage === undefined ? '' : `: ${read.damage}`;
@@ -63,7 +69,10 @@ async function printLog(
     const { batch } = read;
     for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
       if (batch.kind(index) !== EntryKind.Command) continue;
-      const { text, fields } = describeCommand(batch.payload(index), read.dateOf(index));
+      const payload = batch.payload(index);
+      if (outcomes === undefined && dependsOnState(payload))
+        outcomes = await readOutcomes(archive, segments, index, until);
+      const { text, fields } = describeCommand(payload, read.dateOf(index), outcomes?.of(index));
       const date = Date.parse(fields.date);
       // A restore to this date ends here too.
       if (date > until) return code;
@@ -73,4 +82,22 @@ async function printLog(
     }
   }
   return code;
+}
+
+/** Only a log of changes needs this second pass. The caller reports gaps. */
+async function readOutcomes(
+  archive: Archive,
+  segments: readonly Segment[],
+  from: number,
+  until: number,
+): Promise<EntryOutcomes> {
+  const outcomes = new EntryOutcomes();
+  for await (const read of readLog(archive, segments, { after: from - 1 })) {
+    if (!(read instanceof DatedBatch)) continue;
+    const { batch } = read;
+    for (let index = batch.firstIndex; index <= batch.lastIndex; index++)
+      if (batch.kind(index) === EntryKind.Command) outcomes.add(index, batch.payload(index));
+    if (read.dateOf(batch.lastIndex) > until + LOOKAHEAD) break;
+  }
+  return outcomes;
 }

@@ -1,3 +1,4 @@
+import type { EntryOutcome } from '@lolraft/app/internal';
 import { bytesToJson, printableJson } from '@lolraft/cli';
 import { type Command, decodeCommand } from '@lolraft/kvs-client';
 import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
@@ -12,8 +13,8 @@ interface DescribedCommand {
 }
 
 /** A command of a declared app, of the key-value server, or of any other app. Only the first kind has its own date. */
-export function describeCommand(payload: Uint8Array, appliedAt: number): DescribedCommand {
-  const entry = shownEntry(payload);
+export function describeCommand(payload: Uint8Array, appliedAt: number, outcome: EntryOutcome): DescribedCommand {
+  const entry = shownEntry(payload, outcome);
   if (entry !== undefined) return { text: entryCells(entry).slice(1).join(' ').trimEnd(), fields: entry };
   const date = dateText(appliedAt);
   const command = kvsCommand(payload);

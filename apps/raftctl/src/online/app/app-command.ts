@@ -1,6 +1,7 @@
 import { Command, Option } from 'commander';
 import { type Calls, lazy, type OnlineCall } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
+import { withPointOptions } from '../../point-options.js';
 
 const HELP = `
 It needs no code of the app, and has the rights of your token or certificate.
@@ -43,8 +44,9 @@ Examples:
 `;
 
 const LOG_HELP = `
-The newest command comes last. The log reaches back to its last compaction. It does not record results, so it also has
-commands that have failed. It has the input of a timer only if the command has a schema.
+The newest command comes last. The log reaches back to its last compaction. It also has commands that have failed.
+It has the input of a timer only if the command has a schema.
+With replicate: 'changes', it marks failures, omits long inputs, and lists migrations under the name "(migration)".
 On shards, the commands of all groups are merged by date, unless --group names one.
 
 Examples:
@@ -54,11 +56,14 @@ Examples:
 
 const EXPORT_HELP = `
 It needs the packages @lolraft/app-sqlite and, before Node 22, better-sqlite3: run it in the folder of your app.
-The file has the schema and the rows, without timers and effects.
+The file has the schema and the rows, without timers and effects. A state in memory gives a table for each Table, and
+_fields for the rest, with the columns key and value. A value is JSON, as in "raftctl app --help".
+With replicate: 'changes', any point of an archive can be exported. Its temporary files lie beside the new file.
 
 Examples:
   raftctl app export shop.db
   raftctl app export shop.db --from backup.lol
+  raftctl app export shop.db --from /mnt/backups/shop --before 4711
 `;
 
 type Action<Options, Args extends readonly unknown[]> = (
@@ -80,10 +85,13 @@ function exportCommand(calls: Calls): Command {
   const actions = () => import('./export.js');
   const online = calls.online(lazy(async () => (await actions()).fromCluster));
   const offline = calls.offline(lazy(async () => (await actions()).fromBackup));
-  return new Command('export')
-    .description('write the database of an app in SQLite to a plain SQLite file; needs the role admin')
+  const from = new Option(
+    '--from <backup>',
+    'read an archive, or a file of "raftctl snapshot save", instead of the cluster',
+  );
+  return withPointOptions(new Command('export').addOption(from))
+    .description('write the state of the app to a plain SQLite file; needs the role admin')
     .argument('<file>', 'the new file')
-    .option('--from <backup>', 'read a file of "raftctl snapshot save" instead of the cluster')
     .option('--sqlite <binding>', 'the binding (default: better-sqlite3 if it is installed, or else node:sqlite)')
     .addHelpText('after', EXPORT_HELP)
     .action((file: string, options: { readonly from?: string }, command: Command) =>
@@ -116,7 +124,7 @@ export function appCommand(calls: Calls): Command {
   const tasks = () => import('./tasks.js');
   const commands = [
     new Command('status')
-      .description('show its version, commands, queries, tables and tasks')
+      .description('show its version or migrations, commands, queries, tables and tasks')
       .addHelpText('after', STATUS_HELP)
       .action(action(async () => (await import('./status.js')).status)),
     callCommand('query', 'run a query, and print its result'),

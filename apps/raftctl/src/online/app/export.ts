@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import process from 'node:process';
+import type { StoredApp } from '@lolraft/app/internal';
 import { EXIT } from '@lolraft/cli';
 import {
   freshSnapshot,
@@ -17,15 +18,19 @@ import { isArchive, warnIfNotLocal } from '@lolraft/node/internal';
 import { AbortedError, InvalidArgumentError, openResource } from '@lolraft/raft-core';
 import type { Call, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
+import { valueToJson } from '../../json-values.js';
+import { type PointFlags, targetOf } from '../../point-options.js';
+import { type PointOptions, readPoint } from './archive-point.js';
 
-interface Flags {
+interface Flags extends PointFlags {
   readonly from?: string;
   readonly sqlite?: string;
 }
 
 /** The entry `internal` of `@lolraft/app-sqlite`, on which raftctl does not depend. */
 interface Exporter {
-  exportFile(state: AsyncIterable<Uint8Array>, file: string, sqlite: string): Promise<number>;
+  exportFile(state: AsyncIterable<Uint8Array>, file: string, sqlite: string, toJson: typeof jsonOf): Promise<number>;
+  hostStandIn(app: StoredApp, options: object): ReturnType<PointOptions['openApp']>;
 }
 
 const require = createRequire(import.meta.url);
@@ -41,39 +46,52 @@ function findInstalled(name: string): string | undefined {
   return undefined;
 }
 
+const jsonOf = (value: unknown): string => JSON.stringify(valueToJson(value));
+
+/** @throws {InvalidArgumentError} unless an installed package has that function. */
+function load<Name extends keyof Exporter>(name: Name): Exporter[Name] {
+  const module = findInstalled('@lolraft/app-sqlite/internal');
+  const found = module === undefined ? undefined : (require(module) as Partial<Exporter>)[name];
+  if (found !== undefined) return found;
+  throw new InvalidArgumentError(
+    'an export needs a current @lolraft/app-sqlite: install it, or run this command in the folder of your app',
+  );
+}
+
 async function write(
   call: Call<Flags>,
   file: string,
-  read: (signal: AbortSignal) => AsyncIterable<Uint8Array>,
+  read: (options: PointOptions) => AsyncIterable<Uint8Array>,
 ): Promise<number> {
-  const module = findInstalled('@lolraft/app-sqlite/internal');
-  if (module === undefined)
-    throw new InvalidArgumentError(
-      'an export needs a current @lolraft/app-sqlite: install it, or run this command in the folder of your app',
-    );
+  const exportFile = load('exportFile');
+  const onProgress = (text: string | undefined): void => call.terminal.progress(text);
+  const warn = (text: string): void => {
+    onProgress(undefined);
+    call.terminal.note(`raftctl: warning: ${text}`);
+  };
   if (file === STANDARD_OUTPUT) throw new InvalidArgumentError('SQLite cannot write to standard output: name a file');
-  warnIfNotLocal(file, 'app export', (text) => call.terminal.note(`raftctl: warning: ${text}`));
+  warnIfNotLocal(file, 'app export', warn);
   // SQLite would apply an old journal to the new file.
   const existing = existsSync(file) ? file : journalOf(file);
   if (existing !== undefined) throw new InvalidArgumentError(`${existing} already exists: name another file`);
   const { sqlite = findInstalled('better-sqlite3') === undefined ? 'node:sqlite' : 'better-sqlite3' } = call.options;
   using interruption = new Interruption();
   const { signal } = interruption;
-  async function* bytes(): AsyncGenerator<Uint8Array, void> {
-    for await (const piece of read(signal)) {
+  const openApp: PointOptions['openApp'] = (app, folder) => load('hostStandIn')(app, { folder, sqlite, log: warn });
+  async function* bytes(folder: string): AsyncGenerator<Uint8Array, void> {
+    for await (const piece of read({ folder, openApp, onProgress, warn, signal })) {
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       yield piece;
     }
   }
   const { index, tasks } = await writeAtomically(file, false, async (temporary) => {
-    const { header, state, close } = await openResource(bytes());
+    const { header, state, close } = await openResource(bytes(`${temporary}-replay`));
     try {
-      return { index: header.index, tasks: await (require(module) as Exporter).exportFile(state, temporary, sqlite) };
+      return { index: header.index, tasks: await exportFile(state, temporary, sqlite, jsonOf) };
     } finally {
       await close();
-      call.terminal.progress(undefined);
     }
-  });
+  }).finally(() => onProgress(undefined));
   call.show(
     () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}`}`,
     () => ({ file, index, omittedTasks: tasks }),
@@ -81,17 +99,26 @@ async function write(
   return EXIT.ok;
 }
 
+function refusePoint({ at, before, cluster }: Flags): void {
+  if ((at ?? before ?? cluster) !== undefined)
+    throw new InvalidArgumentError(
+      '--at, --before and --cluster need --from with an archive: a folder, or s3://BUCKET/PREFIX',
+    );
+}
+
 export function fromBackup(call: Call<Flags>, file: string): Promise<number> {
   const from = call.options.from as string;
   if (isArchive(from, '--from'))
-    throw new InvalidArgumentError('--from needs a backup file: restore an archive as a drill, and export from that');
+    return write(call, file, (options) => readPoint(from, targetOf(call.options), options));
+  refusePoint(call.options);
   return write(call, file, () => readFile(from));
 }
 
 export function fromCluster(call: OnlineCall<Flags>, file: string): Promise<number> {
+  refusePoint(call.options);
   const { client, terminal, namedTimeout: timeout = WAIT_MS } = call;
   const onDivergence = (text: string): void => terminal.note(`raftctl: warning: the rows may be wrong: ${text}`);
-  return write(call, file, async function* (signal) {
+  return write(call, file, async function* ({ signal }) {
     let received = 0;
     for await (const { bytes, size } of freshSnapshot(client, await nodeOf(client, {}), {
       timeout,

@@ -34,10 +34,11 @@ export async function log(
 async function newestOf(app: RemoteApp, group: string, { limit, name }: LogQuery): Promise<Found[]> {
   const found = new Map<string | number, Found>();
   let before: number | undefined;
+  let base: string | undefined;
   do {
-    const page = await app.inGroup('Log', { group, name, before, limit: limit - found.size });
+    const page = await app.inGroup('Log', { group, name, before, base, limit: limit - found.size });
     for (const record of page.records) found.set(record.call ?? record.index, { ...record, group });
-    before = page.next;
+    ({ next: before, base } = page);
   } while (before !== undefined && found.size < limit);
   return [...found.values()].sort((a, b) => b.index - a.index);
 }

@@ -46,8 +46,9 @@ export class RemoteApp implements AsyncDisposable {
     const [plural, other] = kind === 'command' ? (['commands', 'query'] as const) : (['queries', 'command'] as const);
     if (!description[plural].includes(name)) {
       const isOther = [...description.commands, ...description.queries].includes(name);
+      const code = description.replicate === 'changes' ? "the leader's build" : `version ${description.version}`;
       throw new InvalidArgumentError(
-        `version ${description.version} of ${description.name} has no ${kind} ${name}: ` +
+        `${code} of ${description.name} has no ${kind} ${name}: ` +
           (isOther ? `use "raftctl app ${other}"` : `its ${plural} are ${description[plural].join(', ') || 'none'}`),
       );
     }
@@ -95,6 +96,7 @@ export async function withApp(call: OnlineCall, run: (app: RemoteApp) => Promise
 
 async function describe({ client, connection }: OnlineCall): Promise<AppDescription> {
   const description = await inspect(client, 'Describe', {}, false);
+  if (description.replicate === 'changes') return await inspect(client, 'Describe', {}, true);
   if (description.cluster !== undefined) return description;
   const { transport, endpoints, timeout, credential } = connection;
   await using shards = new ShardClient({ transport, endpoints, timeout, credential });

@@ -10,6 +10,9 @@ import { durationText, printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
 
+/** The newest ones that the text names. The JSON has all. */
+const MAX_MIGRATIONS = 5;
+
 export async function status(app: RemoteApp, call: Call): Promise<number> {
   const parts: GroupReport[] = [];
   for (const group of await app.groups()) parts.push(await app.inGroup('Report', { group }));
@@ -36,7 +39,7 @@ export async function status(app: RemoteApp, call: Call): Promise<number> {
           durationText(lag),
         ]),
       ),
-      ...warnings(report).map((line) => `warning: ${printable(line)}`),
+      ...warnings(description, report).map((line) => `warning: ${printable(line)}`),
     ],
     () => ({ ...rest, shardGroups, ...report, tables: Object.fromEntries(tables) }),
   );
@@ -44,15 +47,30 @@ export async function status(app: RemoteApp, call: Call): Promise<number> {
 }
 
 function summary(app: AppDescription, report: AppReport, groups: number): string[][] {
-  const members = Object.entries(report.members).map(([id, version]) => `${id} has version ${version}`);
   const storage = app.storage === 'sqlite' ? 'SQLite' : 'memory';
   return [
     ['app', app.name],
-    ['version in force', report.version === 0 ? 'none yet: the class app runs' : String(report.version)],
-    ['members that respond', members.sort().join(', ') || '-'],
+    ...(app.replicate === 'changes' ? migrationRows(report) : versionRows(report)),
     ['state', app.isSharded ? `${storage}, on shards in ${groups} ${groups === 1 ? 'group' : 'groups'}` : storage],
     ['commands', app.commands.join(', ')],
     ['queries', app.queries.join(', ') || '-'],
+  ];
+}
+
+function versionRows(report: AppReport): string[][] {
+  const members = Object.entries(report.members).map(([id, version]) => `${id} has version ${version}`);
+  return [
+    ['version in force', report.version === 0 ? 'none yet: the class app runs' : String(report.version)],
+    ['members that respond', members.sort().join(', ') || '-'],
+  ];
+}
+
+function migrationRows({ migrations = [], members }: AppReport): string[][] {
+  const earlier = migrations.length > MAX_MIGRATIONS ? [`${migrations.length - MAX_MIGRATIONS} earlier`] : [];
+  return [
+    ['replicates', 'changes'],
+    ['applied migrations', printable([...earlier, ...migrations.slice(-MAX_MIGRATIONS)].join(', ')) || 'none'],
+    ['members that respond', Object.keys(members).sort().join(', ') || '-'],
   ];
 }
 
@@ -60,10 +78,13 @@ function section(header: readonly string[], rows: readonly (readonly string[])[]
   return rows.length === 0 ? [] : ['', table([header, ...rows])];
 }
 
-function warnings({ upgradeError, wrongClocks = {}, clockProblem }: AppReport): string[] {
+function warnings({ replicate }: AppDescription, report: AppReport): string[] {
+  const { upgradeError, waitingTasks = [], wrongClocks = {}, clockProblem } = report;
+  const failure = replicate === 'changes' ? 'a node is not ready' : 'the last migration has failed';
   const wrong = Object.entries(wrongClocks).map(([id, ahead]) => wrongClockText(id, ahead));
   return [
-    ...(upgradeError === undefined ? [] : [`the last migration has failed: ${upgradeError}`]),
+    ...(upgradeError === undefined ? [] : [`${failure}: ${upgradeError}`]),
+    ...waitingTasks.map((task) => `a due ${task} waits, because the leader's code lacks its name or refuses its input`),
     ...(clockProblem === undefined ? wrong : [clockProblem]),
   ];
 }

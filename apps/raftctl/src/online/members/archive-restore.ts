@@ -1,16 +1,13 @@
 import { dateOfEntry } from '@lolraft/app/internal';
-import { wholeNumber } from '@lolraft/cli';
 import { openBucket } from '@lolraft/cli/backup';
 import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
 import type { WaitingNode } from '@lolraft/raft-core/internal';
+import { type PointFlags, targetOf } from '../../point-options.js';
 
-export interface TargetFlags {
-  readonly at?: string;
-  readonly before?: string;
-  readonly cluster?: string;
+export interface TargetFlags extends PointFlags {
   readonly acceptDifferences?: true;
   readonly migrate?: true;
 }
@@ -19,8 +16,7 @@ export interface TargetFlags {
 export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: string): Promise<InitResult | undefined> {
   if (!isArchive(from, '--from')) return undefined;
   const { terminal } = call;
-  const { before } = call.options;
-  const target = { ...call.options, before: before === undefined ? undefined : wholeNumber(before, '--before') };
+  const target = { ...call.options, ...targetOf(call.options) };
   const warn = (text: string): void => {
     terminal.progress(undefined);
     terminal.note(`raftctl: warning: ${text}`);

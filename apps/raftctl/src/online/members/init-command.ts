@@ -7,6 +7,7 @@ import { journalOf } from '../sqlite-journal.js';
 import type { TargetFlags } from './archive-restore.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
+import { withPointOptions } from '../../point-options.js';
 
 /** Milliseconds for which an app may block its node while it reads a large backup, as SQLite does for an index. */
 const BLOCKED_TIMEOUT = 600_000;
@@ -80,17 +81,13 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
 export function initCommand(calls: Calls): Command {
   const from = new Option('--from <file>', 'begin with this backup: a file, a pipe, or an archive');
   from.implies({ keepAliveTimeout: BLOCKED_TIMEOUT });
-  return new Command('init')
+  return withPointOptions(new Command('init').addOption(from))
     .description('create the cluster of nodes that wait for it, once')
-    .addOption(from)
-    .option('--at <date>', 'the state of the archive at this date, such as 2030-01-31T12:00:00Z (default: the latest)')
-    .option('--before <index>', 'or its state just before this entry')
-    .option('--cluster <id>', 'the name or id of the cluster, if the archive has several')
     .option(
       '--accept-differences',
       'go on if the code gives other results than the cluster had, and list those entries',
     )
-    .option('--migrate', 'with --at or --before: let a later version of the app migrate the restored state')
+    .option('--migrate', 'with --at or --before: let the code of the nodes migrate the restored state')
     .addHelpText('after', HELP)
     .action(calls.online(init, { showsNodes: true }));
 }

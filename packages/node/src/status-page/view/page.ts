@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import {
+  type AppOverview,
   type ClusterReport,
   mayFailText,
   type Problem,
@@ -59,13 +60,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   const pages = Math.max(...[members, shards, moves, calls, tasks].map(pageCount));
   const page = Math.min(wanted, pages);
   const counted = `at ${node} since its start; only a leader counts commands and tasks`;
-  const ofApp =
-    app === undefined
-      ? []
-      : [
-          ['App', app.name],
-          ['Version in force', app.version],
-        ];
+  const ofApp = app === undefined ? [] : appFacts(app);
   const ofBackup = report.backup === undefined ? [] : [['Backup', backupText(report.backup)]];
   const facts = [...ofApp, ...summary, ...ofBackup].map(
     ([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`,
@@ -107,6 +102,11 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 <script>${new Html(script())}</script>
 </body>
 </html>`.markup;
+}
+
+function appFacts({ name, version, migrations }: AppOverview): (string | number)[][] {
+  const code = migrations ? ['Last migration', migrations.at(-1) ?? 'none'] : ['Version in force', version];
+  return [['App', name], code];
 }
 
 function tolerance({ quorums, problems }: ClusterReport): Content {

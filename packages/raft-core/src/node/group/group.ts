@@ -40,6 +40,8 @@ import type { TakenSnapshot } from '../snapshots/snapshot-waiters.js';
 import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
 import { groupStatus } from './status.js';
 import { warnOfUnknownOptions } from '../../model/unknown-options.js';
+import type { FrozenSessions } from '../../sessions/session-table.js';
+import type { ResourceHeader } from '../snapshots/format/resource.js';
 
 /** Whether all changes are moves to addresses that the members already have. */
 function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
@@ -151,6 +153,16 @@ export class RaftGroup {
   compact(): Promise<TakenSnapshot> {
     this.#driver.snapshots?.dropTrailing();
     return this.checkpoint();
+  }
+
+  /** @internal What a backup of the applied state needs beside the app's snapshot. The app must be idle. */
+  describeApplied(): { readonly header: Omit<ResourceHeader, 'cluster'>; readonly sessions: FrozenSessions } {
+    const { applied: index, appliedTime: time, sessions } = this.#driver.applier;
+    const { term, configuration, configurationIndex } = this.#driver.consensus.describe(index);
+    return {
+      header: { group: this.id, index, term, time, configuration, configurationIndex },
+      sessions: sessions.freeze(),
+    };
   }
 
   /** The bytes of this node's newest snapshot: enough to start a new cluster from. */
