@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,7 +22,7 @@ export interface Migrations extends MigrationsOptions {
 
 /**
  * Reads the folder that `drizzle-kit generate` writes, as the schema for `sqlite`. A new cluster runs all migrations,
- * and a deploy runs those that `previous` lacks.
+ * and a deploy runs those that the data has not had.
  * @param folder a path or a file URL.
  * @throws {InvalidArgumentError} if the folder cannot be read, or `last` does not name one migration.
  */
@@ -47,14 +48,23 @@ export function migrations(folder: string | URL, options: MigrationsOptions = {}
 /** drizzle-kit 0.31 lists its files in a journal. Version 1.0 has a folder for each, whose name begins with a time. */
 function listFiles(root: string): [name: string, file: string][] {
   const journal = path.join(root, 'meta', '_journal.json');
-  if (existsSync(journal)) {
-    const { entries } = JSON.parse(readText(journal)) as { readonly entries: readonly { readonly tag: string }[] };
-    return entries.map(({ tag }) => [tag, path.join(root, `${tag}.sql`)]);
-  }
+  if (existsSync(journal)) return tagsOf(journal).map((tag) => [tag, path.join(root, `${tag}.sql`)]);
   return readdirSync(root)
     .sort()
     .map((name): [string, string] => [name, path.join(root, name, 'migration.sql')])
     .filter(([, file]) => existsSync(file) || existsSync(path.join(file, '..', 'snapshot.json')));
+}
+
+/** In the written order, as for Drizzle's migrator. After a merge, their numbers and times may be in any order. */
+function tagsOf(journal: string): string[] {
+  const text = readText(journal);
+  try {
+    const { entries } = JSON.parse(text) as { readonly entries: readonly { readonly tag: string }[] };
+    return entries.map(({ tag }) => tag);
+  } catch (cause) {
+    const problem = /^<{7}/m.test(text) ? 'has a merge conflict: keep the entries of both sides' : 'is damaged';
+    throw new Error(`${journal} ${problem}; ${errorMessage(cause)}`, { cause });
+  }
 }
 
 function positionOf(last: string, names: readonly string[]): number {
@@ -64,7 +74,9 @@ function positionOf(last: string, names: readonly string[]): number {
   throw new Error(`last is "${last}", which must name one of ${(match === undefined ? names : matches).join(', ')}`);
 }
 
-/** The decoder drops a byte order mark, and refuses other encodings. */
+/** The decoder drops a byte order mark. */
 function readText(file: string): string {
-  return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));
+  const bytes = readFileSync(file);
+  if (!isUtf8(bytes)) throw new Error(`${file} must be saved as UTF-8`);
+  return new TextDecoder().decode(bytes);
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -94,6 +94,10 @@ describe('a folder of migrations', () => {
     expect(() => first(folderOf({ '0000_a': 'DETACH a' }))).to.throw('the migration 0000_a: DETACH is not allowed');
     rmSync(path.join(folder, '0001_price.sql'));
     expect(() => migrations(folder)).to.throw('0001_price.sql');
+    writeFileSync(path.join(folder, '0001_price.sql'), '\uFEFFVACUUM', 'utf16le');
+    expect(() => migrations(folder)).to.throw('0001_price.sql must be saved as UTF-8');
+    writeFileSync(path.join(folder, 'meta/_journal.json'), '{ "entries": [\n<<<<<<< HEAD');
+    expect(() => migrations(folder)).to.throw('_journal.json has a merge conflict');
   });
 
   it('explains an old version without last, and an edited history', () => {

@@ -5,7 +5,7 @@ import { defineApp } from 'lolraft';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure, raftctl } from './support/cluster.js';
-import { contentsOf, createFile, SHOP, SHOP_ROWS } from './support/plain.js';
+import { contentsOf, createFile, schemaOf, SHOP, SHOP_ROWS } from './support/plain.js';
 
 describe('a cluster from a plain SQLite file', function () {
   this.timeout(120_000);
@@ -45,6 +45,20 @@ describe('a cluster from a plain SQLite file', function () {
     writeFileSync(backup, readFileSync(backup).subarray(0, -5));
     expect(await failure(exporting(live, '--from', backup))).to.include('raftctl: ');
     expect(readdirSync(path.dirname(live)).filter((name) => name.includes('live.db'))).to.deep.equal([]);
+  });
+
+  it('lists all problems of the file, although its schema cannot run', async () => {
+    await using cluster = await Cluster.of(1);
+    const restore = cluster.path('old.db');
+    createFile(
+      restore,
+      `CREATE TABLE a (x PRIMARY KEY CHECK (x = 'one')); CREATE TABLE b (x REFERENCES a CHECK (x = 'two'));
+       CREATE TRIGGER c AFTER DELETE ON a BEGIN SELECT 'three'; END; INSERT INTO b VALUES ('two');
+       PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, '''', '"')`,
+    );
+    const text = await failure(cluster.start('n1', { restore }, sqlApp(schemaOf(restore))));
+    for (const part of [/table a.*one.*single-quotes/, /table b.*two/, /delete on a.*three/, /missing row of a/])
+      expect(text).to.match(part);
   });
 
   it('starts by raftctl init, which does not leave a WAL behind', async () => {

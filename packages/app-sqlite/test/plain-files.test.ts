@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -149,6 +150,27 @@ describe('a plain SQLite file', () => {
     }
     files.push({ name: '0001', sql: 'UPDATE t SET v = 1' });
     expect(await refusal({ files } as never)).to.include('the file has had 1 migrations, and the app has 2');
+  });
+
+  it("names a merged migration that Drizzle's migrator has skipped", async () => {
+    const hash = createHash('sha256').update(ROWS).digest('hex');
+    createFile(file, `${ROWS}; CREATE TABLE __drizzle_migrations AS VALUES ('${hash}'), ('c')`);
+    const files = Object.entries({ a: ROWS, b: 'DELETE FROM t', c: '' }).map(([name, sql]) => ({ name, sql }));
+    expect(await refusal({ files } as never)).to.include('It has no record of b:');
+  });
+
+  it('gets the declared spelling of a type, unless that has another meaning', async () => {
+    createFile(
+      file,
+      `CREATE TABLE t (id BIGINT PRIMARY KEY, p DEC(10, 2) DEFAULT (max(1, 2)), "a,"VARCHAR(80)NOT NULL, UNIQUE (p));
+       ALTER TABLE t ADD f DOUBLE PRECISION; INSERT INTO t VALUES (7, 1.5, '01', 2)`,
+    );
+    const schema =
+      'CREATE TABLE t (id int PRIMARY KEY, f real, p numeric DEFAULT (max(1, 2)) UNIQUE, "a," text NOT NULL)';
+    await using test = await imported(schema);
+    expect(await test.sql('SELECT rowid, * FROM t')).to.deep.equal([[1, 7, 1.5, '01', 2]]);
+    expect(await refusal(schema.replace('int', 'integer'))).to.include('has "id bigint" instead of "id integer"');
+    expect(await refusal(schema.replace('real', 'text'))).to.include('instead of "f text"');
   });
 
   it('is refused with all its problems at once', async () => {

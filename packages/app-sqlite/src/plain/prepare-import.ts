@@ -1,13 +1,17 @@
+import { createHash } from 'node:crypto';
 import { CorruptionError } from '@lolraft/raft-core';
+import type { Migrations } from '../migrations.js';
 import type { Connection } from '../sql/binding.js';
 import { checksOf } from '../sql/check-database.js';
 import { errorOf, refused } from '../sql/errors.js';
 import { Functions } from '../sql/functions.js';
-import { differencesFrom } from '../sql/outline.js';
+import { differencesFrom, withNewDatabase } from '../sql/outline.js';
 import { hasTable, type SchemaObject, type SqliteDeclaration } from '../sql/schema.js';
 import { refuseShadowWrites } from '../sql/shadow-tables.js';
 import { checkStatement } from '../sql/statement-rules.js';
 import { tokenize } from '../sql/tokens.js';
+import { PULL_ADVICE } from '../steps/read-steps.js';
+import { adoptColumnTypes } from './column-types.js';
 
 type Problem = Pick<Error, 'message'>;
 
@@ -19,7 +23,7 @@ const FOLDER_ADVICE = 'migrate the file first, or name its last migration with t
 const OWN_FILE = 'it is the database of a node: make a backup of it with backUpDatabase, and restore that';
 
 /**
- * Gives the schema of a plain database the line ends of a declared one, and returns all that lol cannot hold.
+ * Gives the schema of a plain database the line ends and types of the declared one, and returns all that lol cannot hold.
  * @param connection has the access `load` to a copy of the user's file.
  * @throws {CorruptionError}
  */
@@ -34,6 +38,7 @@ export function prepareImport(module: string, connection: Connection, schema: Sq
     `PRAGMA writable_schema = ON;
      UPDATE sqlite_schema SET sql = replace(sql, char(13, 10), char(10)) WHERE instr(sql, char(13, 10))`,
   );
+  const unrunnable = adoptTypes(module, connection, schema);
   connection.endLoad();
   const functions = new Functions(module, connection, refused);
   for (const [, , sql] of objects) functions.addSchema(sql);
@@ -41,9 +46,19 @@ export function prepareImport(module: string, connection: Connection, schema: Sq
     unreadable,
     ...objects.map((object) => checkObject(connection, object)),
     ...checksOf(module, connection),
-    history.length > 0 ? history : checkOutline(module, connection, schema),
+    history,
+    unrunnable,
+    history.length + unrunnable.length > 0 ? [] : checkOutline(module, connection, schema),
   ];
   return [...new Set(messagesOf(checks))];
+}
+
+/** Returns why the declared schema cannot run, if so. */
+function adoptTypes(module: string, connection: Connection, schema: SqliteDeclaration): Problem[] {
+  const adopt = (): void =>
+    withNewDatabase(schema, module, { now: Date.now() }, (declared) => adoptColumnTypes(connection, declared));
+  const advice = schema.form === 'folder' ? `. ${PULL_ADVICE}` : '';
+  return [...errorOf(adopt, (message) => `correct the schema of the app: ${message}${advice}`)];
 }
 
 /**
@@ -52,11 +67,20 @@ export function prepareImport(module: string, connection: Connection, schema: Sq
  */
 function dropMigratorTable(connection: Connection, { schema, history }: SqliteDeclaration): Problem[] {
   if (!hasTable(connection, MIGRATOR_TABLE) || schema.includes(MIGRATOR_TABLE)) return [];
-  const count = connection.all(`SELECT 1 FROM ${MIGRATOR_TABLE}`).length;
+  const records = connection.all(`SELECT * FROM ${MIGRATOR_TABLE}`);
+  const count = records.length;
   connection.exec(`DROP TABLE ${MIGRATOR_TABLE}`);
   if (history === undefined || count === history.files.length) return [];
   const counts = `the file has had ${count} migrations, and the app has ${history.files.length}`;
-  return [{ message: `${counts}: ${FOLDER_ADVICE}. If its table ${MIGRATOR_TABLE} is wrong, drop that` }];
+  const lacking = history.files.filter((file) => !isRecorded(file, records.flat())).map(({ name }) => name);
+  const names = lacking.length > 0 ? `. It has no record of ${lacking.join(', ')}` : '';
+  return [{ message: `${counts}${names}: ${FOLDER_ADVICE}. If its table ${MIGRATOR_TABLE} is wrong, drop that` }];
+}
+
+/** The migrator records the hash of a file, and since 1.0 its name. Before that, it could skip a merged one. */
+function isRecorded({ name, sql }: Migrations['files'][number], values: readonly unknown[]): boolean {
+  const hashes = ['\n', '\r\n'].map((end) => createHash('sha256').update(sql.replaceAll(/\r?\n/g, end)).digest('hex'));
+  return [name, ...hashes].some((value) => values.includes(value));
 }
 
 /** An error of one check, such as an unknown collation, is a problem too, and does not end the others. */
@@ -97,7 +121,7 @@ function* checkObject(connection: Connection, [type, name, sql]: SchemaObject): 
 
 function* checkOutline(module: string, connection: Connection, schema: SqliteDeclaration): Generator<Problem, void> {
   const differences = differencesFrom(schema, module, connection, { now: Date.now() });
-  const advice = schema.history === undefined ? TEXT_ADVICE : FOLDER_ADVICE;
+  const advice = schema.history === undefined ? TEXT_ADVICE : `${FOLDER_ADVICE}. ${PULL_ADVICE}`;
   if (differences.length > 0)
     yield {
       message: `the schema of the app must describe the file: ${advice}. In the file, ${differences.join(', ')}`,

@@ -17,6 +17,16 @@ export function differencesFrom(
   actual: Connection,
   environment: Environment,
 ): string[] {
+  return withNewDatabase(declaration, module, environment, (fresh) => schemaDifferences(actual, fresh));
+}
+
+/** Passes a database in memory with the declared schema to `use`. @throws {AppError} if the schema cannot run. */
+export function withNewDatabase<T>(
+  declaration: Pick<SqliteDeclaration, 'form' | 'steps' | 'schema'>,
+  module: string,
+  environment: Environment,
+  use: (fresh: Connection) => T,
+): T {
   const fresh = new Connection(module, ':memory:');
   try {
     const functions = new Functions(module, fresh, refused);
@@ -24,7 +34,7 @@ export function differencesFrom(
     functions.addSchema(declaration.schema);
     fresh.exec('PRAGMA foreign_keys = OFF');
     runDeclared(fresh, declaration, declaration.steps, (sql) => changeSchema(fresh, () => fresh.exec(sql)));
-    return schemaDifferences(actual, fresh);
+    return use(fresh);
   } finally {
     fresh.close();
   }

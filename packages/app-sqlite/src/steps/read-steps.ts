@@ -13,8 +13,9 @@ import { withOrdinaryTables } from './temporary-tables.js';
 /** It also ends a statement that has no semicolon. */
 const MARKER = '--> statement-breakpoint';
 
+/** Its SQL may lack unique keys and triggers, or not even run. */
 export const PULL_ADVICE =
-  'If "drizzle-kit pull" has put its statements into a comment, remove the /* and */. An import does not run them';
+  'If "drizzle-kit pull" wrote the first migration, replace all of its text with the output of "sqlite3 FILE .schema"';
 
 /** The statements as they are written, without those that are ignored. @throws {InvalidArgumentError | AppError} */
 export function readSteps(schema: unknown): { readonly form: SchemaForm; readonly steps: readonly SqlStep[] } {
@@ -54,7 +55,7 @@ function splitAtMarkers(name: string, text: string): string[] {
   if (!parts.slice(1).some(endsComment)) return parts;
   throw new AppError(
     'SQL_REFUSED',
-    `the migration ${name} has "${MARKER}" within a comment. ${PULL_ADVICE}. Otherwise, delete that comment`,
+    `the migration ${name} has "${MARKER}" within a comment. ${PULL_ADVICE}. Otherwise, remove the comment`,
   );
 }
 

@@ -8,6 +8,7 @@ import type { NodeHealth } from '../node/start-host.js';
 import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
+import { hostOrExplain } from './host-or-explain.js';
 import { appOverview } from './local-app.js';
 import { appMetrics } from './metrics.js';
 import { appNotes } from './notes.js';
@@ -83,7 +84,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
 ): Promise<DeclaredNode<A>> {
   const folders = new AppFolders(options);
   const folder = folders.state;
-  const app = development?.app ?? hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder });
+  const app = development?.app ?? (await hostOrExplain(options, folder));
   if (options.drill === true) app.pauseWork();
   const openApp = (scratch: string): ReplayApp & { readonly app: HostedApp<A> } => {
     const other = hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder: scratch });

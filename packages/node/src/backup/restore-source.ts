@@ -25,6 +25,12 @@ type StateCheck = (snapshot: StoredSnapshot) => MaybePromise<unknown>;
 
 const SQLITE_HEADER = 'SQLite format 3\0';
 
+/** @throws {RaftError} if the file cannot be read. */
+export async function isSqliteFile(file: string): Promise<boolean> {
+  const read = (): Promise<string> => text(createReadStream(file, { end: SQLITE_HEADER.length - 1 }));
+  return (await step(`${file} cannot be read`, read)) === SQLITE_HEADER;
+}
+
 /**
  * Verifies a backup, and returns it as the first snapshot of a new cluster.
  * @param importFile converts a plain SQLite file into a backup, and returns its path, if the app has a database.
@@ -35,11 +41,8 @@ export async function openBackup(
   checkState: StateCheck,
   importFile?: (file: string) => MaybePromise<string | undefined>,
 ): Promise<RestoreSource> {
-  const header = await step(`${source} cannot be read`, () =>
-    text(createReadStream(source, { end: SQLITE_HEADER.length - 1 })),
-  );
-  const file =
-    header === SQLITE_HEADER ? await step(`${source} cannot be imported`, () => importFile?.(source)) : source;
+  const isPlain = await isSqliteFile(source);
+  const file = isPlain ? await step(`${source} cannot be imported`, () => importFile?.(source)) : source;
   if (file === undefined)
     throw new InvalidArgumentError(
       `${RESTORE_LABEL}${source} is a SQLite database, so the app needs state: sqlite(schema)`,

@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { type DeclaredApp, hostApp, type HostedApp } from '@lolraft/app';
+import { type DatabaseDeclaration, errorMessage, hasDatabase } from '@lolraft/app/internal';
+import { isSqliteFile } from '@lolraft/node/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import type { CheckedOptions } from '../node/options.js';
+
+/**
+ * Like `hostApp`, which stops at the first error of a schema. If that schema describes a file to import, the error
+ * also lists all problems of the file, so that one correction is enough.
+ */
+export async function hostOrExplain<A extends DeclaredApp>(
+  { app, log, sqlite, restore: file }: CheckedOptions & { readonly app: A },
+  folder: string,
+): Promise<HostedApp<A>> {
+  try {
+    return hostApp(app, { log, sqlite, folder });
+  } catch (error) {
+    if (!(error instanceof InvalidArgumentError) || !hasDatabase(app)) throw error;
+    if (typeof file !== 'string' || !existsSync(file) || !(await isSqliteFile(file))) throw error;
+    // The data directory is not locked yet.
+    const scratch = await mkdtemp(path.join(tmpdir(), 'lolraft-'));
+    try {
+      await (app.state.database as DatabaseDeclaration).importFile(app, { file, folder: scratch, sqlite });
+    } catch (problems) {
+      if (errorMessage(problems) !== error.message)
+        throw new InvalidArgumentError(`${error.message}\n${file} cannot be imported: ${errorMessage(problems)}`);
+    } finally {
+      await rm(scratch, { recursive: true, force: true });
+    }
+    throw error;
+  }
+}
