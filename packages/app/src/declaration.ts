@@ -174,24 +174,38 @@ export interface AppDefinition<
   ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
 
-/** The parameters of methods are bivariant, so a migration may declare the older type that it really gets. */
-interface MigrationMethods<S, K = never> {
-  state(state: S, context: MigrationContext): unknown;
-  row(row: S, key: K): unknown;
-}
+/** Older data may have fields that the present type has lost. */
+type WithOldFields<T> = T extends object ? T & Record<string, unknown> : T;
 
-/** By table. The state may have lost a table that an old migration names. */
-type RowMigrations<S> = {
-  readonly [N in keyof S]?: MigrationMethods<EntryOf<S, N>[1], EntryOf<S, N>[0]>['row'];
-} & Readonly<Record<string, unknown>>;
+/**
+ * A migration gets the data of its day, and must still compile years later. So the present types are only a default
+ * for its parameters, and it may declare any others.
+ */
+type WithDefaultParameters<P extends unknown[]> = ((...parameters: P) => unknown) | CallableFunction;
+
+type RowFunction<Row, K> = WithDefaultParameters<[row: WithOldFields<Row>, key: K]>;
+
+/**
+ * By table. The state may have lost a table that an old migration names. As a conditional type, it is resolved before
+ * its functions are checked, which would otherwise get no types for their parameters.
+ */
+type RowMigrations<S> = [S] extends [infer T]
+  ? {
+      readonly [N in keyof T | (string & {})]?: N extends keyof T
+        ? RowFunction<EntryOf<T, N>[1], EntryOf<T, N>[0]>
+        : RowFunction<object, Key>;
+    }
+  : never;
 
 /**
  * A function that changes the state in place, or by table a function from a row to the new row. The node continues to
  * work between two rows, and at each `yield` of a generator function.
  */
-export type Migration<S> = MigrationMethods<S & Record<string, unknown>>['state'] | { readonly rows: RowMigrations<S> };
+export type Migration<S> =
+  | WithDefaultParameters<[state: S & Record<string, unknown>, context: MigrationContext]>
+  | { readonly rows: RowMigrations<S> };
 
-/** The parts of the argument of `defineApp` that decide what the log holds. */
+/** The parts of the argument of `defineApp` that decide what the log holds, and how deploys work. */
 export interface ReplicationOptions<S, Mode> {
   /**
    * With `'changes'`, only the leader runs a command, and the log holds what it has changed. With `'calls'`, every node
@@ -203,6 +217,11 @@ export interface ReplicationOptions<S, Mode> {
    * begins with `state()`, and runs none. Never rename or delete one that was deployed.
    */
   readonly migrations?: Readonly<Record<string, Migration<S>>>;
+  /**
+   * With `'calls'`: the commands, queries and watches of this code wait while an older `version` is in force, which
+   * could drop a new field of their input. At their timeout, they fail with `VERSION_PENDING`. Default: false.
+   */
+  readonly waitForVersion?: boolean | undefined;
 }
 
 /** What the result of `defineApp` has beyond `DeclaredApp`. */

@@ -31,6 +31,7 @@ export interface Version {
   readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
   /** Undefined for an app that logs calls. */
   readonly migrations: readonly NamedMigration[] | undefined;
+  readonly waitsForVersion: boolean;
 }
 
 type Definition = AppDefinition<
@@ -59,6 +60,7 @@ const PARTS: OptionNames<Definition> = {
   migrate: true,
   replicate: true,
   migrations: true,
+  waitForVersion: true,
 };
 
 export const NAME = /^[\w-]{1,63}$/;
@@ -129,7 +131,11 @@ function declare(definition: Definition): DeclaredApp {
     ...(definition.idempotency !== undefined && { idempotency: checkedIdempotency(definition.idempotency) }),
   };
   checkNames(app);
-  const { replicate = 'calls' } = definition;
+  const { replicate = 'calls', waitForVersion = false } = definition;
+  if (typeof waitForVersion !== 'boolean')
+    throw new InvalidArgumentError(`waitForVersion of ${name} must be true or false`);
+  // The next version gets it by a spread.
+  if (waitForVersion) Object.assign(app, { waitForVersion });
   if (replicate !== 'calls' && replicate !== 'changes')
     throw new InvalidArgumentError(`replicate of ${name} must be 'changes' or 'calls'`);
   versions.set(app, (replicate === 'changes' ? withChanges : withCalls)(app, definition));
@@ -162,6 +168,7 @@ function withChanges(app: DeclaredApp, definition: Definition): Version {
     migrateRows: {},
     migrations,
     readsClockOrRandom: false,
+    waitsForVersion: definition.waitForVersion === true,
     timedQueries: withClockOrRandom(app.queries),
   };
 }
@@ -182,6 +189,7 @@ function withCalls(app: DeclaredApp, definition: Definition): Version {
     migrateRows,
     migrations: undefined,
     readsClockOrRandom: readsClockOrRandom(app),
+    waitsForVersion: definition.waitForVersion === true,
     timedQueries: withClockOrRandom(app.queries),
   };
 }

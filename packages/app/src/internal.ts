@@ -11,7 +11,15 @@ export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './calls/upgrade.js';
-export { decodeMessage, encodeMessage, type Entry, isMessage, type Request, textOf } from './machine/messages.js';
+export {
+  decodeMessage,
+  requestedName,
+  encodeMessage,
+  type Entry,
+  isMessage,
+  type Request,
+  textOf,
+} from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot, versionOfSnapshot } from './machine/snapshot.js';
 export { TaskDraft } from './machine/task-draft.js';

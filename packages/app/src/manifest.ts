@@ -53,12 +53,14 @@ export function isTablePath(path: string): boolean {
   return path.endsWith(' (Table)');
 }
 
+export function sourceHash(code: unknown): string {
+  return createHash('sha256').update(String(code).replaceAll(/\s+/g, '')).digest('hex').slice(0, 8);
+}
+
 export function manifestOf(app: DeclaredApp, migrate: unknown): Manifest {
   const { name, version, state, commands } = app;
   const names = Object.keys(commands).sort();
-  const sources = [...names.map((command) => commands[command]), migrate].map((each) =>
-    createHash('sha256').update(String(each).replaceAll(/\s+/g, '')).digest('hex').slice(0, 8),
-  );
+  const sources = [...names.map((command) => commands[command]), migrate].map(sourceHash);
   const fields = hasDatabase(app) ? [SCHEMA_FIELD + app.state.database.fingerprint] : fieldsOf(state());
   return { name, version, commands: names, fields, sources };
 }

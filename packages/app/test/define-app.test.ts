@@ -5,6 +5,9 @@ import { thrown } from './support/log.js';
 
 const parts = { name: 'shop', state: () => ({ count: 0 }), commands: { add: () => 1 }, effects: { mail: effect() } };
 const first = defineApp(parts);
+const replicate = 'changes';
+const changes = defineApp({ ...parts, replicate });
+const step = () => undefined;
 
 describe('defineApp', () => {
   const mistakes: [object, string][] = [
@@ -27,6 +30,26 @@ describe('defineApp', () => {
     [{ previous: first }, 'must be above 1'],
     [{ name: 'store', version: 2, previous: first }, 'the name of an app never changes'],
     [{ version: 2, previous: first, state: () => ({ count: 0, fees: 0 }) }, 'needs migrate'],
+    [{ waitForVersion: 'yes' }, 'must be true or false'],
+    [{ replicate: 'change' }, "must be 'changes' or 'calls'"],
+    [{ migrations: { step } }, "need replicate: 'changes'"],
+    [{ version: 2, previous: changes }, 'to log calls again, restore a backup'],
+    [{ replicate, version: 2 }, 'remove version'],
+    [{ replicate, previous: first, migrate: step }, 'remove version, migrate'],
+    [{ replicate, migrateRows: {} }, 'and migrateRows'],
+    [{ replicate, previous: changes }, 'Later deploys need none'],
+    [{ replicate, previous: parts }, 'only for the declared app'],
+    [{ replicate, previous: first, name: 'store' }, 'app of that name'],
+    [{ replicate, migrations: [step] }, 'must be an object'],
+    [{ replicate, migrations: new Map([['a', step]]) }, 'a property for each name'],
+    [{ replicate, migrations: { a: async () => 1 } }, 'migrations.a must be a synchronous function'],
+    [{ replicate, migrations: { b: 'DROP TABLE t' } }, 'migrations.b must be'],
+    [{ replicate, migrations: { c: { rows: { t: 1 } } } }, 'migrations.c must be'],
+    [{ replicate, migrations: { d: { rows: {}, state: step } } }, 'migrations.d must be'],
+    [{ replicate, migrations: { step, 2: step } }, 'lists the migration 2 first'],
+    [{ replicate, migrations: { '': step } }, 'another name'],
+    [{ replicate, migrations: { ['a'.repeat(256)]: step } }, '1 to 255 characters'],
+    [{ replicate, migrations: Object.fromEntries(Array(2_001).fill(step).entries()) }, 'the limit is 2000'],
   ];
   for (const [change, message] of mistakes)
     it(`refuses a wrong ${Object.keys(change).join(' and ')}: ${message}`, () => {

@@ -19,6 +19,7 @@ export type {
   Failure,
   Key,
   Lead,
+  Migration,
   MigrationContext,
   PendingTask,
   QueryContext,

@@ -13,7 +13,15 @@ import { droppedFields } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
-import { checkIdempotencyKey, decodeMessage, encodeMessage, isExtended, type Request } from '../machine/messages.js';
+import {
+  checkIdempotencyKey,
+  decodeMessage,
+  encodeMessage,
+  isExtended,
+  type Request,
+  requestedName,
+  WAIT_SUFFIX,
+} from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
@@ -61,15 +69,17 @@ export class Caller<K extends string | undefined> {
   readonly #schemas: DeclaredApp['input'];
   /** The commands whose calls have had to wait. From then on they have `Request.drops`, which costs a validation. */
   readonly #withDrops = new Set<string>();
+  readonly #waits: boolean;
   readonly #timeout: number;
   readonly #watches = new OpenWatches();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
-    const { manifest, migrations } = versionOf(app);
+    const { manifest, migrations, waitsForVersion } = versionOf(app);
     const { name, version } = manifest;
     this.#schemas = migrations === undefined ? {} : app.input;
     this.#route = route;
+    this.#waits = waitsForVersion;
     this.#names = { app: name, cluster: options.cluster ?? name, version, migrations: migrations && idsOf(migrations) };
     this.#timeout = options.timeout ?? 10_000;
     this.commands = methods(app.commands, COMMAND_OPTIONS, async (each, input, callOptions: CommandOptions = {}) => {
@@ -89,8 +99,11 @@ export class Caller<K extends string | undefined> {
   /** @throws {AppError} `INVALID_VALUE` */
   request(type: Request['type'], name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
     const { app, cluster, version, migrations } = this.#names;
+    const data = type === 'call' || undefined;
+    const header = { type, app, cluster, version, name, key, data, idempotencyKey, migrations };
+    const waits = this.#waits && (type === 'call' || type === 'query');
     return encodeMessage(
-      { type, app, cluster, version, name, key, data: type === 'call' || undefined, idempotencyKey, migrations },
+      waits ? { ...header, name: name + WAIT_SUFFIX, waits } : header,
       encode(input, () => `the input of ${name}`),
       idempotencyKey !== undefined,
     );
@@ -129,7 +142,7 @@ export class Caller<K extends string | undefined> {
     const input = decode(text);
     let drops: string[] = [];
     try {
-      drops = droppedFields(input, checkInput(this.#schemas, header.name, input));
+      drops = droppedFields(input, checkInput(this.#schemas, requestedName(header), input));
     } catch (error) {
       // Only the leader's schema refuses an input.
       if (!(error instanceof Error)) throw error;

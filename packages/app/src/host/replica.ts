@@ -23,6 +23,7 @@ import type { AppClock, Leader } from './leader.js';
 import { MemberWatch, type Sample } from './member-watch.js';
 import { newDescription, runSameCode } from './members.js';
 import { versionsInUse } from '../calls/needed-versions.js';
+import { sourceWarnings } from '../calls/source-warnings.js';
 import { Requests } from './requests.js';
 import { Scheduler } from './scheduler.js';
 import { countByList } from './task-reports.js';
@@ -48,6 +49,9 @@ export interface ReplicaOptions extends EngineOptions {
  * divergence.
  */
 const COMPARISON_FORMAT = 'declared app 1';
+
+/** The nodes that have logged their `sourceWarnings`. All groups of a host have the same workers. */
+const warned = new WeakSet<Workers>();
 
 /** A declared app in one group on one node: its state machine, and the work of its leader. */
 export class Replica {
@@ -259,6 +263,8 @@ export class Replica {
   #attach(host: AppHost): void {
     const { machine, requests } = this;
     const { log, workers } = this.#options;
+    if (!warned.has(workers)) for (const line of sourceWarnings(machine.latest)) log(line);
+    warned.add(workers);
     requests.host = requests.raise.host = host;
     requests.members.attach(host);
     this.watches.attach(host);

@@ -104,6 +104,7 @@ export class Requests {
     try {
       const lacking = replicatesChanges ? this.build.lacks(request, 'command') : undefined;
       if (lacking !== undefined) throw versionPending(lacking);
+      this.#checkCallerVersion(request, app);
       if ((replicatesChanges || manifest.commands.includes(name)) && Object.hasOwn(app.commands, name))
         return this.#stamp(
           { type: 'command', name, version: app.version, key, data, idempotency },
@@ -157,6 +158,15 @@ export class Requests {
     );
   }
 
+  /** See `waitForVersion` of `defineApp`. A log of changes has no versions. */
+  #checkCallerVersion({ waits, version }: Request, app: DeclaredApp): void {
+    if (waits === true && version > app.version && !this.#machine.replicatesChanges)
+      throw versionPending(
+        `version ${app.version} of ${app.name} is in force, and the caller waits for version ${version}: ` +
+          'deploy it to all members',
+      );
+  }
+
   #unknownFunction(kind: 'command' | 'query', { name, version }: Request, app: DeclaredApp): AppError {
     const { replicatesChanges } = this.#machine;
     const code = replicatesChanges ? 'a newer build' : `version ${app.version}`;
@@ -196,6 +206,7 @@ export class Requests {
     const app = this.#rules(request);
     const notHere = this.#machine.replicatesChanges ? this.build.queryRefusal(request) : undefined;
     if (notHere !== undefined) throw notHere;
+    this.#checkCallerVersion(request, app);
     if (!Object.hasOwn(app.queries, name)) throw this.#unknownFunction('query', request, app);
     const { rules, state, meta } = this.#machine;
     const engine = this.#machine.engineOf(app);

@@ -65,6 +65,16 @@ export interface Request {
   readonly migrations?: string | undefined;
   /** The paths of the input that the caller's own schema drops too: see `droppedFields`. */
   readonly drops?: readonly string[] | undefined;
+  /** Whether no version before `version` may run the call. On the wire, `name` then ends with `WAIT_SUFFIX`. */
+  readonly waits?: true | undefined;
+}
+
+/** Older builds ignore `waits`. With this suffix they see a function that they lack, so the call waits there too. */
+export const WAIT_SUFFIX = ' (with waitForVersion, which needs a newer build of lol)';
+
+/** The command, query or task of a request as it was sent. */
+export function requestedName({ name, waits }: Request): string {
+  return waits === true ? name.slice(0, -WAIT_SUFFIX.length) : name;
 }
 
 /** @limit Characters of an idempotency key. */
@@ -283,7 +293,9 @@ export function decodeRequest(bytes: Uint8Array, types: readonly Request['type']
   if (!areTexts || !Array.isArray(drops) || typeof version !== 'number' || !types.includes(type as Request['type']))
     throw new InvalidArgumentError('the request is damaged, or comes from a newer build of lol');
   checkIdempotencyKey(idempotencyKey);
-  return message as Message<Request>;
+  const request = message as Message<Request>;
+  const { header, input } = request;
+  return header.waits === true ? { header: { ...header, name: requestedName(header) }, input } : request;
 }
 
 /** Decodes UTF-8. */

@@ -1,6 +1,7 @@
 import {
   decode,
   decodeMessage,
+  requestedName,
   encodeMessage,
   type KeyFunctions,
   type Request,
@@ -35,7 +36,8 @@ export class ClusterClient extends RaftClient {
   #withKey(request: Uint8Array): Uint8Array {
     if (this.#keys === undefined) return request;
     const { header, input } = decodeMessage<Request>(request);
-    const { type, name } = header;
+    const { type } = header;
+    const name = requestedName(header);
     if (type === 'status' || type === 'failures' || type === 'tasks') return request;
     const key =
       type === 'call' || type === 'query' ? shardKeyOfCall(this.#keys, name, decode(input)) : this.#keyOfTask(name);

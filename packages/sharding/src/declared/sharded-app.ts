@@ -17,12 +17,16 @@ export interface ShardedApp<A extends DeclaredApp> extends AppWithKeys<A> {
 
 /**
  * Declares the shard key of each command and query of an app. A call with the key `K` can use the rows `K` and `[K,
- * ...]` of all tables, and its timers and effects belong to `K`.
+ * ...]` of all tables, and its timers and effects belong to `K`. Shards log calls, so the app cannot
+ * have `replicate: 'changes'`.
  * @throws {InvalidArgumentError} if a key is missing, or if the state has anything other than empty tables.
  */
-export function shardApp<A extends DeclaredApp>(app: A, keys: NoInfer<ShardKeys<A>>): ShardedApp<A> {
+export function shardApp<A extends DeclaredApp>(
+  app: A & { readonly replicate?: 'calls' },
+  keys: NoInfer<ShardKeys<A>>,
+): ShardedApp<A> {
   const sharded: ShardedApp<A> = {
-    ...checkKeys(app, keys),
+    ...checkKeys<A>(app, keys),
     createClient(options) {
       return new ShardedAppClient(this, options);
     },

@@ -3,7 +3,13 @@ import { Caller, decodeResult, Replica, ShardReplica, Workers } from '@lolraft/a
 import { type AppHost, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
+import {
+  hostShardedApp,
+  shardApp,
+  type ShardedApp,
+  type ShardedAppClient,
+  type ShardKeys,
+} from '../../src/declared/index.js';
 import { ALL_KEYS, holdsKey, type KeyRange } from '../../src/index.js';
 import { bank1, rejection, sharded1, version2 } from './support/bank.js';
 
@@ -327,3 +333,29 @@ export async function typeChecks(client: ShardedAppClient<typeof bank1>): Promis
   // @ts-expect-error A shard key is a string.
   shardApp(bank1, { ...sharded1.keys, deposit: ({ amount }) => amount });
 }
+
+describe('the log of calls on shards', () => {
+  const app = defineApp({
+    name: 'notes',
+    state: () => ({ notes: new Table<string, number>() }),
+    commands: { add: (state, owner: string) => void state.notes.set(owner, 1) },
+  });
+  const keys = { add: (owner: string) => owner };
+  const generic = <A extends DeclaredApp>(each: A, its: ShardKeys<A>): ShardedApp<A> => shardApp(each, its);
+
+  it('cannot be replaced by a log of changes', () => {
+    const changes = defineApp({ ...app, replicate: 'changes' });
+    // @ts-expect-error The types refuse it too.
+    expect(() => shardApp(changes, keys)).to.throw('cannot run on shards, which log calls');
+    expect(() => hostShardedApp({ ...generic(app, keys), app: changes })).to.throw('cannot run on shards');
+  });
+
+  it('lets a caller wait for its version in each group', () => {
+    const next = defineApp({ ...app, version: 2, previous: app, waitForVersion: true });
+    const request = new Group(next).request('add', 'ann', 'ann');
+    const [older, newer] = [new Group(app), new Group(next)];
+    expect(() => older.append(older.shard.app.prepareEntry!(request))).to.throw('waits for version 2');
+    newer.append(newer.shard.app.prepareEntry!(request));
+    expect([older, newer].map(({ machine }) => machine.state.tables.get('notes')?.size)).to.deep.equal([0, 1]);
+  });
+});

@@ -1,0 +1,86 @@
+import { unwrapResponse } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { sourceWarnings } from '../src/calls/source-warnings.js';
+import { Caller } from '../src/client/caller.js';
+import { versionOf } from '../src/define-app.js';
+import { defineApp, Table } from '../src/index.js';
+import { decodeMessage, encodeMessage, type Request } from '../src/machine/messages.js';
+import { AppCluster } from './support/cluster.js';
+import { rejection, thrown } from './support/log.js';
+
+const first = defineApp({
+  name: 'desk',
+  state: () => ({ replies: [] as object[], hours: new Table<string, number>() }),
+  commands: { reply: (state, { text }: { text: string }) => state.replies.push({ text }) },
+  queries: { all: (state) => state.replies },
+});
+const second = defineApp({
+  ...first,
+  version: 2,
+  previous: first,
+  waitForVersion: true,
+  commands: { reply: (state, reply: { text: string; isInternal: boolean }) => state.replies.push(reply) },
+});
+const REPLY = { text: 'for staff', isInternal: true };
+
+describe('a caller with waitForVersion', () => {
+  it('is served only when its version is in force', async () => {
+    await using cluster = new AppCluster(first, 3);
+    await cluster.start();
+    await cluster.client.commands.reply({ text: 'a' }, { idempotencyKey: 'a' });
+    const { commands, queries, watch } = cluster.clientOf(second);
+    const once = { timeout: 700 };
+    for (const id of ['n1', 'n2', 'n3']) {
+      await cluster.makeLeader('n1');
+      await cluster.clientOf(second).status();
+      for (const call of [
+        () => commands.reply(REPLY, { ...once, idempotencyKey: 'b' }),
+        () => queries.all(undefined, once),
+      ])
+        expect((await rejection(call())).message).to.include('the caller waits for version 2');
+      await cluster.replace(id, second);
+    }
+    await cluster.until(async () => (await cluster.client.status()).version === 2, 'version 2 is in force');
+    expect(await commands.reply({ text: 'a' } as never, { idempotencyKey: 'a' })).to.equal(1);
+    expect(await commands.reply(REPLY, { idempotencyKey: 'b' })).to.equal(2);
+    expect((await watch.all().next()).value).to.deep.equal([{ text: 'a' }, REPLY]);
+  });
+
+  it('also waits at a build of lol that does not know the option', async () => {
+    await using cluster = new AppCluster(first, 1);
+    await cluster.start();
+    const third = defineApp({ ...second, version: 3, previous: second });
+    const request = new Caller(third, undefined as never, {}).request('call', 'reply', REPLY);
+    const { header, input } = decodeMessage<Request>(request);
+    const { value } = await cluster.client.client.write(encodeMessage({ ...header, waits: undefined }, input));
+    expect(thrown(() => unwrapResponse(value))).to.include({ appCode: 'VERSION_PENDING' });
+    expect(await cluster.clientOf(defineApp({ ...third, waitForVersion: false })).commands.reply(REPLY)).to.equal(1);
+  });
+});
+
+describe('the source of code that logs calls', () => {
+  const migrated = (previous: typeof first) =>
+    defineApp({
+      ...previous,
+      version: previous.version + 1,
+      previous,
+      migrateRows: { hours: (hours) => hours * 60 },
+      migrate: (old) => ({ ...old, replies: [] }),
+    });
+
+  it('is reported if it repeats a migration', () => {
+    for (const app of [first, second, migrated(first)]) expect(sourceWarnings(versionOf(app))).to.deep.equal([]);
+    expect(sourceWarnings(versionOf(migrated(migrated(first)))).join()).to.match(
+      /^migrateRows.hours of version 3 has the same text.*,migrate of version 3/,
+    );
+  });
+
+  it('is reported once at the start if a command reads the clock', async () => {
+    const app = defineApp({ ...first, commands: { ...first.commands, bid: () => Date.now() > 0 } });
+    await using cluster = new AppCluster(app, 1);
+    await cluster.start();
+    await cluster.client.commands.bid();
+    expect(cluster.lines.filter((line) => line.includes('the source of bid reads the clock'))).to.have.length(1);
+    expect(sourceWarnings(versionOf(defineApp({ ...app, replicate: 'changes' })))).to.deep.equal([]);
+  });
+});
