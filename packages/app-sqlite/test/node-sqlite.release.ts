@@ -19,6 +19,8 @@ describe('node:sqlite', function () {
   for (const major of [22, 24])
     it(`passes the same tests on Node ${major}`, async () => {
       const files = [
+        'changes.test',
+        'named-migrations.test',
         'damage.test',
         'determinism.test',
         'declared.test',

@@ -8,14 +8,14 @@ import { splitStatements } from './tokens.js';
 
 /** The writes and savepoints of one command, or of the pending migrations. */
 export class Recording {
-  readonly #functions: Functions;
+  readonly #functions: Pick<Functions, 'draws'>;
   readonly #steps: Step[] = [];
   /** By text: the position of its first step. */
   readonly #positions = new Map<string, number>();
   /** The steps without an outcome that every node would get. A stack overflow can end one at any point. */
   #unfinished = 0;
 
-  constructor(functions: Functions) {
+  constructor(functions: Pick<Functions, 'draws'>) {
     this.#functions = functions;
   }
 

@@ -7,8 +7,13 @@ import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/t
 import { Writer } from '../sql/writer.js';
 import { declarationOf } from '../sql/schema.js';
 
+/** Milliseconds. */
+const QUICK = 50;
+
 /** Tries the declared schema in memory. */
 export class InitialSchema {
+  /** Whether that takes less time than a thread needs to load the code for it. */
+  readonly isQuick: boolean;
   readonly #module: string;
   readonly #app: DeclaredApp;
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
@@ -18,10 +23,12 @@ export class InitialSchema {
   constructor(module: string, app: DeclaredApp) {
     this.#module = module;
     this.#app = app;
+    const startedAt = performance.now();
     const error = this.#schemaError(() => {
       this.#needsDate = true;
       return 0;
     });
+    this.isQuick = error === undefined && performance.now() - startedAt < QUICK;
     // An initial row may satisfy its constraints only with the date of the entry.
     if (error !== undefined && !(this.#needsDate && error.appCode === 'SQLITE_CONSTRAINT'))
       throw new InvalidArgumentError(error.message);

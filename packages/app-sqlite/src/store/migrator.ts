@@ -7,6 +7,7 @@ import { asAppError, differsFromLeader, isBusy, isDamage, isDiskError, isOpenErr
 import type { RecordedMigrations } from '../sql/replay.js';
 import { newTrial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import type { Writer } from '../sql/writer.js';
+import type { InitialSchema } from './initial-schema.js';
 import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import type { RecordWriter } from './records.js';
@@ -19,6 +20,7 @@ interface MigratorDeps {
   readonly machine: EngineMachine;
   readonly store: Store;
   readonly lockWait: LockWait;
+  readonly initialSchema: InitialSchema;
 }
 
 /** Changes the schema. Named migrations of a file run in a thread, so that the node keeps sending heartbeats. */
@@ -62,12 +64,13 @@ export class Migrator {
 
   /** See `Engine.recordMigrations`. */
   async record(names: readonly string[], { now, seed = '' }: Environment, signal: AbortSignal): Promise<string> {
-    const { module, machine, store } = this.#deps;
+    const { module, machine, store, initialSchema } = this.#deps;
     const trial = newTrial(declarationOf(machine.latest.app), { now, seed }, names);
     if (trial.pending.every(({ statements }) => statements.length === 0))
       return JSON.stringify({ now, seed, steps: [] } satisfies RecordedMigrations);
     const run = (writer: Writer): string => tryMigrations(module, writer, trial);
-    if (store.files === undefined) return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
+    if (store.files === undefined || (!machine.usesEngine && initialSchema.isQuick))
+      return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
     try {
       return await this.#inThread({ trial }, (rows) => rows[0]?.[0] as string, signal);
     } catch (error) {

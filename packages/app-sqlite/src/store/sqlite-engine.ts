@@ -90,7 +90,7 @@ export class SqliteEngine implements Engine {
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(module, options);
     const deps = { module, machine, store: this.#store, lockWait: this.#lockWait, slowCalls: this.#slowCalls };
-    this.#migrator = new Migrator(deps);
+    this.#migrator = new Migrator({ ...deps, initialSchema: this.#initialSchema });
     this.#evaluation = new Evaluation(deps);
     this.durableState = options.folder === undefined ? undefined : this.#port();
   }

@@ -43,6 +43,28 @@ export function sqlApp(schema: string) {
 
 export type SqlApp = ReturnType<typeof sqlApp>;
 
+/** `sqlApp` with a log of changes. Its migrations count as a folder of drizzle-kit. */
+export function changesApp(migrations: Readonly<Record<string, string>>, parts: object = {}): SqlApp {
+  const state = sqlite({ files: Object.entries(migrations).map(([name, sql]) => ({ name, sql })) });
+  const { name, effects, commands, queries } = sqlApp('');
+  return defineApp({
+    name,
+    effects,
+    commands,
+    queries,
+    state,
+    replicate: 'changes',
+    ...parts,
+  } as never) as unknown as SqlApp;
+}
+
+/** The statements by which drizzle-kit gives `t` these columns. Each definition begins with a name. */
+export function rebuild(...definitions: string[]): string {
+  const names = definitions.map((each) => each.split(' ')[0]).join();
+  return `CREATE TABLE __new_t (${definitions.join()}); INSERT INTO __new_t (${names}) SELECT ${names} FROM t;
+    DROP TABLE t; ALTER TABLE __new_t RENAME TO t;`;
+}
+
 export const ROWS = 'CREATE TABLE t (id INTEGER PRIMARY KEY, v); CREATE INDEX by_v ON t (v)';
 
 /** The numbers from 1 to `count`, as the column `i` of `n`. */

@@ -40,10 +40,15 @@ export class Cluster extends LocalCluster {
     return this.adopt(await start({ ...this.options(id), sqlite: BINDING, app: app as SqlApp, ...options }));
   }
 
-  /** `stop` kills such a node. @param command ends with the path of Node. */
-  async spawn(id: string, sqlite = BINDING, command: Command = [process.execPath]): Promise<void> {
+  /** `stop` kills such a node. @param command ends with the path of Node. @param migrations see `server.ts`. */
+  async spawn(
+    id: string,
+    sqlite = BINDING,
+    command: Command = [process.execPath],
+    migrations?: Record<string, string>,
+  ): Promise<void> {
     const server = fileURLToPath(new URL('server.js', import.meta.url));
-    const options = { id, members: this.members, folder: this.path(id), sqlite };
+    const options = { id, members: this.members, folder: this.path(id), sqlite, migrations };
     const child = await this.#servers.launch(id, [...command, server, JSON.stringify(options)]);
     this.adopt({ id, close: () => child.stop('SIGKILL') });
   }

@@ -13,6 +13,8 @@ import {
 import type { Sql } from './app.js';
 import { BINDING } from './binding.js';
 
+export const STAMP = { now: Date.UTC(2030, 0, 2, 3, 4, 5, 678), seed: 's' };
+
 export async function textOf(source: SnapshotSource): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of source.read()) chunks.push(chunk);
@@ -39,12 +41,12 @@ export class TestReplica implements AsyncDisposable {
   readonly lines: string[] = [];
   readonly responses: Uint8Array[] = [];
 
-  constructor(app: DeclaredApp) {
+  constructor(app: DeclaredApp, storage: 'file' | 'memory' = 'file') {
     try {
       this.replica = new Replica(app, {
         workers: new Workers(app),
         log: (line) => void this.lines.push(line),
-        folder: this.folder,
+        folder: storage === 'file' ? this.folder : undefined,
         sqlite: BINDING,
       });
     } catch (error) {
@@ -55,7 +57,7 @@ export class TestReplica implements AsyncDisposable {
 
   /** Returns each result, or the code of its error. */
   async batch(...calls: readonly (readonly [name: string, input: unknown])[]): Promise<unknown[]> {
-    const stamp = { now: Date.UTC(2030, 0, 2, 3, 4, 5, 678), seed: 's', init: this.replica.machine.latest.manifest };
+    const stamp = { ...STAMP, init: this.replica.machine.latest.manifest };
     const commands = calls.map(([name, input], i) => {
       const payload = encodeMessage(
         { type: 'command', name, version: 1, ...stamp },
@@ -63,6 +65,10 @@ export class TestReplica implements AsyncDisposable {
       );
       return { index: this.log.length + i + 1, term: 1, time: 0, payload };
     });
+    return this.apply(commands);
+  }
+
+  async apply(commands: readonly AppliedCommand[]): Promise<unknown[]> {
     this.log.push(...commands);
     const responses = await this.replica.app.apply(commands);
     this.responses.push(...responses);

@@ -1,20 +1,9 @@
 // Runs a batch that needs a temporary file, an install and a thread while descriptors are scarce. Prints the results.
-import { closeSync, openSync } from 'node:fs';
 import { Thread } from '../../src/store/thread.js';
 import { numbers, ROWS, sqlApp } from './app.js';
 import { BINDING } from './binding.js';
+import { leaveFree } from './descriptors.js';
 import { stored, TestReplica, textOf } from './test-replica.js';
-
-const descriptors: number[] = [];
-
-function leaveFree(count: number): void {
-  try {
-    for (;;) descriptors.push(openSync('/dev/null', 'r'));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EMFILE') throw error;
-  }
-  for (const descriptor of descriptors.splice(0, count)) closeSync(descriptor);
-}
 
 await using test = new TestReplica(sqlApp(ROWS));
 await test.sql(`${numbers(2_000)} INSERT INTO t SELECT i, format('%100d', i) FROM n`);

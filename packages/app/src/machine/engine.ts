@@ -127,7 +127,7 @@ export interface Engine {
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;
   /**
    * Tries these migrations of the latest app, on an empty database if the machine has none. It changes nothing, and
-   * does not block this thread if the database is in a file.
+   * does not block this thread for long if the database is in a file.
    * @returns well-formed text for `applyMigrations`, which includes the environment.
    * @throws {RaftError} that names the migration.
    */

@@ -1,0 +1,67 @@
+import path from 'node:path';
+import { expect } from 'chai';
+import { Connection } from '../src/sql/binding.js';
+import { changesApp, ROWS, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { Cluster, raftctl, run } from './support/cluster.js';
+import { createFile } from './support/plain.js';
+
+const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
+const FILE = 'state/main/app.db';
+const COLUMN = 'ALTER TABLE t ADD w DEFAULT 7';
+
+describe('nodes that replicate the changes of SQLite', function () {
+  this.timeout(120_000);
+  const app = changesApp({ rows: ROWS });
+  const next = changesApp({ rows: ROWS, column: COLUMN });
+
+  it('move over from a log of calls, and go back by a restore', async () => {
+    await using cluster = await Cluster.of(1);
+    await (await cluster.start('n1')).commands.sql(ADD);
+    const moved = await cluster.start('n1', {}, changesApp({ rows: ROWS }, { previous: sqlApp(ROWS) }));
+    await cluster.logged('replicates changes now');
+    await moved.commands.sql(ADD);
+    const node = await cluster.start('n1', {}, next);
+    await node.commands.sql(ADD);
+    const restore = cluster.path('backup');
+    await raftctl('snapshot', 'save', restore, '--endpoints', node.raft.address);
+    const [folder, calls] = [cluster.path('restored'), sqlApp(`${ROWS}; ${COLUMN}`)];
+    expect(await (await cluster.start('n1', { folder, restore }, calls)).commands.sql(ADD)).to.deep.equal([[4]]);
+    const restarted = await cluster.start('n1', { folder }, calls);
+    expect(await restarted.queries.read('SELECT sum(w) FROM t')).to.deep.equal([[28]]);
+  });
+
+  it('import a plain file, and wait alone for a foreign write lock', async () => {
+    await using cluster = await Cluster.of(1);
+    const restore = cluster.path('plain.db');
+    createFile(restore, `${ROWS}; ${ADD}`);
+    const node = await cluster.start('n1', { restore }, app);
+    expect(await node.commands.sql(ADD)).to.deep.equal([[2]]);
+    const other = new Connection(BINDING, cluster.path('n1', FILE));
+    other.exec('BEGIN IMMEDIATE');
+    const write = node.commands.sql(ADD);
+    await cluster.logged('holds the write lock').finally(() => other.close());
+    expect(await write).to.deep.equal([[3]]);
+  });
+
+  it('serve while another program holds the write lock of their leader', async () => {
+    await using cluster = await Cluster.of(2);
+    const nodes = await Promise.all(['n1', 'n2'].map((id) => cluster.start(id, {}, app)));
+    for (const node of nodes) await node.commands.sql(ADD, { timeout: 60_000 });
+    const locked = nodes.find(({ raft }) => raft.status().role === 'leader')!;
+    const other = new Connection(BINDING, cluster.path(locked.id, FILE));
+    other.exec('BEGIN IMMEDIATE');
+    const write = nodes.find((node) => node !== locked)!.commands.sql(ADD, { timeout: 60_000 });
+    expect(await write.finally(() => other.close())).to.deep.equal([[3]]);
+    await cluster.logged('is free again');
+    expect(await locked.queries.inWorker('SELECT count(*) FROM t')).to.deep.equal([[3]]);
+  });
+
+  it('evaluate a command again if it has found no free descriptor', async function () {
+    // It needs prlimit.
+    if (process.platform !== 'linux') this.skip();
+    const program = path.join(import.meta.dirname, 'support', 'evaluation-without-descriptors.js');
+    const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);
+    expect(JSON.parse(stdout)).to.deep.equal([1, [[101]]]);
+  });
+});
