@@ -4,7 +4,9 @@ import type { VersionRaise } from '../host/cluster-version.js';
 import type { Machine } from '../machine/machine.js';
 import { CHANGES_SINCE, type Request } from '../machine/messages.js';
 import type { Meta } from '../machine/snapshot.js';
+import { missingFrom } from '../manifest.js';
 import { idsOf, splitIds } from './declared-migrations.js';
+import { droppedBySchema } from './dropped-fields.js';
 import { namesOf, type Plan, planFor } from './plan.js';
 
 /** A migration that has failed on this node. */
@@ -22,7 +24,7 @@ export class Build {
   isStuck = false;
   failure: Failure | undefined;
   /** Called if a caller needs a command, a query or a field that this build lacks. */
-  onNewerCaller: (() => void) | undefined;
+  onNewerCaller: ((missing: string) => void) | undefined;
   readonly ids: string;
   readonly #ids: ReadonlySet<string>;
   readonly #machine: Machine;
@@ -92,8 +94,8 @@ export class Build {
   }
 
   /** Another node may have fitting code, so only the leader makes a query wait. */
-  queryRefusal(request: Request): RaftError | undefined {
-    const reason = this.error ?? this.problem ?? this.lacks(request, 'query');
+  queryRefusal(request: Request, input: string): RaftError | undefined {
+    const reason = this.error ?? this.problem ?? this.lacks(request, 'query') ?? this.#queryLacks(request, input);
     if (reason === undefined) return undefined;
     const waits = this.leads && (this.fits || this.isStuck);
     return waits ? versionPending(reason) : new UnavailableError(reason, 'not_applied');
@@ -108,8 +110,27 @@ export class Build {
       for (const id of splitIds(migrations))
         if (!this.#ids.has(id)) return `the caller's build has a migration that this node lacks: ${advice}`;
     if (Object.hasOwn(kind === 'command' ? app.commands : app.queries, name) || this.isOlder(request)) return undefined;
-    this.onNewerCaller?.();
+    this.onNewerCaller?.(name.slice(0, 128));
     return `the caller's build has the ${kind} ${name.slice(0, 128)}, which this node lacks: ${advice}`;
+  }
+
+  /** Rule 30: the fields that this build's schema has dropped, and that the caller's keeps. */
+  lacksFields(request: Request, dropped: readonly string[]): string | undefined {
+    if (dropped.length === 0 || this.isOlder(request)) return undefined;
+    const { name, drops = [] } = request;
+    const needed = missingFrom(drops, dropped);
+    if (needed.length === 0) return undefined;
+    const fields = needed.join(', ').slice(0, 200);
+    // The caller of a command runs its own schema only after this error.
+    if (request.drops !== undefined) this.onNewerCaller?.(`${name} ${fields}`);
+    return `this node's schema of ${name} would drop ${fields}, which the caller's keeps: give both the same build`;
+  }
+
+  /** Without a newer caller's filter, a query would give a wrong result. */
+  #queryLacks(request: Request, input: string): string | undefined {
+    return (
+      request.drops && this.lacksFields(request, droppedBySchema(this.#machine.latest.app.input, request.name, input))
+    );
   }
 
   /** Whether the caller is known to have an older build. Call it after `lacks`. */

@@ -21,6 +21,9 @@ const UNFINISHED_BACKOFF = { min: 5_000, max: 3_600_000 };
 const FREE_ATTEMPTS = 2;
 /** A transfer that fails has held writes until its timeout. */
 const TRANSFER_BACKOFF = { min: POLL_INTERVAL, max: 30_000 };
+/** Milliseconds for which a node reports what a caller has missed. A priority cannot bring it back meanwhile. */
+const MISSING_TTL = 60_000;
+const MAX_MISSING = 16;
 const CANNOT_LEAD = -1;
 
 interface DeployDeps {
@@ -33,6 +36,16 @@ interface DeployDeps {
 
 interface Voter extends BuildDescription {
   readonly id: NodeId;
+}
+
+type Fitness = Pick<BuildDescription, 'rank' | 'missing'>;
+
+/**
+ * Negative if `a` should lead rather than `b`. Only callers tell builds with the same migrations apart: an old one may
+ * have started last. Each leader that cannot serve them falls behind, so the transfers end.
+ */
+function compareBuilds(a: Fitness, b: Fitness): number {
+  return b.rank - a.rank || a.missing - b.missing;
 }
 
 /**
@@ -50,6 +63,8 @@ export class Deploy implements SuccessorPolicy {
   /** Whether the leader has a reason to read the members' descriptions. */
   #isDue = false;
   #hasNewerCaller = false;
+  /** By function or field that this build lacks: the time at which a caller has last needed it. */
+  readonly #missedAt = new Map<string, number>();
   #failures = 0;
   #failedTransfers = 0;
   /** The count of unfinished attempts after which this node has waited. */
@@ -61,7 +76,8 @@ export class Deploy implements SuccessorPolicy {
     this.#host = host;
     this.#startedAt = host.clock.now();
     this.#control = host.controlLeadership?.(this);
-    deps.requests.build.onNewerCaller = () => {
+    deps.requests.build.onNewerCaller = (missing) => {
+      if (this.#missedAt.has(missing) || this.#missing < MAX_MISSING) this.#missedAt.set(missing, host.clock.now());
       this.#hasNewerCaller = deps.requests.build.leads;
       this.notified();
     };
@@ -70,15 +86,21 @@ export class Deploy implements SuccessorPolicy {
 
   describe(): BuildDescription {
     const { requests, isDraining } = this.#deps;
-    const canLead = this.#isCurrent && !isDraining() && !requests.members.avoidsLeading;
+    const canLead = this.#isCurrent && !isDraining() && this.#control?.canLead() === true;
     const error = this.#isCurrent ? requests.build.error : undefined;
-    return { rank: canLead ? this.#rank : CANNOT_LEAD, uptime: this.#uptime, error };
+    return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, uptime: this.#uptime, error };
   }
 
   /** A build that is not blocked has a subset or a superset of the applied migrations, so their number orders builds. */
   get #rank(): number {
     const { machine, requests } = this.#deps;
     return requests.build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);
+  }
+
+  get #missing(): number {
+    const oldest = this.#host.clock.now() - MISSING_TTL;
+    for (const [name, time] of this.#missedAt) if (time < oldest) this.#missedAt.delete(name);
+    return this.#missedAt.size;
   }
 
   get #uptime(): number {
@@ -102,14 +124,15 @@ export class Deploy implements SuccessorPolicy {
     const { machine, requests } = this.#deps;
     if (!machine.replicatesChanges) return true;
     const voter = (await this.#voters()).find(({ id }) => id === target);
-    return voter !== undefined && voter.rank >= this.#rank && requests.build.mayRun;
+    const own = { rank: this.#rank, missing: this.#missing };
+    return voter !== undefined && compareBuilds(voter, own) <= 0 && requests.build.mayRun;
   }
 
   async choose(): Promise<NodeId | undefined> {
     return this.#deps.machine.replicatesChanges ? (await this.#voters())[0]?.id : undefined;
   }
 
-  /** The other voters that can lead: the most migrations first, and then the most recently started. */
+  /** The other voters that can lead: the best build first, and then the most recently started. */
   async #voters(): Promise<Voter[]> {
     const others = (this.#host.members?.() ?? []).filter(({ id, isVoter }) => isVoter && id !== this.#host.node);
     const voters = await Promise.all(
@@ -119,7 +142,7 @@ export class Deploy implements SuccessorPolicy {
         return build !== undefined && build.rank > CANNOT_LEAD ? [{ ...build, id: member.id }] : [];
       }),
     );
-    return voters.flat().sort((a, b) => b.rank - a.rank || a.uptime - b.uptime);
+    return voters.flat().sort((a, b) => compareBuilds(a, b) || a.uptime - b.uptime);
   }
 
   /** Catches up, and then notifies the leader until this build fits the state. */
@@ -228,14 +251,13 @@ export class Deploy implements SuccessorPolicy {
   }
 
   async #handOver({ requests, host, signal, isDraining }: Leader): Promise<void> {
-    // A voter measures its uptime later, so a lower one has certainly started after this node.
-    const [uptime, hasNewerCaller] = [this.#uptime, this.#hasNewerCaller];
+    const hasNewerCaller = this.#hasNewerCaller;
     this.#hasNewerCaller = false;
     const [best] = await this.#voters();
     if (signal.aborted || isDraining()) return;
     requests.build.isStuck = best === undefined && this.#rank === CANNOT_LEAD;
-    const mayBeNewer = hasNewerCaller && best?.rank === this.#rank && best.uptime < uptime;
-    if (best === undefined || (best.rank <= this.#rank && !mayBeNewer)) {
+    const own = { rank: this.#rank, missing: hasNewerCaller ? this.#missing : 0 };
+    if (best === undefined || compareBuilds(best, own) >= 0) {
       if (hasNewerCaller) await waitFor(host.clock, POLL_INTERVAL, signal);
       return;
     }

@@ -1,5 +1,8 @@
 // Clients load this file too.
+import type { Schemas } from '../declaration.js';
+import { checkInput } from '../schema.js';
 import { isPlainObject } from '../state/check-value.js';
+import { decode } from '../state/codec.js';
 
 /**
  * The paths of the fields that an input has and the output of its schema lacks, such as `items.*.note`. Most schemas
@@ -26,6 +29,17 @@ export function droppedFields(input: unknown, output: unknown): string[] {
     }
   }
   return dropped === undefined ? [] : [...dropped];
+}
+
+/** The `droppedFields` of an encoded input. An invalid one has none: the node that runs the function refuses it. */
+export function droppedBySchema(schemas: Schemas, name: string, text: string): string[] {
+  try {
+    const input = decode(text);
+    return typeof input === 'object' ? droppedFields(input, checkInput(schemas, name, input)) : [];
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    return [];
+  }
 }
 
 function itemsOf(value: unknown): unknown[] {

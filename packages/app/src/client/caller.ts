@@ -9,7 +9,7 @@ import {
   backoff,
 } from '@lolraft/raft-core/client/internal';
 import { idsOf } from '../changes/declared-migrations.js';
-import { droppedFields } from '../changes/dropped-fields.js';
+import { droppedBySchema } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
@@ -23,8 +23,7 @@ import {
   WAIT_SUFFIX,
 } from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
-import { checkInput } from '../schema.js';
-import { decode, encode } from '../state/codec.js';
+import { encode } from '../state/codec.js';
 import type { Positioned } from './own-writes.js';
 import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
 
@@ -99,12 +98,16 @@ export class Caller<K extends string | undefined> {
   /** @throws {AppError} `INVALID_VALUE` */
   request(type: Request['type'], name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
     const { app, cluster, version, migrations } = this.#names;
+    const text = encode(input, () => `the input of ${name}`);
+    // Any node may serve a query or a watch, so no response of the leader can ask for them.
+    const drops =
+      type === 'query' && Object.hasOwn(this.#schemas, name) ? droppedBySchema(this.#schemas, name, text) : undefined;
     const data = type === 'call' || undefined;
-    const header = { type, app, cluster, version, name, key, data, idempotencyKey, migrations };
+    const header = { type, app, cluster, version, name, key, data, idempotencyKey, drops, migrations };
     const waits = this.#waits && (type === 'call' || type === 'query');
     return encodeMessage(
       waits ? { ...header, name: name + WAIT_SUFFIX, waits } : header,
-      encode(input, () => `the input of ${name}`),
+      text,
       idempotencyKey !== undefined,
     );
   }
@@ -139,14 +142,7 @@ export class Caller<K extends string | undefined> {
 
   #addDrops(request: Uint8Array): Uint8Array {
     const { header, input: text } = decodeMessage<Request>(request);
-    const input = decode(text);
-    let drops: string[] = [];
-    try {
-      drops = droppedFields(input, checkInput(this.#schemas, requestedName(header), input));
-    } catch (error) {
-      // Only the leader's schema refuses an input.
-      if (!(error instanceof Error)) throw error;
-    }
+    const drops = droppedBySchema(this.#schemas, requestedName(header), text);
     return encodeMessage({ ...header, drops }, text, isExtended(request));
   }
 

@@ -127,10 +127,6 @@ export class MemberWatch {
     return this.#host && this.#comparison && clockProblem(hostOfReplica(this.#host.node), this.#comparison);
   }
 
-  get avoidsLeading(): boolean {
-    return this.#avoidsLeading;
-  }
-
   /** The first `BuildDescription.error` of another member. */
   get buildError(): string | undefined {
     for (const [id, { build }] of this.descriptions)

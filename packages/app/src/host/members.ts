@@ -7,6 +7,8 @@ import { isSameCode, type Manifest } from '../manifest.js';
 export interface BuildDescription {
   /** The number of its migrations, or -1 if it should not lead. */
   readonly rank: number;
+  /** The number of functions and fields that callers have lately needed, and that it lacks. */
+  readonly missing: number;
   /** Milliseconds since its start. */
   readonly uptime: number;
   /** See `Build.error`. */

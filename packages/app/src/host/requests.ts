@@ -20,7 +20,6 @@ import {
 } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { isDismissible } from '../machine/task-entries.js';
-import { missingFrom } from '../manifest.js';
 import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -137,25 +136,19 @@ export class Requests {
 
   /** The log gets the output of the schema, so defaults and transforms run once, at the leader. */
   #checkedInput(app: DeclaredApp, request: Request, text: string): string {
-    const { name, drops = [] } = request;
-    let dropped: string[] = [];
+    const { name } = request;
+    let lacking: string | undefined;
     try {
       const input = decode(text);
       if (!Object.hasOwn(app.input, name)) return text;
       const output = checkInput(app.input, name, input);
-      if (this.#machine.replicatesChanges && !this.build.isOlder(request)) dropped = droppedFields(input, output);
-      if (dropped.length > 0) dropped = missingFrom(drops, dropped);
-      if (dropped.length === 0) return encode(output, () => `the input of ${name}`);
+      if (this.#machine.replicatesChanges) lacking = this.build.lacksFields(request, droppedFields(input, output));
+      if (lacking === undefined) return encode(output, () => `the input of ${name}`);
     } catch (error) {
       this.#calls.add('command', name, true);
       throw callerError(error, 'COMMAND_FAILED');
     }
-    // A caller runs its own schema only after this error.
-    if (request.drops !== undefined) this.build.onNewerCaller?.();
-    throw versionPending(
-      `the leader's schema of ${name} would drop ${dropped.join(', ').slice(0, 200)}, which the caller's keeps: ` +
-        'give both the same build',
-    );
+    throw versionPending(lacking);
   }
 
   /** See `waitForVersion` of `defineApp`. A log of changes has no versions. */
@@ -204,7 +197,7 @@ export class Requests {
       return Buffer.from(encode(list, () => `the ${type}`));
     }
     const app = this.#rules(request);
-    const notHere = this.#machine.replicatesChanges ? this.build.queryRefusal(request) : undefined;
+    const notHere = this.#machine.replicatesChanges ? this.build.queryRefusal(request, input) : undefined;
     if (notHere !== undefined) throw notHere;
     this.#checkCallerVersion(request, app);
     if (!Object.hasOwn(app.queries, name)) throw this.#unknownFunction('query', request, app);

@@ -174,6 +174,30 @@ describe('a deploy of an app that replicates changes', () => {
     expect(await cluster.client.queries.rows()).to.deep.equal([{ text: '' }, row]);
   });
 
+  it("makes a query wait rather than drop a newer caller's field", async () => {
+    const queries = { echo: (_: State, input: object) => input };
+    const withQuery = (echo: z.ZodType<object, object>) =>
+      defineApp({ ...parts, replicate: 'changes', queries, input: { echo } });
+    await using cluster = await Cluster.of(withQuery(z.object({})));
+    const newer = cluster.clientOf(withQuery(z.object({ owner: z.string() })));
+    expect(await cluster.client.queries.echo({ owner: 'a' }, ONCE)).to.deep.equal({});
+    expect((await rejection(newer.queries.echo({ owner: 'a' }, ONCE))).message).to.include('would drop owner');
+  });
+
+  it('brings a newer caller to its build, although an old one has started later and has a priority', async () => {
+    const next = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, other: commands.add } });
+    await using cluster = await Cluster.of(build());
+    await cluster.node('n1').group.changeMembership([{ type: 'prioritize', id: nodeId('n1'), priority: 5 }]);
+    await cluster.deploy(next, ['n2']);
+    await cluster.deploy(build(), ['n3']);
+    expect(await cluster.clientOf(next).commands.other({})).to.equal(1);
+    const { term } = cluster.node('n2').group.status();
+    await cluster.pass(MINUTE / 2);
+    expect(cluster.node('n2').group.status()).to.include({ term, role: 'leader' });
+    await cluster.pass(MINUTE);
+    expect(cluster.findLeader()?.id).to.equal('n1');
+  });
+
   it('keeps the timers of a newer build until that leads again', async () => {
     const next = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, other: commands.add } });
     await using cluster = await Cluster.of(next);

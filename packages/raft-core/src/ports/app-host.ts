@@ -23,6 +23,8 @@ export interface SuccessorPolicy {
 export interface LeadershipControl {
   /** Drains the app's work, and hands over. @throws {RaftError} */
   transfer(target: NodeId): Promise<unknown>;
+  /** False while this node avoids leading, or its disk is full or hangs. A transfer to it would hold writes in vain. */
+  canLead(): boolean;
   /** The message may be lost. */
   notifyLeader(): void;
 }

@@ -80,7 +80,11 @@ export class Attachment {
       },
       controlLeadership: (policy) => {
         this.successors = policy;
-        return { transfer: (target) => this.#transfer(target), notifyLeader: () => this.#notifyLeader() };
+        return {
+          transfer: (target) => this.#transfer(target),
+          canLead: () => this.#canLead(),
+          notifyLeader: () => this.#notifyLeader(),
+        };
       },
       maxPayloadBytes: () => maxPayloadBytes(host),
       avoidLeading: (avoids) => this.avoidLeading('app', avoids),
@@ -166,6 +170,14 @@ export class Attachment {
   #transfer(target: NodeId): Promise<unknown> {
     const deps = this.#deps;
     return this.whileDrained({}, async () => deps.failure ?? deps.administration.transfer(target, {}));
+  }
+
+  #canLead(): boolean {
+    const { host, consensus } = this.#deps;
+    const { state } = consensus;
+    return (
+      !state.avoidsLeading && !host.diskFull() && host.now() < state.diskStallsAt(state.options.electionTimeoutMin)
+    );
   }
 
   #notifyLeader(): void {

@@ -56,7 +56,7 @@ export const CHANGES: readonly Mutant[] = [
     '{ ...cloneState(state), ...state };',
   ),
   app('failed-build-keeps-the-lead', FITS, 'changes/deploy', 'isBlocked(this.#host.clock) ?', 'isStuck ?'),
-  app('priority-outranks-migrations', FITS, 'changes/deploy', 'voter.rank >= this.#rank && ', ''),
+  app('priority-outranks-migrations', FITS, 'changes/deploy', 'compareBuilds(voter, own) <= 0 && ', ''),
   app(
     'unfinished-migration-repeats-at-once',
     FITS,
@@ -65,6 +65,6 @@ export const CHANGES: readonly Mutant[] = [
     'meta.attempts.count',
   ),
   app('newer-caller-is-served', NEWER, 'changes/build', 'if (!this.#ids.has(id))', "if (this.#ids.has(id + '-'))"),
-  app('newer-field-is-dropped', NEWER, 'host/requests', 'missingFrom(drops, dropped)', 'missingFrom(dropped, drops)'),
+  app('newer-field-is-dropped', NEWER, 'changes/build', 'missingFrom(drops, dropped)', 'missingFrom(dropped, drops)'),
   app('newer-timer-fails', NEWER, 'host/scheduler', 'if (waits) continue;', 'void waits;'),
 ];
