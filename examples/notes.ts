@@ -9,6 +9,7 @@ import { AppError, defineApp, start } from 'lolraft';
 
 const notes = defineApp({
   name: 'notes',
+  replicate: 'changes',
   state: sqlite(`
     CREATE TABLE notes (
       id INTEGER PRIMARY KEY,

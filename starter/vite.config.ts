@@ -1,2 +1,2 @@
-// The build of the server. One file for all modules would rename variables, and lol would report changed commands.
+// The build of the server. Each module stays a file, so that a script, such as a drill, can import dist/app.js.
 export default { build: { ssr: 'src/server.ts', rolldownOptions: { output: { preserveModules: true } } } };

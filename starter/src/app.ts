@@ -1,15 +1,18 @@
-// The rules. Each command is one transaction, and runs on every node.
+// The rules. Each command is one transaction, which the leader runs.
 import { migrations, sqlite } from '@lolraft/app-sqlite';
 import { and, eq, sql } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { AppError, defineApp } from 'lolraft';
+import { z } from 'zod';
 import { bookings, users } from './schema.ts';
 
 const SEATS = ['A', 'B', 'C', 'D', 'E'].flatMap((row) => [1, 2, 3, 4, 5, 6].map((number) => `${row}${number}`));
 const PRICE = 10;
 const folder = new URL('../drizzle', import.meta.url);
 const state = sqlite(migrations(folder), (client) => drizzle({ client }));
-type Booking = { user: string; seat: string };
+const Account = z.strictObject({ name: z.string(), passwordHash: z.string() });
+const User = z.strictObject({ user: z.string() });
+const Booking = z.strictObject({ user: z.string(), seat: z.string() });
 
 function addToWallet(db: ReturnType<typeof state>, user: string, amount: number) {
   const balance = sql`${users.balance} + ${amount}`;
@@ -19,20 +22,22 @@ function addToWallet(db: ReturnType<typeof state>, user: string, amount: number)
 
 export const app = defineApp({
   name: 'seats',
+  replicate: 'changes',
   state,
+  input: { signUp: Account, topUp: User, book: Booking, cancel: Booking },
   commands: {
-    signUp(db, user: { name: string; passwordHash: string }) {
+    signUp(db, user) {
       db.insert(users).values(user).onConflictDoNothing().run();
     },
-    topUp: (db, { user }: { user: string }) => addToWallet(db, user, 20),
-    book(db, { user, seat }: Booking) {
+    topUp: (db, { user }) => addToWallet(db, user, 20),
+    book(db, { user, seat }) {
       if (!SEATS.includes(seat)) throw new AppError('NO_SEAT', 'There is no such seat.');
       const row = db.insert(bookings).values({ user, seat });
       const { changes } = row.onConflictDoNothing().run();
       if (changes === 0) throw new AppError('TAKEN', `${seat} is taken.`);
       addToWallet(db, user, -PRICE); // If this throws, the seat stays free.
     },
-    cancel(db, { user, seat }: Booking) {
+    cancel(db, { user, seat }) {
       const own = and(eq(bookings.seat, seat), eq(bookings.user, user));
       const { changes } = db.delete(bookings).where(own).run();
       if (changes === 0) throw new AppError('NOT_YOURS', `${seat} is not yours.`);

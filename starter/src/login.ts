@@ -1,4 +1,4 @@
-// Passwords and cookies. Hashing is slow and random, so it happens here, not in a command.
+// Passwords and cookies. Hashing is slow, so it happens here, not in a command.
 import { randomUUID, scrypt, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { promisify } from 'node:util';

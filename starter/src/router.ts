@@ -7,13 +7,14 @@ import { node } from './node.ts';
 /** Whether the error is meant for the user. Other errors, such as `COMMAND_FAILED`, go to the server's log. */
 export const isRefusal = (cause: unknown): cause is AppError =>
   cause instanceof AppError && !cause.appCode.endsWith('_FAILED');
+const isTemporary = (error: AppError) => error.retryable || error.appCode === 'VERSION_PENDING';
 
 const { router, procedure } = initTRPC.context<{ user: string }>().create({
   errorFormatter: ({ shape, error: { cause } }) => ({
     code: shape.code,
     message: isRefusal(cause) ? cause.message : 'Something went wrong.',
     // A refusal by a command is final. After lol's other errors, the page repeats the call.
-    data: { retry: cause instanceof AppError ? cause.retryable : cause instanceof RaftError },
+    data: { retry: cause instanceof AppError ? isTemporary(cause) : cause instanceof RaftError },
   }),
 });
 const click = procedure.input(z.object({ key: z.string().max(64) }));

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { ROOT } from './support/binding.js';
 import { run } from './support/cluster.js';
 import { writeMigrations } from './support/migration-folder.js';
-import { pages, writePrograms } from './support/pages.js';
+import { OUTPUT_OF_USE, pages, writePrograms } from './support/pages.js';
 import { createFile, schemaOf } from './support/plain.js';
 
 describe('docs/sqlite.md', function () {
@@ -18,7 +18,7 @@ describe('docs/sqlite.md', function () {
       writePrograms(cwd);
       writeMigrations(path.join(cwd, 'drizzle'), {
         '0000_users': 'CREATE TABLE `users` (`id` integer PRIMARY KEY NOT NULL, `name` text);',
-        '0001_email': 'ALTER TABLE `users` ADD `email` text;',
+        '0001_token': 'ALTER TABLE `users` ADD `token` text;',
       });
       const outputOf = async (name: string): Promise<string> =>
         (
@@ -31,9 +31,7 @@ describe('docs/sqlite.md', function () {
       createFile(shop, 'CREATE TABLE orders (id INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO orders VALUES (41)');
       writeFileSync(path.join(cwd, 'schema.sql'), schemaOf(shop));
       expect(await outputOf('shop')).to.equal('{ changes: 1, lastInsertRowid: 42 }');
-      expect(await outputOf('try')).to.equal(
-        "{ id: 1, name: 'anna' }\n{ id: 2, name: null, email: 'bert@example.com' }",
-      );
+      expect(await outputOf('use')).to.equal(OUTPUT_OF_USE);
       expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
     } finally {
       rmSync(cwd, { recursive: true });

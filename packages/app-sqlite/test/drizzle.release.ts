@@ -1,5 +1,5 @@
 // Installs Drizzle and drizzle-kit, and runs what they really generate.
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
@@ -10,7 +10,7 @@ import { migrations, sqlite } from '../src/index.js';
 import { type SqlApp, sqlApp } from './support/app.js';
 import { BINDING, ROOT } from './support/binding.js';
 import { failure, run } from './support/cluster.js';
-import { writeProgram, writePrograms } from './support/pages.js';
+import { OUTPUT_OF_USE, writeProgram, writePrograms } from './support/pages.js';
 
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 
@@ -214,12 +214,8 @@ for (const [orm, kit, relations] of [
 
     it('runs column modes, errors, transactions and relations, and the programs of the docs, with types', async () => {
       writePrograms(cwd);
-      for (const number of [1, 2]) {
-        const last = await generate(`schema${number}.mts`, 'drizzle', `v${number}`);
-        const source = readFileSync(path.join(cwd, `v${number}.mts`), 'utf8');
-        writeProgram(cwd, `v${number}`, source.replace(/upTo\('\d+'\)/, `upTo('${last.split('_')[0]}')`));
-      }
-      expect(await node('try.mjs')).to.include("{ id: 2, name: null, email: 'bert@example.com' }");
+      await generate('schema.mts', 'drizzle', 'users');
+      expect(await node('use.mjs')).to.equal(OUTPUT_OF_USE);
       writeProgram(cwd, 'app', appOf(relations));
       expect(await node('app.mjs')).to.equal('[ 7 ]');
       const flags = '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module nodenext --types node';
@@ -228,7 +224,7 @@ for (const [orm, kit, relations] of [
         ...flags.split(' '),
         '--target',
         'esnext',
-        'try.mts',
+        'use.mts',
         'app.mts',
       );
     });

@@ -17,7 +17,7 @@ export const MANUAL: Parts = {
     'docs/sqlite.md': 'SQLite and Drizzle',
     'docs/testing.md': 'Testing',
     'docs/frameworks.md': 'Frameworks and development',
-    'docs/deploying.md': 'New versions and migrations',
+    'docs/deploying.md': 'Deploys and migrations',
     'docs/sharding.md': 'Shards',
   },
   'Run it in production': {
@@ -86,6 +86,8 @@ export const REFERENCE: Parts = {
   },
   Apps: {
     'docs/reference/apps.md': 'Declared apps',
+    'docs/reference/changes.md': 'The log of changes',
+    'docs/reference/calls.md': 'The log of calls',
     'docs/reference/sqlite.md': 'SQLite',
     'docs/reference/start.md': 'start and connect',
     'docs/reference/sharding.md': 'Shards',

@@ -9,6 +9,7 @@ import { Repository } from '../src/repository.js';
 const PRINTED = {
   'background.md': [],
   'comparison.md': [],
+  'deploying.md': [],
   'kvs-storage.md': ['Damage'],
   'membership.md': [],
   'security.md': [],
@@ -30,6 +31,12 @@ describe('the docs', () => {
 
   it('have a manual of at most 30,000 words', () => {
     expect(countWords(read(...manual))).to.be.at.most(30_000);
+  });
+
+  it('explain deploys on two screens', () => {
+    const text = read('docs/deploying.md');
+    expect(text.split('\n')).to.have.length.at.most(80);
+    expect(countWords(text)).to.be.at.most(550);
   });
 
   it('name class apps and keyedApp only in the reference', () => {

@@ -16,6 +16,19 @@ for (const name of ['errors', 'pages', 'watch']) await import('./' + name + '.mt
 await client.close();
 `;
 
+const DEPLOY = `// deploy.mts
+import { defineApp, Table } from 'lolraft';
+import { testCluster } from 'lolraft/testing';
+import { bank } from './bank.mts';
+
+const commands = { open: ({ accounts }, name) => void accounts.set(name, { cents: 5 }) };
+const old = defineApp({ name: 'bank', replicate: 'changes', state: () => ({ accounts: new Table() }), commands });
+await using cluster = await testCluster(old);
+await cluster.commands.open('ann');
+const next = await cluster.deploy(defineApp({ ...bank, queries: { ann: ({ accounts }) => accounts.get('ann') } }));
+console.log(await next.commands.charge(), await next.queries.ann());
+`;
+
 const programsOf = (page: string): string[] =>
   blocksOf(page)
     .filter(({ language }) => language === 'ts')
@@ -36,6 +49,17 @@ describe('the tasks of a page on apps', function () {
     await save([...programsOf('docs/apps.md'), CALLS]);
     const output = await project.run('node --import tsx calls.mts # prints "CLOSED" and "messages: 121"');
     expect(output.match(/^line .*/gm)).to.have.members(Array.from({ length: 120 }, (_, n) => `line ${n}`));
+  });
+
+  it('docs/deploying.md migrates a field and the rows of a table', async () => {
+    await save([...programsOf('docs/deploying.md'), DEPLOY]);
+    expect(await project.run('node --import tsx deploy.mts')).to.include("20 { cents: 5, note: '' }");
+  });
+
+  it('docs/reference/calls.md deploys a version, and moves to a log of changes', async () => {
+    const page = 'docs/reference/calls.md';
+    const blocks = blocksOf(page).filter(({ text }) => !text.startsWith('raftctl'));
+    expect(await project.follow(page, blocks)).to.match(/after: 780.*moved: 760/s);
   });
 
   it('docs/background.md runs a cron job', async () => {

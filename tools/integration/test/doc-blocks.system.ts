@@ -53,9 +53,10 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'hex reply': ['docs/reference/protocol.md', 1],
   // guide.system.ts runs the rest of the page, with these packages from the checkout.
   'sh packages': ['docs/guide.md', 1],
+  'diff guide': ['docs/guide.md', 1],
   // tools/packaging/test/starter compares the excerpts with the starter, and applies the changes to it.
   'ts starter': ['docs/web-app.md', 3],
-  diff: ['docs/web-app.md', 2],
+  diff: ['docs/web-app.md', 1],
   // nginx.system.ts takes it as it is.
   nginx: ['docs/reference/server.md', 1],
 };

@@ -10,7 +10,6 @@ const SELF_CONTAINED = [
   'docs/apps.md',
   'docs/background.md',
   'docs/testing.md',
-  'docs/deploying.md',
   'docs/reference/class-apps.md',
   'apps/kvs/README.md',
   'docs/operations.md',

@@ -44,6 +44,9 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a
  *   promise.
  * - `VERSION_PENDING`: The call has timed out while it waited for a deploy. Finish the deploy, and retry.
+ * - `CHANGES_TOO_LARGE`: The changes and the result of the command exceed one entry of the log. Split the work over
+ *   several commands, or do it in a migration.
+ * - `MIGRATION_FAILED`: A named migration has failed, and has changed nothing. Correct it, or roll back.
  * - `SQLITE_CONSTRAINT`, `SQLITE_ERROR`: A statement breaks a constraint, or is wrong. Other result codes of SQLite
  *   have the same prefix.
  * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
@@ -52,7 +55,7 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `OTHER_SHARD`: On shards, the call has used a row outside of its shard key.
  * - `KEY_TOO_LARGE`: On shards, the rows or the timers and effects of one shard key would exceed their limit.
  * - `OUTSIDE_COMMAND`: A query has tried to change a table, or a table or context was used after its command.
- * - `UNKNOWN_COMMAND`, `UNKNOWN_QUERY`, `UNKNOWN_EFFECT`: The version in force has no such name.
+ * - `UNKNOWN_COMMAND`, `UNKNOWN_QUERY`, `UNKNOWN_EFFECT`: The code in force has no such name.
  * - `UNKNOWN_FAILURE`: No failed timer or effect has this key.
  * - `UNKNOWN_TASK`: `drop` has found no timer, effect or cron job with this key.
  * - `INVALID_TIMER`: The delay or date of a timer is invalid.

@@ -1,12 +1,13 @@
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { freePorts, quickModules } from '@lolraft/tool-process-kit';
+import { applyDiff, freePorts, quickModules } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type Block, blocksOf } from './pages/pages.js';
 import { runShell } from './shell.js';
 
 const PORTS = /\b([78])00([1-3])\b/g;
+const APP = '// shop.mts\n';
 
 /** What a reader does with a block: a program is saved under its name, and commands are run. */
 function stepOf({ language, text }: Block): string {
@@ -14,16 +15,29 @@ function stepOf({ language, text }: Block): string {
   return `cat > ${/^\/\/ (\S+)\n/.exec(text)![1]} <<'END_OF_FILE'\n${text}END_OF_FILE\n`;
 }
 
-/** Follows the guide. @param programs replace those of the guide that have the same first line. */
-export async function followGuide(programs: readonly string[] = []): Promise<void> {
-  const replaced = (text: string): string =>
-    programs.find((each) => each.split('\n')[0] === text.split('\n')[0]) ?? text;
+/** An app that logs calls, in place of the guide's `shop.mts` before and after its edit. */
+type Versions = readonly [first: string, second: string];
+
+function guideBlocks(versions?: Versions): Block[] {
+  const blocks = blocksOf('docs/guide.md');
+  const [app, diff] = blocks.filter(({ text }) => text.startsWith(APP)) as [Block, Block];
+  const [first, second] = versions?.map((text) => APP + text) ?? [
+    app.text,
+    applyDiff(app.text, diff.text.slice(APP.length)),
+  ];
+  return blocks.map((block) => {
+    if (block === app || block === diff) return { ...app, text: (block === app ? first : second)! };
+    // A version is in force only once all nodes have it.
+    return versions ? { ...block, text: block.text.replace('paid 230, and 6', 'paid 200, and 6') } : block;
+  });
+}
+
+export async function followGuide(versions?: Versions): Promise<void> {
   const ports = await freePorts(6);
-  const script = blocksOf('docs/guide.md')
-    .map((block) => stepOf({ ...block, text: replaced(block.text) }))
+  const script = guideBlocks(versions)
+    .map(stepOf)
     .join('')
     .replaceAll(PORTS, (_, kind, node) => String(ports[3 * (kind - 7) + (node - 1)]));
-  for (const program of programs) expect(script).to.include(program);
   const folder = mkdtempSync(path.join(tmpdir(), 'lol-guide-'));
   try {
     symlinkSync(await quickModules(), path.join(folder, 'node_modules'));
@@ -36,7 +50,7 @@ export async function followGuide(programs: readonly string[] = []): Promise<voi
       .and.match(/^order [\w-]+ is shipped$/m);
     // A node reports a peer that stays down for some seconds, as one does that restarts on a busy machine.
     expect(err.replaceAll(/dialling n\d failed/g, ''), err)
-      .to.include('version 2 of shop is in force')
+      .to.include(versions ? 'version 2 of shop is in force' : 'the migration addRevenue is applied')
       .and.not.match(/replica|replay|stopped|failed/);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -25,7 +25,7 @@ describe('the starter', function () {
     project = emptyProject();
     nodes = await new Nodes().add(...IDS);
     await install(project);
-    // Version 1 runs from a copy, so that version 2 can be built meanwhile.
+    // The first build runs from a copy, so that the next can be built meanwhile.
     await project.sh(
       'npm run build; mkdir ../v1; cp -R package.json dist drizzle ../v1; ln -s ../app/node_modules ../v1',
     );
@@ -216,8 +216,6 @@ describe('the starter', function () {
         await nodes.ready(id);
         await ann.has(130 + 10 * index, ['A1, A2, D1', 'D2', 'D3'].slice(0, index + 1).join(', '));
       }
-      for (const id of IDS)
-        await until(async () => /^lol_app_version.* 2$/m.test(await nodes.metrics(id)), 'version 2');
       await bob.click('E1');
       await bob.has(70, 'B1, C3, E1');
       const times = bob.views.at(-1)?.mine.map(({ bookedAt }) => bookedAt && typeof bookedAt);
@@ -241,8 +239,7 @@ describe('the starter', function () {
       await bob.submit('Log in');
       await bob.has(80, 'B1, C3');
       nodes.check();
-      // A member that restarts is reported as one that "does not respond, differs, or runs no declared app".
-      const lines = IDS.flatMap((id) => nodes.log(id).split('\n')).filter((line) => !line.includes(' waits for '));
+      const lines = IDS.flatMap((id) => nodes.log(id).split('\n'));
       expect(lines.filter((line) => line.includes('differ'))).to.deep.equal([]);
     });
   });

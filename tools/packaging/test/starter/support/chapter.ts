@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { prepareSqlite } from '@lolraft/tool-process-kit';
+import { applyDiff, prepareSqlite, replaceOnce } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { root } from '../../../src/workspace.js';
 import { shellBlocks } from '../../support/pages.js';
@@ -35,19 +35,12 @@ export async function install(project: Project): Promise<void> {
 
 /** Replaces a text that the file must have exactly once. */
 export function edit(project: Project, file: string, before: string, after: string): void {
-  const parts = readFileSync(project.path(file), 'utf8').split(before);
-  expect(parts, `${before} in ${file}`).to.have.length(2);
-  project.write(file, parts.join(after));
+  project.write(file, replaceOnce(readFileSync(project.path(file), 'utf8'), before, after));
 }
 
-/** Follows the chapter's steps to version 2, and builds it. */
+/** Follows the chapter's steps to a new column, and builds the result. */
 export async function addColumn(project: Project): Promise<void> {
-  const [freeze, ...rest] = shellBlocks('Add a column', CHAPTER);
-  await project.sh(freeze);
   for (const { file, text } of fileBlocks('diff'))
-    for (const hunk of text.split('…\n')) {
-      const without = (lines: RegExp): string => hunk.replaceAll(lines, '').replaceAll(/^./gm, '');
-      edit(project, file, without(/^\+.*\n/gm), without(/^-.*\n/gm));
-    }
-  await project.sh(rest.join(''));
+    project.write(file, applyDiff(readFileSync(project.path(file), 'utf8'), text));
+  await project.sh(shellBlocks('Add a column', CHAPTER).join(''));
 }

@@ -16,12 +16,12 @@ export class Nodes extends ProcessCluster {
     return await super.add(...ids);
   }
 
-  /** Runs `program` in the folder `cwd`, with the variables of production. */
-  command({ id, dataDir, httpPort }: ProcessNode, cwd: string, program: string): Command {
+  /** Runs `program` in the folder `cwd`, with the variables of production and `more`. */
+  command({ id, dataDir, httpPort }: ProcessNode, cwd: string, program: string, ...more: readonly string[]): Command {
     const members = Object.fromEntries(this.nodes.map((node) => [node.id, node.address]));
     const options = JSON.stringify({ id, members, folder: dataDir, http: this.#metricsPorts.get(id) });
     const variables = [`LOL_OPTIONS=${options}`, `LOGIN_SECRET=${SECRET}`, `PORT=${httpPort}`];
-    return ['env', ...variables, 'sh', '-c', `cd "$0" && exec ${program}`, cwd];
+    return ['env', ...variables, ...more, 'sh', '-c', `cd "$0" && exec ${program}`, cwd];
   }
 
   async #get(id: string, path: string): Promise<Response> {
@@ -32,8 +32,15 @@ export class Nodes extends ProcessCluster {
     return await (await this.#get(id, '/metrics')).text();
   }
 
+  async isReady(id: string): Promise<boolean> {
+    return (await this.#get(id, '/readyz')).ok;
+  }
+
   async ready(id: string): Promise<void> {
-    await until(async () => (await this.#get(id, '/readyz')).ok, `${id} is ready`);
+    await until(
+      () => this.isReady(id),
+      () => `${id} is ready:\n${this.log(id).slice(-2_000)}`,
+    );
   }
 
   /** All nodes must be running. */

@@ -1,11 +1,11 @@
 import { followGuide } from './support/guide.js';
 
 /** The guide's calls name no item, so all have one shard key. */
-const V1 = `// v1.mts
+const V1 = `
 import { shardApp } from '@lolraft/sharding/declared';
 import { AppError, defineApp, effect, Table } from 'lolraft';
 
-const app = defineApp({
+const v1 = defineApp({
   name: 'shop',
   state: () => ({ stock: new Table(), orders: new Table() }),
   effects: { ship: effect() },
@@ -32,16 +32,11 @@ const app = defineApp({
   queries: { stock: ({ stock }) => stock.get('hat') ?? 10 },
 });
 const item = () => 'hat';
-export const shop = shardApp(app, { order: item, pay: item, expire: item, stock: item });
+const keys = { order: item, pay: item, expire: item, stock: item };
 `;
 
-const V2 = `// v2.mts
-import { shardApp } from '@lolraft/sharding/declared';
-import { defineApp, Table } from 'lolraft';
-import { shop as sharded } from './v1.mts';
-
-const { app: v1, keys } = sharded;
-const app = defineApp({
+const V2 = `${V1}
+const v2 = defineApp({
   ...v1,
   version: 2,
   previous: v1,
@@ -56,13 +51,19 @@ const app = defineApp({
     },
   },
 });
-export const shop = shardApp(app, keys);
 `;
 
 describe('the guide', function () {
   this.timeout(600_000);
 
   it('works for a sharded app, with only the app changed', async () => {
-    await followGuide([V1, V2]);
+    await followGuide([
+      `${V1}export const shop = shardApp(v1, keys);\n`,
+      `${V2}export const shop = shardApp(v2, keys);\n`,
+    ]);
+  });
+
+  it('works for an app that logs calls', async () => {
+    await followGuide([`${V1}export const shop = v1;\n`, `${V2}export const shop = v2;\n`]);
   });
 });
