@@ -7,8 +7,15 @@ export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
 export { type BackupContents, encodeBackup } from './machine/backup.js';
 export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
+export { decodeChanges } from './changes/entry.js';
+export { migrate } from './changes/migrate.js';
+export { namesOf } from './changes/plan.js';
+export { hasChanges, UNCHECKED } from './machine/messages.js';
+export { checkInput } from './schema.js';
+export { Runner } from './machine/runner.js';
+export { isPlainObject } from './state/check-value.js';
 export { WatchCheck } from './live/watch-check.js';
-export { errorMessage, synchronous } from './errors.js';
+export { errorMessage, isBug, synchronous } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './calls/upgrade.js';
 export {
@@ -22,9 +29,9 @@ export {
 } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot, versionOfSnapshot } from './machine/snapshot.js';
-export { TaskDraft } from './machine/task-draft.js';
+export { TaskDraft, taskError } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
-export { hasSchema, isSameVersion } from './manifest.js';
+export { fieldsOf, hasSchema, isSameVersion, missingFrom } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
 export { digestOf } from './state/stored-state.js';

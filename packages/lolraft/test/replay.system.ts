@@ -6,6 +6,9 @@ import { classApp, type DeclaredApp, type DeclaredNode, defineApp, RaftError, st
 import { AppTestError, replay } from '../src/testing/index.js';
 import { testNodes } from './support/cluster.js';
 import { failure } from './support/failure.js';
+import { listBackups } from '@lolraft/node/internal';
+import { FsArchive } from '@lolraft/snapshot-fs';
+import { until } from '@lolraft/tool-process-kit';
 
 const bank = defineApp({
   name: 'bank',
@@ -156,6 +159,39 @@ describe('replay', () => {
       migrate: ({ count }) => ({ balance: count, notes: [] }),
     });
     expect(await replay(declared, folder(), { against: () => counter(1) })).to.include({ compared: 1, migrated: true });
+  });
+
+  it('compares the calls in an archive', async () => {
+    const to = path.join(nodes.folder, 'archive');
+    const node = await used({ backup: { to, logInterval: 100 } });
+    await until(async () => (await listBackups(new FsArchive(to))).length > 0, 'a backup');
+    await node.commands.note('again');
+    await node.commands.add(1);
+    await node.close();
+    expect((await replay(bank, to, { against: bank })).compared).to.be.at.least(2);
+    const { difference } = await failure(replay(shouting, to, { against: bank }), AppTestError);
+    expect(difference).to.include({ command: 'note' });
+    expect((await failure(replay(bank, to, { cluster: 'other' }), RaftError)).message).to.include('the cluster other');
+  });
+
+  it('tries the pending migrations on a log of changes, and runs no command', async () => {
+    const to = path.join(nodes.folder, 'archive');
+    const against = defineApp({ ...bank, replicate: 'changes' });
+    const node = await used({ app: against, backup: { to, logInterval: 100 } });
+    await until(async () => (await listBackups(new FsArchive(to))).length > 0, 'a backup');
+    await node.commands.add(20);
+    await node.close();
+    type State = ReturnType<typeof bank.state>;
+    const app = defineApp({ ...withFee, replicate: 'changes', state: () => ({}) as State });
+    const migrating = (change: (state: State) => unknown) => defineApp({ ...app, migrations: { change } });
+    const failing = migrating(({ balance }) => expect.fail(`no fee for ${balance}`));
+    const dropping = migrating((state) => Reflect.deleteProperty(state, 'balance'));
+    for (const source of [to, folder()]) {
+      expect(await replay(app, source)).to.deep.equal({ commands: 0, compared: 0, migrated: false });
+      expect(await replay(dropping, source)).to.include({ migrated: true });
+      expect((await failure(replay(failing, source), AppTestError)).message).to.include('no fee for 55');
+    }
+    expect((await failure(replay(dropping, to, { against }), AppTestError)).message).to.include('reads state.balance');
   });
 
   it('refuses a path that has no data', async () => {

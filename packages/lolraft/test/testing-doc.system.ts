@@ -40,7 +40,7 @@ describe('docs/testing.md', () => {
        await node.close();`,
     );
     const output = await node('--test', '--test-reporter=tap', 'shop.test.mjs', 'deploy.test.mjs');
-    expect(output).to.include('# pass 3').and.include('1 of 1 commands were compared');
+    expect(output).to.include('# pass 3').and.include('# fail 0');
   });
 
   it('describes code that a program which imports lolraft does not load', async () => {

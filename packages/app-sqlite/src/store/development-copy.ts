@@ -3,7 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { copyFileSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import { type CopyOptions, hasDatabase, SCHEMA_FIELD, type SqlStep, type StoredCopy } from '@lolraft/app/internal';
+import {
+  type CopyOptions,
+  hasDatabase,
+  type Meta,
+  SCHEMA_FIELD,
+  type SqlStep,
+  type StoredCopy,
+} from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from '../sql/binding.js';
 import { checkForeignKeys } from '../sql/check-database.js';
@@ -32,8 +39,7 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
     const { meta, tasks } = readRecords(old);
     const fitTo: StoredCopy['fitTo'] = (app, log) => {
       if (!hasDatabase(app)) throw new AppError('INVALID_VALUE', `version ${app.version} is not in SQLite`);
-      // Statements at the end of the schema, such as a new migration of drizzle-kit, may rename or compute data.
-      const changes = declarationOf(app).statementsAfter(meta.manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
+      const changes = pendingSteps(app, meta);
       try {
         if (changes !== undefined) run(module, old, app, changes);
         else copyRows(module, old, (fresh = new Connection(module, path.join(folder, 'new.db'), 'load')), app, copy);
@@ -42,7 +48,7 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
         if (error === undefined || changes === undefined) throw error ?? thrown;
         throw new AppError(error.appCode, `a new statement fails on the old rows (${error.message}): correct that one`);
       }
-      if (changes === undefined && declarationOf(app).history !== undefined)
+      if (changes === undefined && declarationOf(app).form !== 'text')
         log('migrations that had run have changed, so the rows were copied to the new tables without running any');
       return { database: (lines = dump(fresh ?? old, 'snapshot')) };
     };
@@ -51,6 +57,16 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
     close();
     throw error;
   }
+}
+
+/** New statements may rename or compute data. Undefined if statements that have run are edited or gone. */
+function pendingSteps(app: DeclaredApp, { manifest, migrations: applied }: Meta): readonly SqlStep[] | undefined {
+  const declaration = declarationOf(app);
+  const checksums = new Map(declaration.migrations.map(({ name, checksum }) => [name, checksum]));
+  // After a merge of branches, a new migration need not be the last.
+  if (applied?.every(({ name, checksum }) => checksums.get(name) === checksum) === true)
+    return declaration.steps.filter((step) => applied.every(({ name }) => name !== step.name));
+  return declaration.statementsAfter(manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
 }
 
 /** Runs `changes` with the checks of a migration. Without them, it creates the schema. */

@@ -1,7 +1,7 @@
 // The leader's side of `MigrationLog`.
 import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
 import { invalidValue } from '../errors.js';
-import { type Leader, writeEntry } from '../host/leader.js';
+import { type EntryWriter, type Leader, writeEntry } from '../host/leader.js';
 import type { Runner } from '../machine/runner.js';
 import type { NamedMigration } from './declared-migrations.js';
 import { missingFields } from './plan.js';
@@ -17,7 +17,7 @@ const FRAGMENTS_IN_FLIGHT = 16;
  * @throws whatever made a migration fail.
  */
 export async function migrate(
-  leader: Leader,
+  leader: EntryWriter,
   runner: Runner,
   pending: readonly NamedMigration[],
   build: string,
@@ -48,7 +48,7 @@ export async function migrate(
 
 /** Undefined if the term has ended. */
 async function record(
-  leader: Leader,
+  leader: EntryWriter,
   runner: Runner,
   pending: readonly NamedMigration[],
 ): Promise<string[] | undefined> {
@@ -71,7 +71,7 @@ async function record(
   }
 }
 
-async function inSlices<T>({ host, signal }: Leader, runner: Runner, work: Stepwise<T>): Promise<T | undefined> {
+async function inSlices<T>({ host, signal }: EntryWriter, runner: Runner, work: Stepwise<T>): Promise<T | undefined> {
   const slicer = new TimeSlicer(host.clock);
   while (!signal.aborted) {
     const step = runner.withoutPromises(true, () => work.next());

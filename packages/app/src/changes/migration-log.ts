@@ -130,7 +130,7 @@ export class MigrationLog {
 }
 
 /** It changes only a copy of the state. */
-function* migrated(before: StoredState, fragments: readonly string[]): Stepwise<Migrated> {
+export function* migrated(before: StoredState, fragments: readonly string[]): Stepwise<Migrated> {
   let state = cloneState(before);
   const tasks: TaskChange[] = [];
   let rest = '';

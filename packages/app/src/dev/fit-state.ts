@@ -11,6 +11,12 @@ export interface Shape {
   readonly [field: string]: Shape | string | null;
 }
 
+/** Collects the paths of the fields that have entered or left the initial state without a migration. */
+export interface Drift {
+  readonly added: string[];
+  readonly kept: string[];
+}
+
 export function shapeOf(state: object): Shape {
   return Object.fromEntries(Object.entries(state).map(([name, value]) => [name, typeOf(value)]));
 }
@@ -24,31 +30,55 @@ function typeOf(value: unknown): Shape[string] {
 /**
  * Gives a stored state the fields that were added to the initial state of `app`.
  * @param shape that of the initial state with which it was stored.
+ * @param drift for an app that replicates changes. A field that is gone then keeps its data, as in a cluster.
  * @throws {AppError} if a field with data is gone, or has another type.
  */
-export function fitState(stored: StoredState, shape: Shape, app: DeclaredApp): StoredState {
+export function fitState(stored: StoredState, shape: Shape, app: DeclaredApp, drift?: Drift): StoredState {
   const transaction = new Transaction(stored, 'write');
   try {
-    fitObject(transaction.state, shape, app.state() as Record<string, unknown>, 'state');
+    fitObject(transaction.state, shape, app.state() as Record<string, unknown>, 'state', drift);
     return complete(transaction.commitInSteps(transaction.state));
   } finally {
     transaction.end();
   }
 }
 
-function fitObject(data: Record<string, unknown>, shape: Shape, initial: Record<string, unknown>, path: string): void {
+function fitObject(
+  data: Record<string, unknown>,
+  shape: Shape,
+  initial: Record<string, unknown>,
+  path: string,
+  drift?: Drift,
+): void {
   for (const [name, old] of Object.entries(shape)) {
     const value = data[name];
     const type = typeOf(initial[name]);
     const isGone = !Object.hasOwn(initial, name);
     if (!isGone && (old === type || ((old === null || type === null) && ![old, type].includes('Table')))) continue;
     if (isPlainObject(old) && isPlainObject(type)) {
-      if (isPlainObject(value)) fitObject(value, old, initial[name] as typeof initial, `${path}.${name}`);
-    } else if (value instanceof Table ? value.size > 0 : value !== undefined && value !== null)
-      throw invalidValue(`${path}.${name} ${isGone ? 'is gone' : 'has another type'}`);
-    else if (isGone) Reflect.deleteProperty(data, name);
+      if (isPlainObject(value)) fitObject(value, old, initial[name] as typeof initial, `${path}.${name}`, drift);
+    } else if (value instanceof Table ? value.size > 0 : value !== undefined && value !== null) {
+      // A migration may have given it the new type.
+      if (drift === undefined || !(isGone || hasType(value, type)))
+        throw invalidValue(`${path}.${name} ${isGone ? 'is gone' : 'has another type'}`);
+      if (isGone) drift.kept.push(`${path}.${name}`);
+    } else if (isGone) Reflect.deleteProperty(data, name);
     else data[name] = initial[name];
   }
-  for (const [name, value] of Object.entries(initial))
-    if (!Object.hasOwn(shape, name) && !Object.hasOwn(data, name)) data[name] = value;
+  for (const [name, value] of Object.entries(initial)) {
+    if (Object.hasOwn(shape, name)) continue;
+    const stored = data[name];
+    if (!Object.hasOwn(data, name)) {
+      data[name] = value;
+      if (value !== undefined) drift?.added.push(`${path}.${name}`);
+    } else if (drift !== undefined && !hasType(stored, typeOf(value)))
+      throw invalidValue(`${path}.${name} has another type`);
+    else if (drift !== undefined && isPlainObject(stored) && isPlainObject(value))
+      fitObject(stored, {}, value, `${path}.${name}`, drift);
+  }
+}
+
+function hasType(value: unknown, type: Shape[string]): boolean {
+  if (type === null || value === null || value === undefined) return type !== 'Table' && !(value instanceof Table);
+  return isPlainObject(value) ? isPlainObject(type) : typeOf(value) === type;
 }

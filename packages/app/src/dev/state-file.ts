@@ -10,6 +10,8 @@ import { type EncodedFields, Fields } from '../state/fields.js';
 import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js';
 import { newRowTree, type Row, type Tree } from '../state/tree.js';
 import { type Shape, shapeOf } from './fit-state.js';
+import type { MigrationRecord } from '../state/database.js';
+import { withChecksum } from './named-migrations.js';
 
 /** A key with its new value. Without one, it was deleted. */
 type Change<V> = [key: string, value?: V];
@@ -21,6 +23,8 @@ interface Line {
   readonly meta: Meta;
   /** Only in the first line. */
   readonly shape?: Shape | undefined;
+  /** Only in the first line: see `editsOf`. */
+  readonly declared?: readonly MigrationRecord[] | undefined;
   readonly fields?: EncodedFields | undefined;
   readonly tables: readonly [name: string, rows: Change<Row>[]][];
   readonly tasks: readonly Change<TaskRecord>[];
@@ -49,6 +53,7 @@ export class StateFile {
     const line: Line = {
       meta,
       shape: saved === undefined ? shapeOf(rules.app.state()) : undefined,
+      declared: saved === undefined ? rules.migrations?.map(withChecksum) : undefined,
       fields: state.fields === before.fields ? undefined : state.fields.encoded,
       tables: [...state.tables].map(([name, rows]) => [name, changes(before.tables.get(name) ?? newRowTree(), rows)]),
       tasks: changes(saved?.tasks ?? new Tasks().byId, tasks.byId),
@@ -77,10 +82,10 @@ function changes<V>(before: Tree<string, V>, after: Tree<string, V>): Change<V>[
 }
 
 /** @throws {SyntaxError} if the file is damaged. */
-export function readStateFile(file: string): Contents & { readonly shape: Shape } {
+export function readStateFile(file: string): Contents & Pick<Line, 'declared'> & { readonly shape: Shape } {
   // A last line without its line feed was being written, and no caller has got its results.
   const [first = '', ...others] = readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  const { shape = {} } = JSON.parse(first) as Line;
+  const { shape = {}, declared } = JSON.parse(first) as Line;
   let [meta, state] = [{ now: 0, sequence: 0 }, NO_STATE];
   const byId = new Map<string, TaskRecord | undefined>();
   for (const text of [first, ...others]) {
@@ -96,5 +101,5 @@ export function readStateFile(file: string): Contents & { readonly shape: Shape 
   }
   const tasks = new Tasks();
   for (const task of byId.values()) if (task !== undefined) tasks.put(task);
-  return { meta, state, tasks, shape };
+  return { meta, state, tasks, shape, declared };
 }

@@ -27,6 +27,11 @@ export interface Leader {
   readonly isDraining: () => boolean;
 }
 
+/** The part of a leader that writes entries. A trial on a copy of the state has no more. */
+export interface EntryWriter extends Pick<Leader, 'machine' | 'requests' | 'signal'> {
+  readonly host: Pick<AppHost, 'clock' | 'write' | 'maxPayloadBytes'>;
+}
+
 /** The delay before a rejected entry is written again. */
 const RETRY_DELAY_MS = 100;
 
@@ -42,7 +47,7 @@ export async function waitForTrustedClock({ host, requests, signal }: Leader): P
  * @throws {AppError} if the entry was applied and its response is an error.
  */
 export async function writeEntry(
-  { host, machine, requests, signal }: Leader,
+  { host, machine, requests, signal }: EntryWriter,
   operation: Operation,
   input?: string,
 ): Promise<boolean> {

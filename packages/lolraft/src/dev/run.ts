@@ -82,7 +82,11 @@ async function writeBackup(
   let aside: string | undefined;
   if (last !== undefined)
     try {
-      await carryOver(app, { folder: stateFolder(folder, last), scratch, sqlite, log }, write);
+      await carryOver(
+        app,
+        { folder: stateFolder(folder, last), next: stateFolder(folder, run), scratch, sqlite, log },
+        write,
+      );
       return undefined;
     } catch (error) {
       if (![AppError, CorruptionError, SyntaxError].some((type) => error instanceof type)) throw error;

@@ -66,6 +66,7 @@ export class ClusterClient extends RaftClient {
   }
 
   override read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
+    this.#cluster.recordQuery(payload);
     return this.#cluster.read(() => super.read(this.#withKey(payload), options));
   }
 

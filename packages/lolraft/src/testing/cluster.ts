@@ -1,11 +1,12 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
-import { isSameVersion, WatchCheck, Workers } from '@lolraft/app/internal';
+import { decodeMessage, isMessage, isSameVersion, type Request, WatchCheck, Workers } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
 import { AppTestClock, EventLoop, realTimers } from './clocks.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { type Code, describeStep, Instance } from './instance.js';
 import { Nodes } from './nodes.js';
+import { DeployTrial } from './deploys/deploy-trial.js';
 
 export interface ClusterSettings {
   /** Milliseconds since 1970. */
@@ -16,6 +17,9 @@ export interface ClusterSettings {
   readonly timeout: number;
   readonly log: (line: string) => void;
 }
+
+/** Runs work that waits for no handler, and then restarts the timeout of the call. */
+type Untimed = <T>(part: () => Promise<T>) => Promise<T>;
 
 /** While the clock advances, the nodes are restarted and compared after this many entries. */
 const CHECK_INTERVAL = 500;
@@ -34,6 +38,7 @@ export class Cluster {
   /** Shared by all nodes. A class app has no use for them. */
   workers: Workers;
   readonly #settings: ClusterSettings;
+  readonly #trial = new DeployTrial();
   readonly #loop = new EventLoop();
   /** Set inside of handlers, cron jobs and the work of `lead`. */
   readonly #inBackground = new AsyncLocalStorage<true>();
@@ -64,6 +69,7 @@ export class Cluster {
   async start(): Promise<void> {
     try {
       await this.nodes.start();
+      await this.#untilMigrated();
       await this.#settle();
       this.#throwViolation();
     } catch (error) {
@@ -92,12 +98,20 @@ export class Cluster {
     return this.nodes.run(send());
   }
 
+  /** A later deploy repeats it. */
+  recordQuery(payload: Uint8Array): void {
+    if (!isMessage(payload)) return;
+    const { header, input } = decodeMessage<Request>(payload);
+    if (header.type === 'query')
+      this.#trial.calls.add({ kind: 'query', name: header.name, input, after: this.nodes.history.lastIndex });
+  }
+
   /** Returns a function to call after each entry. If a watch of `query` would miss a change, the write fails. */
   watchCheck(query: Uint8Array): () => void {
     let check: WatchCheck | undefined;
     return () => {
       const replica = this.nodes.leader?.replica;
-      if (replica === undefined || this.isClosed) return;
+      if (replica?.requests.build.fits !== true || this.isClosed) return;
       if (check?.replica !== replica) check = new WatchCheck(replica, query);
       const message = check.run();
       if (message !== undefined) this.#violation ??= new AppTestError('MISSED_CHANGE', message);
@@ -116,12 +130,19 @@ export class Cluster {
   }
 
   /** Restarts the nodes with new code, and waits until it is in force. If that fails, goes back to the old code. */
-  async deploy(app: DeclaredApp): Promise<void> {
+  async deploy(app: DeclaredApp, rolling: boolean): Promise<void> {
     const workers = new Workers(app);
     const create = this.#factory(app, workers);
-    let failure: AppTestError | undefined;
-    await this.#exclusive('deploy', async () => {
+    let failure: Error | undefined;
+    await this.#exclusive('deploy', async (untimed) => {
       await this.#settle();
+      const { replica, replicatesChanges } = this.nodes.leader as Instance;
+      if (replica !== undefined && replicatesChanges) {
+        const options = { rolling, history: this.nodes.history, sqlite: this.#settings.sqlite, now: this.clock.date() };
+        // An invalid schema must not close the cluster either.
+        const [trial] = await untimed(() => Promise.allSettled([this.#trial.check(replica, app, options)]));
+        if (trial.status === 'rejected') return void (failure = trial.reason as Error);
+      }
       for (const [queue, handler] of this.workers.handlers) workers.handlers.set(queue, handler);
       workers.leads.push(...this.workers.leads);
       const old = this.nodes.create;
@@ -134,7 +155,9 @@ export class Cluster {
       }
       await this.#settle();
       await this.#verify();
-      if (failure === undefined) await this.nodes.compact();
+      if (failure !== undefined) return;
+      await this.nodes.compact();
+      if (!replicatesChanges) await this.nodes.history.restartAt(this.nodes.leader as Instance);
     });
     if (failure !== undefined) throw failure;
   }
@@ -188,33 +211,50 @@ export class Cluster {
 
   #factory(code: Code, workers: Workers): () => Instance {
     const { seed, log, sqlite } = this.#settings;
+    const { calls } = this.#trial;
     const report = (error: AppTestError, index?: number): void => {
       // A node that replays the entry must not fail a later call.
       if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
     };
     return () =>
-      new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite, isSharded: this.isSharded });
+      new Instance(code, { clock: this.clock, workers, seed, log, report, calls, sqlite, isSharded: this.isSharded });
   }
 
   /** Returns the error if the new code has not come into force. */
   async #upgrade(app: DeclaredApp): Promise<AppTestError | undefined> {
-    const since = this.nodes.comparison.lastIndex;
     try {
-      await this.nodes.history.check(this.nodes.leader as Instance, this.nodes.create());
-      await this.nodes.restartAll(`with version ${app.version}`);
-      await this.nodes.until(() => {
-        const { leader } = this.nodes;
-        if (leader?.replica === undefined) return false;
-        const { meta, latest } = leader.replica.machine;
-        const failure = leader.migrationFailure(since);
-        if (failure !== undefined) throw migrationFailed(app, failure.error);
-        return meta.manifest !== undefined && isSameVersion(meta.manifest, latest.manifest);
-      });
+      if (this.nodes.leader?.replicatesChanges === true) await this.nodes.restartAll('with the new build');
+      else await this.#upgradeCalls(app);
+      await this.#untilMigrated();
       return undefined;
     } catch (error) {
       if (error instanceof AppTestError) return error;
       throw error;
     }
+  }
+
+  async #upgradeCalls(app: DeclaredApp): Promise<void> {
+    const since = this.nodes.comparison.lastIndex;
+    await this.nodes.history.check(this.nodes.leader as Instance, this.nodes.create());
+    await this.nodes.restartAll(`with version ${app.version}`);
+    await this.nodes.until(() => {
+      const { leader } = this.nodes;
+      if (leader?.replica === undefined) return false;
+      const { meta, latest } = leader.replica.machine;
+      const failure = leader.migrationFailure(since);
+      if (failure !== undefined) throw migrationFailed(app, failure.error);
+      return meta.manifest !== undefined && isSameVersion(meta.manifest, latest.manifest);
+    });
+  }
+
+  /** With a log of changes: waits until the leader's build may run. @throws {AppTestError} `MIGRATION_FAILED` */
+  #untilMigrated(): Promise<void> {
+    return this.nodes.until(() => {
+      const { leader } = this.nodes;
+      const build = leader?.replica?.requests.build;
+      if (build?.error !== undefined) throw new AppTestError('MIGRATION_FAILED', build.error);
+      return leader !== undefined && build?.mayRun !== false;
+    });
   }
 
   /** Waits until no timer, effect or cron run is due or under way at the present date. */
@@ -243,17 +283,24 @@ export class Cluster {
   }
 
   /** Runs `work` after all previously queued work. If it fails or times out, the cluster closes. */
-  #exclusive(call: string, work: () => Promise<void>): Promise<void> {
+  #exclusive(call: string, work: (untimed: Untimed) => Promise<void>): Promise<void> {
     if (this.#inBackground.getStore() === true)
       return Promise.reject(new InvalidArgumentError(`call ${call} from the test, not from a handler`));
     const result = this.#queue.then(async () => {
       this.#checkOpen();
       let timer: NodeJS.Timeout | undefined;
+      let startTimer = (): void => undefined;
       const timeout = new Promise<never>((_, reject) => {
-        timer = realTimers.setTimeout(() => reject(this.#timeoutError(call)), this.#settings.timeout);
+        startTimer = () =>
+          void (timer = realTimers.setTimeout(() => reject(this.#timeoutError(call)), this.#settings.timeout));
       });
+      const untimed: Untimed = (part) => {
+        realTimers.clearTimeout(timer);
+        return part().finally(startTimer);
+      };
+      startTimer();
       try {
-        await Promise.race([work(), timeout]);
+        await Promise.race([work(untimed), timeout]);
       } catch (error) {
         await this.#end(error);
         this.#throwViolation();

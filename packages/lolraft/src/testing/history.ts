@@ -1,13 +1,39 @@
-import { AppError, AppFailedError, type AppliedCommand, type StoredSnapshot } from '@lolraft/raft-core';
+import {
+  AppError,
+  AppFailedError,
+  type AppliedCommand,
+  type SnapshotSource,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
 import { type Difference, isSameResult, resultOf, show, stateDifference } from './difference.js';
 import { AppTestError } from './errors.js';
 import { describeStep, type Instance } from './instance.js';
+import type { StateCopy } from './deploys/state-copy.js';
 
-/** The entries of a test cluster since its last deploy, with their responses. */
+/** The entries of a test cluster since its last deploy on a log of calls, with their responses. */
 export class History {
   #base: StoredSnapshot | undefined;
   #entries: { readonly command: AppliedCommand; readonly response: Uint8Array }[] = [];
   #lastIndex = 0;
+
+  get lastIndex(): number {
+    return this.#lastIndex;
+  }
+
+  /** For a log of changes: the states at those of these indexes that it has, in order. `copy` computes them. */
+  async statesAt(indexes: Iterable<number>, copy: StateCopy): Promise<[number, SnapshotSource][]> {
+    const states: [number, SnapshotSource][] = [];
+    await copy.load(this.#base);
+    let applied = this.#base?.index ?? 0;
+    for (const index of [...indexes].sort((a, b) => a - b)) {
+      if (index < applied) continue;
+      for (const { command } of this.#entries)
+        if (command.index > applied && command.index <= index) await copy.apply(command);
+      applied = index;
+      states.push([index, copy.machine.snapshot()]);
+    }
+    return states;
+  }
 
   record(command: AppliedCommand, response: Uint8Array): void {
     if (command.index <= this.#lastIndex) return;

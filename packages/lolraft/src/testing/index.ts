@@ -2,6 +2,7 @@
 export {
   testCluster,
   type ClassTestCluster,
+  type DeployOptions,
   type ShardedTestCluster,
   type TestCluster,
   type TestClusterOptions,

@@ -1,7 +1,11 @@
 import type { DeclaredApp } from '@lolraft/app';
 import {
   decode,
+  decodeChanges,
   decodeMessage,
+  hasChanges,
+  UNCHECKED,
+  versionOf,
   type Entry,
   errorMessage,
   hasDatabase,
@@ -20,6 +24,7 @@ import { isShardedApp } from '../sharded-app/sharded-app.js';
 import { bytesOf, show } from './difference.js';
 import { AppTestError } from './errors.js';
 import { guard } from './guard.js';
+import type { UsedCalls } from './deploys/used-calls.js';
 
 /** A declared app, or a function that creates a class app. */
 export type Code = DeclaredApp | (() => App);
@@ -40,6 +45,8 @@ export interface Step {
 export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
   /** Whether the app runs as one shard that has all keys. */
   readonly isSharded?: boolean;
+  /** Gets the commands of a declared app. */
+  readonly calls?: UsedCalls | undefined;
   /** Gets each use of a forbidden function, and the index of the entry that was being applied. */
   readonly report: (error: AppTestError, index?: number) => void;
 }
@@ -57,7 +64,7 @@ export function describeStep({ index, kind, name, input }: Step): string {
   return `the command ${name}(${input === '' ? '' : show(decode(input))})${kind === 'timer' ? ' of a timer' : ''}`;
 }
 
-/** One copy of an app. Its commands, its migrations and its initial state run under `guard`. */
+/** One copy of an app. With a log of calls, its commands, migrations and initial state run under `guard`. */
 export class Instance {
   readonly app: CodedApp<unknown, unknown>;
   /** Undefined for a class app. */
@@ -66,6 +73,7 @@ export class Instance {
   thrown: unknown;
   readonly #report: InstanceOptions['report'];
   readonly #shard: ShardReplica | undefined;
+  readonly #calls: UsedCalls | undefined;
   #step: Step | undefined;
   /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
   #loggedFailure: { readonly index: number; readonly error: string } | undefined;
@@ -73,8 +81,9 @@ export class Instance {
   #trialError: { readonly error: unknown } | undefined;
 
   /** @throws {InvalidArgumentError} if the app cannot work. @throws {AppTestError} `NONDETERMINISTIC` */
-  constructor(code: Code, { report, isSharded = false, ...options }: InstanceOptions) {
+  constructor(code: Code, { report, calls, isSharded = false, ...options }: InstanceOptions) {
     this.#report = report;
+    this.#calls = calls;
     if (typeof code === 'function') {
       const app = guard('the constructor of the app', report, code);
       this.app = hosted(app, options.log);
@@ -82,12 +91,43 @@ export class Instance {
       const value: App['apply'] = (command, context) => this.#guard(() => apply(command, context));
       Object.defineProperty(app, 'apply', { value, configurable: true });
     } else {
-      if (!hasDatabase(code)) guard('state()', report, code.state);
+      if (!hasDatabase(code) && versionOf(code).migrations === undefined) guard('state()', report, code.state);
       const guarded: ReplicaOptions = { ...options, guard: (run) => this.#guard(run) };
       if (isSharded) this.#shard = new ShardReplica(code, { ...guarded, serves: () => true, held: () => ALL_KEYS });
       this.replica = this.#shard?.replica ?? new Replica(code, guarded);
-      this.app = this.replica.app;
+      this.app = this.#recording(this.replica.app);
     }
+  }
+
+  get replicatesChanges(): boolean {
+    return this.replica?.machine.replicatesChanges === true;
+  }
+
+  /** An entry with changes lacks a long input, so this records the calls before they are evaluated. */
+  #recording(app: Replica['app']): Replica['app'] {
+    const { entryEvaluator: evaluator } = app;
+    if (evaluator === undefined) return app;
+    const entryEvaluator: typeof evaluator = {
+      evaluate: (payload, slot) => {
+        this.#record(payload, slot.index);
+        return evaluator.evaluate(payload, slot);
+      },
+      placeholder: (payload) => evaluator.placeholder(payload),
+      endBatch: (lastIndex) => evaluator.endBatch(lastIndex),
+    };
+    return { ...app, entryEvaluator };
+  }
+
+  #record(payload: Uint8Array, index: number): void {
+    if (this.#calls === undefined || !isMessage(payload)) return;
+    const { entry, input } = readCall(payload);
+    const call = { kind: 'command', after: index - 1 } as const;
+    if (input === undefined) return;
+    if (entry.type === 'command' && entry.version !== UNCHECKED) this.#calls.add({ ...call, name: entry.name, input });
+    if (entry.type !== 'fire' || entry.error !== undefined) return;
+    const timer = this.replica?.machine.tasks.get(entry.key ?? '', entry.id);
+    if (timer !== undefined)
+      this.#calls.add({ ...call, name: timer.name, input: entry.hasInput === true ? input : timer.input });
   }
 
   /** On shards: replaces all rows and tasks with what a move would deliver. */
@@ -128,6 +168,7 @@ export class Instance {
   /** @throws {AppFailedError} if this code cannot apply the entry. */
   apply(command: AppliedCommand): { readonly step: Step; readonly response: Uint8Array } {
     const step = this.#stepOf(command);
+    this.#record(command.payload, command.index);
     this.#step = step;
     try {
       const [response] = this.app.apply([command]) as readonly Uint8Array[];
@@ -152,9 +193,9 @@ export class Instance {
     const step = this.#step;
     const subject = step === undefined || step.kind === 'migration' ? 'migrate' : `the command ${step.name}`;
     try {
-      return guard(subject, (error) => this.#report(error, step?.index), run);
+      return this.replicatesChanges ? run() : guard(subject, (error) => this.#report(error, step?.index), run);
     } catch (error) {
-      if (step === undefined) this.#trialError = { error };
+      if (step === undefined && !this.replicatesChanges) this.#trialError = { error };
       else this.thrown = error;
       throw error;
     }
@@ -162,7 +203,7 @@ export class Instance {
 
   #stepOf({ index, payload }: AppliedCommand): Step {
     if (!isMessage(payload)) return { index, kind: 'command', name: 'apply', input: textOf(payload) };
-    const { header: entry, input } = decodeMessage<Entry>(payload);
+    const { entry, input = '' } = readCall(payload);
     if (entry.type === 'resume' && entry.failure !== undefined)
       this.#loggedFailure = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
@@ -171,4 +212,12 @@ export class Instance {
     if (timer !== undefined) return { index, kind: 'timer', name: timer.name, input: timer.input };
     return { index, kind: 'other', name: entry.type, input };
   }
+}
+
+/** The input is undefined if an entry with changes has left it out. */
+function readCall(payload: Uint8Array): { readonly entry: Entry; readonly input: string | undefined } {
+  const { header: entry, input: body } = decodeMessage<Entry>(payload);
+  if (!hasChanges(payload)) return { entry, input: body };
+  const { changes, input } = decodeChanges(body);
+  return { entry, input: changes.base !== undefined && changes.inputLength === undefined ? input : undefined };
 }

@@ -119,7 +119,6 @@ export class Nodes {
   /** Drops the logs, so that the next deploy needs no older version. */
   async compact(): Promise<void> {
     await this.run(Promise.all([...this.#nodes.values()].map(({ group }) => group.compact())));
-    await this.history.restartAt(this.leader as Instance);
   }
 
   /** Lets the Raft clock run until the promise is settled. */

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { errorMessage, findMigrationError, Workers } from '@lolraft/app/internal';
+import { findMigrationError, Workers } from '@lolraft/app/internal';
 import {
   AppError,
   AppFailedError,
@@ -9,34 +9,44 @@ import {
   InvalidArgumentError,
   SessionTable,
   settingsOf,
+  type SnapshotSource,
 } from '@lolraft/raft-core';
 import { classifyBatch } from '@lolraft/raft-core/internal';
 import type { App } from '../legacy/class-app/types.js';
 import { type Difference, isSameResult, stateDifference } from './difference.js';
-import { AppTestError, migrationFailed } from './errors.js';
+import { AppTestError, cannotRun, migrationFailed } from './errors.js';
 import { checkCode, type Code, describeStep, Instance, type Step } from './instance.js';
 import { differenceAt, isCommand, RecordedResults, resultDiffers } from './recorded-results.js';
 import { openData, type SnapshotData, type StoredData } from './stored-data.js';
+import { checkWaitingTasks, migrateAndCheck } from './deploys/check-build.js';
+import { checkOldCode, impliedCalls, REMOVE_LATER } from './deploys/old-code.js';
+import { StateCopy } from './deploys/state-copy.js';
+import { UsedCalls } from './deploys/used-calls.js';
 
 export interface ReplayOptions {
-  /** The code that has written the data. With it, every command is compared, and a difference shows both values. */
+  /**
+   * The code that has written the data. With a log of changes, it must work on the migrated data. With a log of calls,
+   * every command is compared, and a difference shows both values.
+   */
   readonly against?: DeclaredApp | (() => App) | undefined;
+  /** For an archive with several clusters: the name of one, or the start of its id. */
+  readonly cluster?: string | undefined;
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
 }
 
 export interface ReplayResult {
-  /** The number of commands that were replayed, those of timers included. A backup has none. */
+  /** The number of replayed commands, those of timers included. A backup or a log of changes has none. */
   readonly commands: number;
   /** How many of them had a known old result. The new code has given the same. */
   readonly compared: number;
-  /** Whether the data has an older version, whose state was migrated. */
+  /** Whether the data had pending migrations or an older version, and was migrated. */
   readonly migrated: boolean;
 }
 
 /**
- * Replays the data directory of a node, or a backup file, with new code. Then it migrates the state, if the code has a
- * newer version. It works on a temporary copy, so the node may be running.
+ * Loads a node's data directory, an archive or a backup file with new code, and tries the migrations. A log of calls
+ * runs through that code, and must give the recorded results. It works on a copy, so the node may be running.
  * @param app the result of `defineApp`, or a function that creates a class app.
  * @throws {AppTestError} `REPLAY_DIFFERS` at the first difference, `MIGRATION_FAILED`, `NONDETERMINISTIC`,
  * `NODE_FAILED` if the code cannot run on this data, or `NOTHING_TO_COMPARE`.
@@ -47,15 +57,23 @@ export async function replay(
   source: string,
   options: ReplayOptions = {},
 ): Promise<ReplayResult> {
-  checkOptionNames('replay', options, { against: true, sqlite: true }, { only: true });
-  const { against } = options;
+  checkOptionNames('replay', options, { against: true, cluster: true, sqlite: true }, { only: true });
+  const { against, cluster } = options;
+  if (cluster !== undefined && typeof cluster !== 'string') throw new InvalidArgumentError('cluster must be a string');
   checkCode('replay', app);
   if (against !== undefined) checkCode('the option against', against);
   if (typeof source !== 'string')
-    throw new InvalidArgumentError('replay needs the path of a data directory or a backup');
-  const data = await openData(source);
+    throw new InvalidArgumentError('replay needs the path of a data directory, an archive or a backup');
+  const data = await openData(source, cluster);
   try {
     const run = await replayAll(data, app, options);
+    const state = run.stateOfChanges();
+    if (state !== undefined)
+      return {
+        commands: run.commands,
+        compared: run.compared,
+        migrated: await tryBuild(app as DeclaredApp, state, run.calls, options),
+      };
     await checkStates(run);
     const result = { commands: run.commands, compared: run.compared, migrated: run.migrate() };
     if (result.compared > 0 || (result.commands === 0 && result.migrated)) return result;
@@ -69,6 +87,28 @@ export async function replay(
   } finally {
     await data.close();
   }
+}
+
+/** Checks a deploy onto a log of changes. Returns whether it has pending migrations. */
+async function tryBuild(
+  app: DeclaredApp,
+  state: SnapshotSource,
+  calls: UsedCalls,
+  { against, sqlite }: ReplayOptions,
+): Promise<boolean> {
+  const old = typeof against === 'function' ? undefined : against;
+  const options = { sqlite, now: Date.now() };
+  await using next = new StateCopy(app, options);
+  await next.load(state);
+  const { pending, isBehind } = next.plan;
+  await migrateAndCheck(next);
+  if (!isBehind) checkWaitingTasks(next, old);
+  if (old !== undefined && pending.length > 0) {
+    await using before = new StateCopy(old, options);
+    await before.load(state);
+    await checkOldCode(before, next, [...calls.list(), ...impliedCalls(before)], REMOVE_LATER);
+  }
+  return pending.length > 0;
 }
 
 /** Begins before the snapshot if the log still has all entries, and the code still has the rules for them. */
@@ -109,6 +149,7 @@ async function checkStates(complete: Run): Promise<void> {
 
 /** One pass over the log, with the new code and, if it is given, with the old code. */
 class Run {
+  readonly calls = new UsedCalls();
   commands = 0;
   /** The index of the last applied entry. */
   index: number;
@@ -141,6 +182,10 @@ class Run {
     this.#recorded = new RecordedResults(this.#old ?? this.#new, name, base);
   }
 
+  get #hasChanges(): boolean {
+    return this.#new.replica?.machine.meta.base !== undefined;
+  }
+
   get compared(): number {
     return this.#old === undefined ? this.#recorded.compared : this.commands;
   }
@@ -159,13 +204,19 @@ class Run {
       sessions.forgo(batch.lastIndex);
       for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
         const command = commands.get(index);
-        if (command === undefined) await this.#recorded.passed(batch, index);
-        else this.#apply(command, cache.answered(batch.session(index), batch.sequence(index), Infinity));
-        if (index === snapshot?.index) await this.#recorded.reached(snapshot);
+        if (command !== undefined)
+          this.#apply(command, cache.answered(batch.session(index), batch.sequence(index), Infinity));
+        else if (!this.#hasChanges) await this.#recorded.passed(batch, index);
+        if (index === snapshot?.index && !this.#hasChanges) await this.#recorded.reached(snapshot);
         this.index = index;
       }
     }
     return this;
+  }
+
+  /** Undefined unless the data has a log of changes by now. */
+  stateOfChanges(): SnapshotSource | undefined {
+    return this.#hasChanges ? this.#new.state() : undefined;
   }
 
   /** The first difference between the states of the old and the new code. */
@@ -197,6 +248,8 @@ class Run {
       cannotRun(error);
     }
     this.#throwViolation();
+    // Such an entry has run no code.
+    if (this.#hasChanges) return;
     const { step, response } = old ?? applied;
     if (!isSameResult(response, applied.response)) throw resultDiffers(step, response, applied.response);
     this.#recorded.applied(step, response, cached);
@@ -216,6 +269,7 @@ class Run {
       workers: new Workers(code as DeclaredApp),
       log: () => undefined,
       report,
+      calls: this.calls,
       sqlite,
     });
     this.#throwViolation();
@@ -225,8 +279,4 @@ class Run {
   #throwViolation(): void {
     if (this.#violation !== undefined) throw this.#violation;
   }
-}
-
-function cannotRun(cause: unknown): never {
-  throw new AppTestError('NODE_FAILED', `a node with this code would stop: ${errorMessage(cause)}`, { cause });
 }

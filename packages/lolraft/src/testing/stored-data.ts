@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { cp, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { errorMessage } from '@lolraft/app/internal';
@@ -18,6 +18,9 @@ import {
 } from '@lolraft/raft-core';
 import { isCheckpoint } from '@lolraft/raft-core/internal';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
+import { findRestorePoint, listBackups, openArchive, openBundle, SHARDS } from '@lolraft/node/internal';
+import { openBucket } from '../node/open-bucket.js';
+import { warnOnConsole } from '../open-client.js';
 
 export interface SnapshotData extends StoredSnapshot {
   /** The encoded session table. */
@@ -25,7 +28,7 @@ export interface SnapshotData extends StoredSnapshot {
   readonly digests: Pick<ResourceHeader, 'results' | 'checks'>;
 }
 
-/** The snapshot and the log of a data directory or a backup. */
+/** The snapshot and the log of a data directory, an archive or a backup. */
 export interface StoredData {
   readonly snapshot: SnapshotData | undefined;
   readonly configuration: Configuration;
@@ -43,14 +46,16 @@ const BATCH_BYTES = 256 * 1024;
 const COPY_ATTEMPTS = 3;
 
 /** Never changes `source`. @throws {RaftError} if it is not lol data, or is corrupt. */
-export async function openData(source: string): Promise<StoredData> {
+export async function openData(source: string, cluster?: string): Promise<StoredData> {
+  if (/^s3:\/\//i.test(source)) return openLatestPoint(source, cluster);
   const info = await stat(source).catch((error: unknown) => {
-    throw new InvalidArgumentError(`replay needs a data directory or a backup file: ${errorMessage(error)}`);
+    throw new InvalidArgumentError(
+      `replay needs a data directory, an archive or a backup file: ${errorMessage(error)}`,
+    );
   });
-  if (!info.isDirectory()) {
-    const opened = await openSnapshot(() => createReadStream(source));
-    return { ...opened, isComplete: false, lastIndex: opened.snapshot.index, entries: () => [], close: async () => {} };
-  }
+  if (!info.isDirectory()) return { ...(await openFile(source)), close: async () => {} };
+  const { files } = await existingFormat(source);
+  if (!(await readdir(source)).includes(files[0])) return openLatestPoint(path.resolve(source), cluster);
   for (let attempt = 1; ; attempt++) {
     try {
       return await openCopy(source);
@@ -58,6 +63,47 @@ export async function openData(source: string): Promise<StoredData> {
       if (error instanceof InvalidArgumentError || attempt === COPY_ATTEMPTS) throw error;
     }
   }
+}
+
+/** The last backup of an archive and the entries after it, as a restore reads them. */
+async function openLatestPoint(location: string, cluster: string | undefined): Promise<StoredData> {
+  using opened = await openArchive(location, openBucket);
+  const backups = await listBackups(opened.archive);
+  if (backups.length === 0)
+    throw new InvalidArgumentError(
+      `${location} is not the data directory of a node, such as data/shop/n1, and no archive with a backup`,
+    );
+  const point = await findRestorePoint(
+    opened.archive,
+    { cluster },
+    { onProgress: () => undefined, warn: warnOnConsole },
+  );
+  if (backups.some(({ history, version }) => history === point.history && version === SHARDS))
+    throw new InvalidArgumentError(`${location} has shards: replay needs a cluster without them`);
+  const folder = await mkdtemp(path.join(tmpdir(), 'lolraft-replay-'));
+  const close = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    await writeFile(path.join(folder, 'point'), point.read());
+    return { ...(await openFile(path.join(folder, 'point'))), close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+/** @param file a backup, or a bundle. */
+async function openFile(file: string): Promise<Omit<StoredData, 'close'>> {
+  const bundle = await openBundle(file);
+  const opened = await openSnapshot(() => bundle?.backup() ?? createReadStream(file));
+  const { index } = opened.snapshot;
+  async function* entries(after: number, to: number): AsyncGenerator<EntryBatch> {
+    for await (const batch of bundle?.entries(index) ?? []) {
+      if (batch.firstIndex > to) return;
+      if (batch.lastIndex > after)
+        yield batch.slice(Math.max(batch.firstIndex, after + 1), Math.min(batch.lastIndex, to));
+    }
+  }
+  return { ...opened, isComplete: false, lastIndex: bundle?.lastIndex ?? index, entries };
 }
 
 async function openSnapshot(
@@ -77,8 +123,6 @@ async function openSnapshot(
 async function openCopy(directory: string): Promise<StoredData> {
   const format = await existingFormat(directory);
   const names = await readdir(directory);
-  if (!names.includes(format.files[0]))
-    throw new InvalidArgumentError(`${directory} is not the data directory of a node, such as data/shop/n1`);
   const copy = await mkdtemp(path.join(tmpdir(), 'lolraft-replay-'));
   const snapshots = new FsSnapshots(path.join(copy, SNAPSHOTS));
   let storage: RaftStorage | undefined;
@@ -106,7 +150,7 @@ async function openCopy(directory: string): Promise<StoredData> {
     const tag = isCheckpoint(group.snapshot) ? undefined : group.snapshot.tag;
     if (isCheckpoint(group.snapshot) && group.firstIndex > 1)
       throw new InvalidArgumentError(
-        `${directory} has a database, and its log is compacted: replay a backup, or the directory of a newer cluster`,
+        `${directory} has a database, and its log is compacted: replay its archive, or a backup`,
       );
     if (tag !== undefined && !names.includes(SNAPSHOTS))
       throw new InvalidArgumentError(`the snapshots of ${directory} are in another store: replay a backup instead`);

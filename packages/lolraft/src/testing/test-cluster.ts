@@ -24,6 +24,14 @@ export interface TestClusterOptions {
   readonly sqlite?: string | undefined;
 }
 
+export interface DeployOptions {
+  /**
+   * For a cluster that replicates changes. False says that all nodes stop for this deploy, so the previous build need
+   * not work on the migrated data. Default: true.
+   */
+  readonly rolling?: boolean | undefined;
+}
+
 type ClusterFor<A> = unknown extends A
   ? ClassTestCluster<A & App>
   : A extends DeclaredApp
@@ -43,7 +51,7 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
  *
  * A write resolves when the effects and timers that are due have run. Then one node has restarted from a snapshot,
  * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ,
- * or if a command has used a function such as `Date.now()`.
+ * or if an app that logs calls has used a function such as `Date.now()`.
  * @throws {InvalidArgumentError | AppTestError}
  */
 export function testCluster<A extends DeclaredApp>(
@@ -98,7 +106,14 @@ function isDate(milliseconds: number): boolean {
   return new Date(milliseconds).getTime() === milliseconds;
 }
 
-async function deploy<B extends DeclaredApp>(cluster: Cluster, code: B | AppWithKeys<B>): Promise<TestCluster<B>> {
+async function deploy<B extends DeclaredApp>(
+  cluster: Cluster,
+  code: B | AppWithKeys<B>,
+  options: DeployOptions = {},
+): Promise<TestCluster<B>> {
+  checkOptionNames('deploy', options, { rolling: true }, { only: true });
+  const { rolling = true } = options;
+  if (typeof rolling !== 'boolean') throw new InvalidArgumentError('rolling must be true or false');
   if (isShardedApp(code) !== cluster.isSharded)
     throw new InvalidArgumentError(
       cluster.isSharded
@@ -107,7 +122,7 @@ async function deploy<B extends DeclaredApp>(cluster: Cluster, code: B | AppWith
     );
   const { app, keys } = isShardedApp(code) ? code : { app: code, keys: undefined };
   if (!isDeclaredApp(app)) throw new InvalidArgumentError('deploy needs the result of defineApp');
-  await cluster.deploy(app);
+  await cluster.deploy(app, rolling);
   return new TestCluster(app, cluster, keys);
 }
 
@@ -161,12 +176,13 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
 
   /**
    * Restarts the nodes one by one with new code, and waits until it takes effect. Handlers stay registered.
+   * With `replicate: 'changes'`, it first repeats the test's calls with the previous build on migrated copies.
    * @returns the same cluster with the types of the new code. This object remains usable as a client with the old
    * code.
    * @throws {AppTestError} such as `MIGRATION_FAILED`. After a failed migration, the cluster runs the old code again.
    */
-  deploy<B extends DeclaredApp>(app: B): Promise<TestCluster<B>> {
-    return deploy(this.#cluster, app);
+  deploy<B extends DeclaredApp>(app: B, options?: DeployOptions): Promise<TestCluster<B>> {
+    return deploy(this.#cluster, app, options);
   }
 
   /** Stops the nodes, and ends all watches. A cluster that is not closed does not keep the process alive. */

@@ -1,0 +1,51 @@
+// The development mode for an app that replicates changes. Its migrations are still being written.
+import { complete } from '@lolraft/raft-core/internal';
+import type { NamedMigration } from '../changes/declared-migrations.js';
+import { storeTasks } from '../changes/entry.js';
+import { migrated } from '../changes/migration-log.js';
+import { recordMigrations } from '../changes/record-migrations.js';
+import type { Version } from '../define-app.js';
+import type { Contents } from '../machine/snapshot.js';
+import type { MigrationRecord } from '../state/database.js';
+import { hashText } from '../state/digest.js';
+import type { StoredState } from '../state/stored-state.js';
+
+/** How the migrations of the code differ from those of the last start. */
+export interface Edits {
+  readonly pending: readonly NamedMigration[];
+  readonly edited: readonly MigrationRecord[];
+  readonly removed: readonly MigrationRecord[];
+}
+
+/** A function gets the hash of its source text. A cluster has none for it, because a build tool may change that. */
+export function withChecksum({ name, checksum, change, rows = {} }: NamedMigration): MigrationRecord {
+  const source = [change, ...Object.entries(rows).flat()].map(String).join();
+  return { name, checksum: checksum ?? String(hashText(source.replaceAll(/\s+/g, ''))) };
+}
+
+/** @param declared the migrations of the code that has stored the data, each `withChecksum`. */
+export function editsOf(
+  { migrations = [] }: Version,
+  applied: readonly MigrationRecord[] = [],
+  declared: readonly MigrationRecord[] = applied,
+): Edits {
+  const isApplied = ({ name }: MigrationRecord): boolean => applied.some((each) => each.name === name);
+  const checksums = new Map(migrations.map((each) => [each.name, withChecksum(each).checksum]));
+  const changed = declared.filter((each) => isApplied(each) && checksums.get(each.name) !== each.checksum);
+  const removed = changed.filter(({ name }) => !checksums.has(name));
+  const isRenamed = ({ name }: MigrationRecord): boolean => removed.some((old) => old.checksum === checksums.get(name));
+  return {
+    pending: migrations.filter((each) => !isApplied(each) && !isRenamed(each)),
+    edited: changed.filter(({ name }) => checksums.has(name)),
+    removed,
+  };
+}
+
+/** Returns the state in memory after `pending`, and changes the tasks. @throws {AppError} */
+export function runMigrations(code: Version, { meta, state, tasks }: Contents, pending: Edits['pending']): StoredState {
+  // With the code's own manifest, no field counts as missing: `fitState` adds those.
+  const lines = complete(recordMigrations(code, { meta: { ...meta, manifest: code.manifest }, state, tasks }, pending));
+  const result = complete(migrated(state, lines));
+  storeTasks(tasks, result.tasks);
+  return result.state;
+}

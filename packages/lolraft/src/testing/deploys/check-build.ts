@@ -1,0 +1,47 @@
+import type { DeclaredApp } from '@lolraft/app';
+import { fieldsOf, isPlainObject, missingFrom, taskError } from '@lolraft/app/internal';
+import { AppTestError } from '../errors.js';
+import type { StateCopy } from './state-copy.js';
+
+/**
+ * Runs the pending migrations of a copy, and checks that its build has all fields of its `state()` then. A node checks
+ * only those at the top.
+ * @throws {AppTestError} `MIGRATION_FAILED`
+ */
+export async function migrateAndCheck(copy: StateCopy): Promise<void> {
+  const { meta, latest, usesEngine } = copy.machine;
+  // Keys that differ between two calls of `state()` are data.
+  const declared = usesEngine || copy.plan.isBehind || meta.manifest === undefined ? [] : fieldsOf(copy.app.state());
+  const paths = latest.manifest.fields.filter((path) => declared.includes(path));
+  const missing = (): string[] => copy.read((state) => paths.filter((path) => lacks(state, path)));
+  const deletedByCommands = missing().filter((path) => meta.manifest?.fields.includes(path));
+  const failure = await copy.migrate();
+  if (failure !== undefined) throw failure;
+  const lacking = missingFrom(deletedByCommands, missing());
+  if (lacking.length > 0)
+    throw new AppTestError(
+      'MIGRATION_FAILED',
+      `state() has ${lacking.join(', ')}, and the migrated state has not: add a migration that creates it`,
+    );
+}
+
+/** A parent that is absent or null needs no fields. A key may have dots itself. */
+function lacks(object: unknown, path: string): boolean {
+  if (!isPlainObject(object) || Object.hasOwn(object, path.replace(/ \(Table\)$/, ''))) return false;
+  const parent = Object.keys(object).find((name) => path.startsWith(`${name}.`));
+  return parent === undefined ? !path.includes('.') : lacks(object[parent], path.slice(parent.length + 1));
+}
+
+/**
+ * In a cluster, timers and effects that a build cannot run wait for another build.
+ * @param old those that it could not run either do not count.
+ * @throws {AppTestError} `MIGRATION_FAILED`
+ */
+export function checkWaitingTasks({ app, machine }: StateCopy, old: DeclaredApp | undefined): void {
+  for (const task of machine.tasks.values()) {
+    if (task.kind === 'cron' || task.error !== undefined) continue;
+    const error = taskError(app, task, 'rewrite or drop them in a migration');
+    if (error !== undefined && (old === undefined || taskError(old, task) === undefined))
+      throw new AppTestError('MIGRATION_FAILED', error);
+  }
+}

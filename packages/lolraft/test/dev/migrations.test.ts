@@ -1,0 +1,55 @@
+import { expect } from 'chai';
+import { defineApp } from '../../src/index.js';
+import { Laptop } from './support.js';
+
+type State = Record<string, unknown>;
+type Migrations = Record<string, (state: State) => unknown>;
+
+const calls = defineApp({
+  name: 'box',
+  state: (): State => ({ text: '' }),
+  commands: { set: (state, values: State) => void Object.assign(state, values) },
+  queries: { all: (state) => ({ ...state }) },
+});
+const shout = (state: State): unknown => (state['text'] = `${String(state['text'])}!`);
+const ask = (state: State): unknown => (state['text'] = `${String(state['text'])}?`);
+
+describe('named migrations in the development mode', function () {
+  this.timeout(60_000);
+  const laptop = new Laptop();
+
+  async function run(migrations: Migrations, values?: State, state = calls.state): Promise<State> {
+    const node = await laptop.start(defineApp({ ...calls, replicate: 'changes', state, migrations }));
+    if (values !== undefined) await node.commands.set(values);
+    return node.queries.all();
+  }
+
+  it('takes over the data of a log of calls, runs a migration once, and goes back', async () => {
+    await (await laptop.start(defineApp({ ...calls, version: 3 }))).commands.set({ text: 'a' });
+    for (let i = 0; i < 2; i++) expect(await run({ shout })).to.deep.equal({ text: 'a!' });
+    expect(await (await laptop.start(calls)).queries.all()).to.deep.equal({ text: 'a!' });
+    expect(laptop.lines).to.deep.equal([]);
+  });
+
+  it('redoes an edited migration and undoes a removed one, but never loses a command', async () => {
+    await run({}, { text: 'a' });
+    await run({ mark: shout });
+    expect(await run({ mark: ask })).to.deep.equal({ text: 'a?' });
+    expect(await run({})).to.deep.equal({ text: 'a' });
+    await run({ mark: ask }, { text: 'b' });
+    for (const migrations of [{ mark: shout }, { renamed: shout }, { mark: ask }])
+      expect(await run(migrations)).to.deep.equal({ text: 'b' });
+    expect(laptop.lines.at(-1)).to.include('mark is edited, and does not run again');
+  });
+
+  it('follows state(), and returns the data once a failing migration is corrected', async () => {
+    await run({}, { text: '7' });
+    expect(await run({}, undefined, () => ({ fee: 1 }))).to.deep.equal({ text: '7', fee: 1 });
+    expect(laptop.lines.join()).to.include('state.fee got its initial').and.include('state.text is no longer');
+    const state = (): State => ({ text: Math.random(), fee: '' });
+    expect(await run({ convert: () => JSON.parse('{') as unknown }, undefined, state)).to.include({ fee: '' });
+    expect(laptop.lines.at(-1)).to.include('the migration convert has failed');
+    const convert = (old: State): unknown => Object.assign(old, { text: Number(old['text']), fee: 'one' });
+    expect(await run({ convert }, undefined, state)).to.deep.equal({ text: 7, fee: 'one' });
+  });
+});
