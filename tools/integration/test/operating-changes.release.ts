@@ -1,0 +1,79 @@
+import { rejects } from 'node:assert/strict';
+import { rmSync } from 'node:fs';
+import { shardApp } from '@lolraft/sharding/declared';
+import { expect } from 'chai';
+import { defineApp, start, Table } from 'lolraft';
+import { describe, it } from 'mocha';
+import {
+  type State,
+  archivedLog,
+  backups,
+  cluster,
+  deploy,
+  exported,
+  exportFile,
+  itRestoresAnyPoint,
+  listen,
+  notes,
+  raftctl,
+  restored,
+  stopArchived,
+  useCluster,
+} from './support/operating-changes.js';
+
+describe('operating an app that replicates changes', function () {
+  this.timeout(120_000);
+  useCluster();
+
+  itRestoresAnyPoint('SQLite');
+
+  it('restores from a backup that is older than the initial state', async () => {
+    await listen('n1');
+    let isBroken = false;
+    const state = (): State => {
+      if (isBroken) throw new Error('no seed data');
+      return { rows: new Table() };
+    };
+    const app = notes('memory', ['double'], { state });
+    isBroken = true;
+    await deploy(app);
+    await cluster.logged('no seed data');
+    expect(await raftctl('app', 'status')).to.match(/a node is not ready: n1: .*no seed data/);
+    isBroken = false;
+    await (await deploy(app)).commands.add(1);
+    await stopArchived();
+    for (const file of backups().slice(1)) rmSync(file);
+    const { index } = (await archivedLog()).find(({ migrations }) => migrations)!;
+    expect(await exported()).to.deep.equal([1]);
+    await rejects(exported('--before', index), /no entry yet/);
+    expect(await restored(app, { before: index })).to.deep.equal([0]);
+    expect(await restored(app)).to.deep.equal([0, 1]);
+  });
+
+  it('reaches shards only through a cluster that logs calls', async () => {
+    await listen('n1');
+    const calls = defineApp({
+      name: 'notes',
+      state: () => ({ rows: new Table<string, number>() }),
+      commands: { add: ({ rows }, key: string) => void rows.set(key, 1) },
+      queries: { get: ({ rows }, key: string) => rows.get(key) },
+    });
+    const app = shardApp(calls, { add: (key) => key, get: (key) => key });
+    const save = async (name: string): Promise<string> => {
+      await raftctl('snapshot', 'save', cluster.path(name));
+      await cluster.stop('n1');
+      rmSync(cluster.path('n1'), { recursive: true });
+      return cluster.path(name);
+    };
+    await (await deploy(defineApp({ ...calls, replicate: 'changes' }))).commands.add('a');
+    const restore = await save('changes');
+    await rejects(start({ ...cluster.options('n1'), app, restore }), /first restore it without shards/);
+    await (await deploy(calls, 'n1', { restore })).commands.add('z');
+    const file = await save('calls');
+    const starting = start({ ...cluster.options('n1'), app, bootstrap: 'manual' });
+    const [node] = await Promise.all([starting.then((each) => cluster.adopt(each)), raftctl('init', '--from', file)]);
+    expect(await node.queries.get('a')).to.equal(1);
+    await raftctl('shards', 'split', 'm');
+    await rejects(exportFile(), /has shards/);
+  });
+});

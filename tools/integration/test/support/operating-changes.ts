@@ -1,0 +1,221 @@
+import { rejects } from 'node:assert/strict';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { type Database, sqlite } from '@lolraft/app-sqlite';
+import { connectionOf, processTerminal } from '@lolraft/cli';
+import { run } from '@lolraft/raftctl';
+import { freePort, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { type DeclaredApp, defineApp, start, Table } from 'lolraft';
+import { afterEach, before, it } from 'mocha';
+
+export type State = { rows: Table<number, number> } | Database;
+type Notes = ReturnType<typeof notes>;
+
+export interface Listed {
+  readonly index: number;
+  readonly name?: string;
+  readonly input?: number;
+  readonly error?: string;
+  readonly migrations?: string[];
+  readonly hasNoEffect?: true;
+}
+
+const SCHEMA = `CREATE TABLE rows (key INTEGER PRIMARY KEY, value, parent REFERENCES rows DEFERRABLE INITIALLY DEFERRED)`;
+/** On SQLite, this row breaks a foreign key at its commit. */
+export const ORPHAN = 99;
+
+/** Without `migrations`, it logs calls. Each migration doubles the values, except that `bad` fails. */
+export function notes(kind: string, migrations?: string[], more: object = {}) {
+  const each = <T>(make: (name: string) => T) =>
+    Object.fromEntries(migrations?.map((name) => [name, make(name)]) ?? []);
+  const tableOf = (name: string): string => (name === 'bad' ? 'missing' : 'rows');
+  const sql = migrations && { schema: SCHEMA, ...each((name) => `UPDATE ${tableOf(name)} SET value = 2 * value`) };
+  const options: object = {
+    ...(migrations && { replicate: 'changes' }),
+    ...(kind === 'SQLite'
+      ? { state: sql ? sqlite(sql) : sqlite(SCHEMA) }
+      : { migrations: each((name) => ({ rows: { [tableOf(name)]: (value: number) => 2 * value } })) }),
+    ...more,
+  };
+  return defineApp({
+    name: 'notes',
+    state: (): State => ({ rows: new Table() }),
+    commands: {
+      add(state, n: number) {
+        if ('rows' in state) state.rows.set(n, n);
+        else state.prepare('INSERT INTO rows VALUES (?, ?, ?)').run(n, n, n === ORPHAN ? -1 : null);
+      },
+    },
+    queries: {
+      all: (state): unknown[] =>
+        'rows' in state
+          ? [...state.rows.values()]
+          : state
+              .prepare('SELECT value FROM rows')
+              .all()
+              .flatMap((row) => Object.values(row as Record<string, unknown>)),
+    },
+    ...options,
+  });
+}
+
+export function select(file: string, sql: string): unknown[][] {
+  type Open = new (file: string) => { prepare(sql: string): { all(): Record<string, unknown>[] }; close(): void };
+  const binding = createRequire(import.meta.url)(SQLITE_BINDING) as Open & { DatabaseSync?: Open };
+  const database = new (binding.DatabaseSync ?? binding)(file);
+  try {
+    return database
+      .prepare(sql)
+      .all()
+      .map((row) => Object.values(row));
+  } finally {
+    database.close();
+  }
+}
+
+export const cluster: LocalCluster = new LocalCluster();
+export const archive = (): string => cluster.path('archive');
+let count = 0;
+
+export async function listen(...ids: string[]): Promise<void> {
+  cluster.members = {};
+  for (const id of ids) cluster.members[id] = `ws://127.0.0.1:${await freePort()}`;
+}
+
+/** Returns the standard output. @throws with all output, if the command fails. */
+export async function raftctl(...args: (string | number)[]): Promise<string> {
+  const [out, notices]: [string[], string[]] = [[], []];
+  const terminal = {
+    ...processTerminal,
+    print: (line: string) => void out.push(line),
+    note: (line: string) => void notices.push(line),
+    progress: () => undefined,
+  };
+  const endpoints = Object.values(cluster.members).join();
+  const code = await run([...args.map(String), '--endpoints', endpoints], { terminal, connect: connectionOf });
+  if (code !== 0) throw new Error([...out, ...notices].join('\n'));
+  return out.join('\n');
+}
+
+export const jsonLines = async <T = Listed>(...args: string[]): Promise<T[]> =>
+  (await raftctl(...args, '--json')).split('\n').map((line) => JSON.parse(line) as T);
+export const archivedLog = (): Promise<Listed[]> => jsonLines('archive', 'log', archive());
+export const recentLog = async (...args: string[]): Promise<Listed[]> =>
+  (JSON.parse(await raftctl('app', 'log', '--json', ...args)) as { commands: Listed[] }).commands;
+
+export function backups(): string[] {
+  const folder = cluster.path('archive', 'backups');
+  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
+  return names
+    .filter((name) => /[/\\]\d{16}-[\w-]+$/.test(name))
+    .map((name) => `${folder}/${name}`)
+    .sort()
+    .reverse();
+}
+
+export async function deploy<A extends DeclaredApp>(app: A, id = 'n1', options: object = {}) {
+  await cluster.stop(id);
+  const common = {
+    sqlite: SQLITE_BINDING,
+    backup: { to: archive(), logInterval: 20 },
+    consensus: { checkInterval: 20 },
+  };
+  const node = cluster.adopt(await start({ ...cluster.options(id), ...common, ...options, app }));
+  await until(() => backups().length > 0, 'the first backup');
+  return node;
+}
+
+/** Stops the node once the archive has the log of its last command. */
+export async function stopArchived(): Promise<void> {
+  const last = new RegExp(`^${(await recentLog()).at(-1)!.index} `, 'm');
+  await until(async () => last.test(await raftctl('archive', 'log', archive())), 'the last command is archived');
+  await cluster.stop('n1');
+}
+
+/** The values of a restored cluster, after it has added a 0. A refused restore must leave no cluster behind. */
+export async function restored(app: Notes, target: object = {}): Promise<unknown[]> {
+  const options = { ...cluster.options('drill'), members: { drill: 'ws://127.0.0.1:0' }, sqlite: SQLITE_BINDING };
+  const node = await start({ ...options, app, drill: true, restore: { from: archive(), ...target } });
+  try {
+    await node.commands.add(0);
+    return await node.queries.all();
+  } finally {
+    await node.close();
+    rmSync(options.folder, { recursive: true });
+  }
+}
+
+export async function exportFile(...args: (string | number)[]): Promise<string> {
+  const file = cluster.path(`${count++}.db`);
+  await raftctl('app', 'export', file, '--sqlite', SQLITE_BINDING, ...args).finally(() =>
+    expect(readdirSync(cluster.folder).filter((name) => name.includes('.partial'))).to.deep.equal([]),
+  );
+  return file;
+}
+
+export const exported = async (...args: (string | number)[]): Promise<number[]> =>
+  select(await exportFile('--from', archive(), ...args), 'SELECT value FROM rows')
+    .flat()
+    .map(Number);
+
+/** Call it in each suite. */
+export function useCluster(): void {
+  before(prepareSqlite);
+  afterEach(() => cluster[Symbol.asyncDispose]());
+}
+
+/** The tests that both kinds of state must pass. */
+export function itRestoresAnyPoint(kind: 'memory' | 'SQLite'): void {
+  it(`exports and restores the points around a migration, in ${kind}`, async () => {
+    await listen('n1');
+    await (await deploy(notes(kind, []))).commands.add(1);
+    const at = new Date().toISOString();
+    const next = notes(kind, ['double']);
+    await (await deploy(next)).commands.add(5);
+    const { index } = (await recentLog('--name', '(migration)')).at(-1)!;
+    await stopArchived();
+    // The migration is replayed then.
+    for (const file of backups().slice(1)) rmSync(file);
+    expect(await raftctl('archive', 'log', archive())).to.match(
+      new RegExp(`^${index} .* \\(migration\\) double$`, 'm'),
+    );
+    expect(await exported()).to.deep.equal([2, 5]);
+    expect(await exported('--before', index + 1)).to.deep.equal([2]);
+    expect(await exported('--before', index)).to.deep.equal([1]);
+    expect(await exported('--at', at)).to.deep.equal([1]);
+
+    await rejects(restored(next, { before: index }), /runs the migration double on the restored state.*--migrate/);
+    await rejects(restored(notes(kind, ['other'])), /does not fit the backup: .* other, but lacks the applied double/);
+    expect(await restored(notes(kind, []), { before: index })).to.deep.equal([0, 1]);
+    expect(await restored(next, { before: index, migrate: true })).to.deep.equal([0, 2]);
+    expect(await restored(notes(kind, ['double', 'again']))).to.deep.equal([0, 4, 10]);
+    expect(cluster.output).to.include('runs the migration again on the restored state');
+  });
+
+  it(`needs no old code from the move on, and goes back by a restore, in ${kind}`, async () => {
+    await listen('n1');
+    const [previous, plain] = [notes(kind, undefined, { version: 4 }), notes(kind, [])];
+    await (await deploy(previous)).commands.add(1);
+    const node = await deploy(notes(kind, [], { previous }));
+    await cluster.logged('replicates changes now');
+    await node.commands.add(2);
+    await until(() => backups().some((name) => /-0-\d+$/.test(name)), 'the backup of the move');
+    await stopArchived();
+    const log = await archivedLog();
+    const moved = { before: log.findLast((entry) => JSON.stringify(entry).includes('"upgrade"'))!.index + 1 };
+    const calls = { before: log.find(({ input }) => input === 1)!.index + 1 };
+    for (const file of backups().slice(1)) if (!/-0-\d+$/.test(file)) rmSync(file);
+    expect(await exported('--before', moved.before)).to.deep.equal([1]);
+    expect(await restored(plain, moved)).to.deep.equal([0, 1]);
+    await rejects(restored(notes(kind, ['double']), moved), /runs the migration double/);
+    await rejects(exported('--before', calls.before), /needs a log of calls from entry \d+ on/);
+    await rejects(restored(plain, calls), /needs version 4 of notes, which logs calls: pass .* as previous/);
+    await rejects(restored(notes(kind, [], { previous }), calls), /moves it to a log of changes.*--migrate/);
+
+    const state = kind === 'SQLite' ? sqlite(`${SCHEMA}; CREATE TABLE extra (id)`) : () => ({ extra: 0 });
+    await rejects(restored(notes(kind, undefined, { state })), /does not fit the backup: a return .*extra/s);
+    expect(await restored(previous)).to.deep.equal([0, 1, 2]);
+    expect(cluster.output).to.include('returns it to a log of calls');
+  });
+}
