@@ -51,6 +51,7 @@ export async function checkOldCode(
   const added = after.machine.meta.migrations?.slice(before.machine.meta.migrations?.length) ?? [];
   throw new AppTestError(
     'MIGRATION_FAILED',
-    `the older build does not fit the data after the migration ${namesOf(added)}:${[...problems.values()].join('')}\n${advice}`,
+    `the older build does not fit the data after the migration ${namesOf(added)}:` +
+      `${[...problems.values()].join('')}\n${advice}`,
   );
 }
