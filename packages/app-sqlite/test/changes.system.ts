@@ -1,10 +1,11 @@
 import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { Connection } from '../src/sql/binding.js';
 import { changesApp, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, raftctl, run } from './support/cluster.js';
-import { createFile } from './support/plain.js';
+import { createFile, withFile } from './support/plain.js';
 
 const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 const FILE = 'state/main/app.db';
@@ -55,6 +56,21 @@ describe('nodes that replicate the changes of SQLite', function () {
     expect(await write.finally(() => other.close())).to.deep.equal([[3]]);
     await cluster.logged('is free again');
     expect(await locked.queries.inWorker('SELECT count(*) FROM t')).to.deep.equal([[3]]);
+  });
+
+  it('repair a follower whose statements give other rows', async () => {
+    await using cluster = await Cluster.of(3);
+    const nodes = await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.start(id, {}, app)));
+    await nodes[0]!.commands.sql(ADD, { timeout: 60_000 });
+    const follower = nodes.find(({ raft }) => raft.status().role !== 'leader')!;
+    await follower.queries.read('SELECT 1');
+    let installs = 0;
+    follower.raft.events.on('snapshotInstalled', () => void installs++);
+    createFile(cluster.path(follower.id, FILE), 'INSERT INTO t (id, v) VALUES (5, 5)');
+    await nodes[0]!.commands.sql('UPDATE t SET v = 1');
+    await cluster.logged('give other rows here');
+    await until(() => installs > 0 && follower.health().ready, 'the repair');
+    expect(withFile(cluster.path(follower.id, FILE), (file) => file.all('SELECT id FROM t'))).to.deep.equal([[1n]]);
   });
 
   it('evaluate a command again if it has found no free descriptor', async function () {

@@ -7,7 +7,7 @@ import { Recording } from '../src/sql/recording.js';
 import { ROWS, sqlApp } from './support/app.js';
 import { type Call, ChangesReplica } from './support/changes-replica.js';
 import { failure } from './support/cluster.js';
-import { createFile, withFile } from './support/plain.js';
+import { createFile } from './support/plain.js';
 import { TestReplica, textOf } from './support/test-replica.js';
 
 /** A list is a transaction. */
@@ -119,19 +119,15 @@ describe('the changes of a command in SQLite', function () {
     expect(() => recording.steps).to.throw('end the recursion');
   });
 
-  for (const [sql, message] of [
-    ['UPDATE t SET v = v + 1', 'change other rows'],
-    ['INSERT INTO t VALUES (5, 1)', 'has another outcome'],
-  ] as const)
-    it(`stop a node with other data before it commits: ${message}`, async () => {
+  for (const sql of ['UPDATE t SET v = v + 1', 'INSERT INTO t VALUES (5, 1)'])
+    it(`show the comparison that a node has other data: ${sql}`, async () => {
       await using leader = await leaderOf();
       await using follower = await leader.follower(undefined, 'file');
-      const file = `${follower.folder}/app.db`;
-      createFile(file, 'INSERT INTO t VALUES (5, 5)');
-      expect(await failure(follower.apply(leader.evaluate(['sql', sql])))).to.include(message);
-      expect(await failure(follower.state())).to.include('other data');
-      await follower.engine.close();
-      expect(withFile(file, (connection) => connection.all(ALL))).to.deep.equal([[5n, 5n]]);
+      createFile(`${follower.folder}/app.db`, 'INSERT INTO t VALUES (5, 5)');
+      const entries = leader.evaluate(['sql', sql]);
+      for (const node of [leader, follower]) await node.apply(entries);
+      expect(leader.engine.changesOf(entries[0]!.index)).to.equal(0);
+      expect(follower.engine.changesOf(entries[0]!.index)).to.be.above(0);
     });
 
   it('give the results and rows of a log of calls, for random commands', async () => {

@@ -132,7 +132,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'tools/integration', only: /^live-queries\b/, sources: /\/(live\/|client\/|read-set)/ },
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
-  'packages/app-sqlite': [{ project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ }],
+  'packages/app-sqlite': [
+    { project: 'packages/app-sqlite', only: /^(changes|named-migrations)\.test/ },
+    { project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ },
+  ],
   'packages/lolraft': [
     { project: 'packages/lolraft', only: /^raft-app\b/, sources: /\/(raft-app\/|network)/ },
     { project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ },

@@ -144,9 +144,13 @@ export class Writer {
     });
   }
 
-  /** @throws {CorruptionError} unless the statements have the outcomes and rows that they had at the leader. */
-  replay([digest, steps]: RecordedCommand, name: string, environment: Environment): void {
+  /**
+   * @returns 0 if the statements have the outcomes and rows that they had at the leader, or a hash of the difference.
+   * @throws {CorruptionError} if one ends the transaction.
+   */
+  replay([digest, steps]: RecordedCommand, name: string, environment: Environment): number {
     const { connection } = this;
+    let otherOutcomes = 0;
     this.open();
     this.#reset('write', environment);
     if (this.#hasVirtualTables) connection.run('SAVEPOINT _lol_command');
@@ -158,12 +162,14 @@ export class Writer {
         error = asAppError(thrown, true);
         if (error === undefined) throw thrown;
       }
-      if (error?.appCode !== step[3] || (error !== undefined && !connection.inTransaction))
-        throw differsFromLeader(`a statement of ${name} has another outcome (${error?.message ?? 'success'})`, error);
+      if (error !== undefined && !connection.inTransaction)
+        throw differsFromLeader(`a statement of ${name} fails only here (${error.message})`, error);
+      if (error?.appCode !== step[3]) otherOutcomes++;
     }
-    if (this.#writtenDigest !== digest) throw differsFromLeader(`the statements of ${name} change other rows`);
+    const difference = (this.#writtenDigest ^ digest) >>> 0 || otherOutcomes;
     // See `#flush`.
     if (this.#hasVirtualTables) connection.exec('SAVEPOINT _lol_flush; RELEASE _lol_command');
+    return difference;
   }
 
   #begin(app: DeclaredApp, call: Call, mayRepeat: boolean): StateTransaction {

@@ -69,6 +69,8 @@ export class SqliteEngine implements Engine {
   readonly #evaluation: Evaluation;
   /** By index: the digests of the rows that the commands of the last batch have changed. */
   readonly #changes = new Map<number, number>();
+  readonly #log: EngineOptions['log'];
+  #hasDiffered = false;
   #bytesSinceCheckpoint = 0;
   /** The next transaction deletes the responses up to this index. */
   #recordedIndex: number | undefined;
@@ -85,6 +87,7 @@ export class SqliteEngine implements Engine {
     // Without the program, a node would stop at the first use of a thread, long after its start.
     if (options.folder !== undefined) threadProgram();
     this.#machine = machine;
+    this.#log = options.log;
     this.#initialSchema = new InitialSchema(module, machine.latest.app);
     this.#slowCalls = new SlowCalls(options.log);
     this.#lockWait = new LockWait(options.log);
@@ -341,7 +344,16 @@ export class SqliteEngine implements Engine {
 
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined {
     if (this.#knownFailure !== undefined) return this.#knownFailure;
-    this.#store.writer.replay(recorded as RecordedCommand, name, environment);
+    const { index = 0 } = environment;
+    const difference = this.#store.writer.replay(recorded as RecordedCommand, name, environment);
+    // The leader's file may be the wrong one, so the comparison of replicas decides which node stops.
+    this.#changes.set(index, difference);
+    if (difference !== 0 && !this.#hasDiffered)
+      this.#log(
+        `the statements of ${name} at index ${index} give other rows here than the leader's command had: ` +
+          'one of the nodes has other data, or another SQLite',
+      );
+    this.#hasDiffered ||= difference !== 0;
     return undefined;
   }
 

@@ -2,6 +2,7 @@ import { type Mutant, mutantsOf } from '../../mutant.js';
 
 const app = mutantsOf('packages/app/src');
 const core = mutantsOf('packages/raft-core/src');
+const sqlite = mutantsOf('packages/app-sqlite/src');
 const BASE = 'rule 28';
 const FITS = 'rule 29';
 const NEWER = 'rule 30';
@@ -67,4 +68,17 @@ export const CHANGES: readonly Mutant[] = [
   app('newer-caller-is-served', NEWER, 'changes/build', 'if (!this.#ids.has(id))', "if (this.#ids.has(id + '-'))"),
   app('newer-field-is-dropped', NEWER, 'changes/build', 'missingFrom(drops, dropped)', 'missingFrom(dropped, drops)'),
   app('newer-timer-fails', NEWER, 'host/scheduler', 'if (waits) continue;', 'void waits;'),
+  sqlite('failed-statement-is-not-recorded', BASE, 'sql/recording', 'step[3] = code;', 'this.#steps.pop();'),
+  sqlite('replay-forgets-the-draws-of-reads', BASE, 'sql/replay', 'draws = step[2]', 'draws += 0'),
+  sqlite('replay-hides-other-rows', 'rule 23', 'store/sqlite-engine', 'set(index, difference)', 'set(index, 0)'),
+  sqlite('evaluation-is-not-rolled-back', BASE, 'store/evaluation', 'writer?.rollBack();', 'void writer;'),
+  sqlite(
+    'deferred-key-is-acknowledged',
+    BASE,
+    'store/sqlite-engine',
+    'return this.#knownFailure;',
+    'return undefined;',
+  ),
+  sqlite('migration-commits-without-its-record', FITS, 'store/migrator', '...records, ', ''),
+  sqlite('rebuild-drops-a-merged-column', FITS, 'sql/try-migrations', 'guard?.check(sql);', ''),
 ];

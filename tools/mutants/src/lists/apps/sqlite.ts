@@ -99,7 +99,13 @@ export const SQLITE: readonly Mutant[] = [
     'tasks.journal = journal;',
     '',
   ),
-  one('sqlite-timers-are-not-stored', 'rule 25', 'store/sqlite-engine', 'responses, journal.keys())', 'responses, [])'),
+  one(
+    'sqlite-timers-are-not-stored',
+    'rule 25',
+    'store/sqlite-engine',
+    'commit(commands, responses, journal.keys())',
+    'commit(commands, responses, [])',
+  ),
   one(
     'sqlite-the-position-is-stored-late',
     'rule 25',
@@ -132,9 +138,9 @@ export const SQLITE: readonly Mutant[] = [
   one(
     'sqlite-a-queued-statement-runs-after-a-migration',
     'a query reads the schema of its version',
-    'store/sqlite-engine',
+    'store/migrator',
     'if (!isTrial) store.file',
-    'if (steps.length < 0) store.file',
+    'if (run.length < 0) store.file',
   ),
   one(
     'sqlite-a-new-virtual-table-ignores-rollbacks',
@@ -242,8 +248,8 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-an-index-is-flushed-after-its-command',
     'a command is atomic',
     'sql/writer',
-    'if (this.#hasVirtualTables)',
-    'if (!this.#hasVirtualTables)',
+    'if (this.#hasVirtualTables) this.#flush();',
+    'if (!this.#hasVirtualTables) this.#flush();',
   ),
   mutantsOf('packages/app/src')(
     'the-promise-hook-stays-off',
