@@ -9,8 +9,9 @@ import { testCluster } from 'lolraft/testing';
 import { migrations, sqlite } from '../src/index.js';
 import { type SqlApp, sqlApp } from './support/app.js';
 import { BINDING, ROOT } from './support/binding.js';
-import { failure, run } from './support/cluster.js';
+import { Cluster, failure, run } from './support/cluster.js';
 import { OUTPUT_OF_USE, writeProgram, writePrograms } from './support/pages.js';
+import { createFile, schemaOf as schemaOfFile } from './support/plain.js';
 
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 
@@ -121,6 +122,46 @@ function appOf(relations: string): string {
   console.log(await plain.queries.ids());`;
 }
 
+function usersOf(columns = '', tables = ''): string {
+  return `import { randomUUID } from 'node:crypto';
+    import { integer, sqliteTable, text } from 'drizzle-orm/sqlite-core';
+    export const users = sqliteTable('users', {
+      id: text().primaryKey().$defaultFn(randomUUID),
+      at: integer({ mode: 'timestamp_ms' }).$defaultFn(() => new Date()), ${columns}
+    });
+    ${tables}`;
+}
+
+/** Deploys the last migration before the one that precedes it, as after a merge. */
+const WITH_CHANGES = `
+  import { deepEqual, match } from 'node:assert/strict';
+  import { migrations, sqlite } from '@lolraft/app-sqlite';
+  import { drizzle } from 'drizzle-orm/better-sqlite3';
+  import { defineApp } from 'lolraft';
+  import { testCluster } from 'lolraft/testing';
+  import { coupons, users } from './tables.mts';
+
+  const { files } = migrations('merged');
+  const deployed = defineApp({
+    name: 'users',
+    replicate: 'changes',
+    state: sqlite({ files: files.filter(({ name }) => !name.endsWith('coupons')) }, (client) => drizzle({ client })),
+    commands: { add: (db, email: string) => db.insert(users).values({ email }).returning().get() },
+    queries: { users: (db) => db.select().from(users).orderBy(users.email).all() },
+  });
+  await using cluster = await testCluster(deployed, { sqlite: 'better-sqlite3', timeout: 60_000 });
+  const ann = await cluster.commands.add('ann');
+  match(ann.id, /^[0-9a-f-]{36}$/);
+  const merged = await cluster.deploy(defineApp({
+    ...deployed,
+    state: sqlite(migrations('merged'), (client) => drizzle({ client })),
+    queries: { ...deployed.queries, coupons: (db) => db.select().from(coupons).all() },
+  }));
+  const bob = await merged.commands.add('bob');
+  deepEqual(await merged.queries.users(), [ann, bob]);
+  deepEqual(await merged.queries.coupons(), []);
+  console.log((await merged.status()).migrations?.map((name) => name.split('_')[1]).join());`;
+
 for (const [orm, kit, relations] of [
   [
     '0.45.4',
@@ -143,6 +184,11 @@ for (const [orm, kit, relations] of [
       );
       return stdout.trim();
     };
+
+    async function checkTypes(...files: string[]): Promise<void> {
+      const flags = '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module nodenext --types node';
+      await node(`${ROOT}node_modules/typescript/bin/tsc`, ...flags.split(' '), '--target', 'esnext', ...files);
+    }
 
     /** Returns the name of the new migration. */
     async function generate(schema: string, out: string, name: string, ...options: string[]): Promise<string> {
@@ -218,14 +264,41 @@ for (const [orm, kit, relations] of [
       expect(await node('use.mjs')).to.equal(OUTPUT_OF_USE);
       writeProgram(cwd, 'app', appOf(relations));
       expect(await node('app.mjs')).to.equal('[ 7 ]');
-      const flags = '--noEmit --strict --skipLibCheck --allowImportingTsExtensions --module nodenext --types node';
-      await node(
-        `${ROOT}node_modules/typescript/bin/tsc`,
-        ...flags.split(' '),
-        '--target',
-        'esnext',
-        'use.mts',
-        'app.mts',
+      await checkTypes('use.mts', 'app.mts');
+    });
+
+    it('replicates the results of $defaultFn, and runs an empty and a merged migration', async () => {
+      const coupons = "export const coupons = sqliteTable('coupons', { code: text() });";
+      for (const [name, schema, ...options] of [
+        ['users', usersOf()],
+        ['empty', usersOf(), '--custom'],
+        ['coupons', usersOf('', coupons)],
+        ['email', usersOf('email: text()', coupons)],
+      ] as const) {
+        writeProgram(cwd, 'tables', schema);
+        await generate('tables.mts', 'merged', name, ...options);
+      }
+      writeProgram(cwd, 'with-changes', WITH_CHANGES);
+      expect(await node('with-changes.mjs')).to.equal('users,empty,email,coupons');
+      await checkTypes('with-changes.mts');
+    });
+
+    it('imports a pulled database, if one follows the advice of the error', async () => {
+      const restore = path.join(cwd, 'old.db');
+      createFile(
+        restore,
+        `CREATE TABLE a (id INTEGER PRIMARY KEY AUTOINCREMENT, email VARCHAR(80) UNIQUE);
+         CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO a (email) VALUES ('ann')`,
       );
+      await node('node_modules/.bin/drizzle-kit', 'pull', '--dialect=sqlite', '--url=old.db', '--out=pulled');
+      const { files } = migrations(path.join(cwd, 'pulled'));
+      expect(() => sqlite({ files })).to.throw('sqlite3 FILE .schema');
+      const corrected = files.map(({ name }) => ({ name, sql: schemaOfFile(restore) }));
+      const appWith = (...more: typeof files): SqlApp =>
+        defineApp({ ...sqlApp(''), replicate: 'changes', state: sqlite({ files: [...corrected, ...more] }) });
+      await using cluster = await Cluster.of(1);
+      await cluster.start('n1', { restore }, appWith());
+      const { queries } = await cluster.start('n1', {}, appWith({ name: 'age', sql: 'ALTER TABLE a ADD age' }));
+      expect(await queries.read('SELECT * FROM a')).to.deep.equal([[1, 'ann', null]]);
     });
   });

@@ -23,7 +23,7 @@ const FOLDER_ADVICE = 'migrate the file first, or name its last migration with t
 const OWN_FILE = 'it is the database of a node: make a backup of it with backUpDatabase, and restore that';
 
 /**
- * Gives the schema of a plain database the line ends and types of the declared one, and returns all that lol cannot hold.
+ * Gives a plain database the line ends and types of the declared schema, and returns all that lol cannot hold.
  * @param connection has the access `load` to a copy of the user's file.
  * @throws {CorruptionError}
  */

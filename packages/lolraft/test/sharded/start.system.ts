@@ -130,7 +130,8 @@ describe('start of a sharded app', function () {
     await rejects(other.queries.balance('ann'), { code: 'IDENTITY_MISMATCH' });
     await node[Symbol.asyncDispose]();
     await rejects(node.commands.deposit('ann'), { code: 'CLOSED' });
-    expect(nodes.lines).to.deep.equal([]);
+    expect(nodes.lines, 'one warning for both shards').to.have.length(1);
+    expect(nodes.lines[0]).to.include('the source of readClock reads the clock');
   });
 
   it('reports the shard whose migration fails, and warns that a correction skips the other', async () => {
