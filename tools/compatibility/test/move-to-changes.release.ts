@@ -81,6 +81,6 @@ describe(`a declared app of ${RELEASE}`, function () {
       }
       for (const id of IDS) await cluster.kill(id);
       cluster.wipe('n1');
-      await rejects(run(commandOf('n1', 'old', 'calls', backup)), /version 9.*newer build/s);
+      await rejects(run(commandOf('n1', 'old', 'calls', backup)), /format 3: run a newer build of lol/);
     });
 });

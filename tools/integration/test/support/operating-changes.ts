@@ -21,7 +21,8 @@ export interface Listed {
   readonly hasNoEffect?: true;
 }
 
-const SCHEMA = `CREATE TABLE rows (key INTEGER PRIMARY KEY, value, parent REFERENCES rows DEFERRABLE INITIALLY DEFERRED)`;
+const SCHEMA =
+  'CREATE TABLE rows (key INTEGER PRIMARY KEY, value, parent REFERENCES rows DEFERRABLE INITIALLY DEFERRED)';
 /** On SQLite, this row breaks a foreign key at its commit. */
 export const ORPHAN = 99;
 
