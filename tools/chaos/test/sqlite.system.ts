@@ -1,35 +1,15 @@
-import { rm } from 'node:fs/promises';
-import path from 'node:path';
-import { DEFAULT_GROUP } from '@lolraft/raft-core';
-import { prepareSqlite, quickProgram, Random, until } from '@lolraft/tool-process-kit';
+import { prepareSqlite, quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredClient } from 'lolraft';
 import { describe, it } from 'mocha';
 import { ChaosCluster } from '../src/cluster/chaos-cluster.js';
 import { checkComparisons } from '../src/cluster/comparisons.js';
 import { OWN_RUNTIME } from '../src/cluster/runtimes.js';
-import { APP_FAULTS, type Fault } from '../src/faults/fault.js';
-import { runNemesis } from '../src/faults/nemesis.js';
 import { orders } from './support/orders.js';
+import { BOUND, log, runUnderFaults, SECONDS, SEED, SQLITE_FAULTS } from './support/under-faults.js';
 
 const ORDERS = { name: 'orders', file: await quickProgram(new URL('support/orders-node.js', import.meta.url)) };
-/** Both are set by `npm run soak`. */
-const SECONDS = Number(process.env['LOL_CHAOS_SECONDS'] ?? 5);
-const SEED = Number(process.env['LOL_CHAOS_SEED'] ?? 1);
 const CUSTOMERS = 8;
-const BOUND = 120_000;
-
-/** Always the same node, so that a peer has the rows. */
-function loseFile(cluster: ChaosCluster): Fault {
-  return {
-    what: 'n3 loses app.db',
-    begin: async () => {
-      await cluster.kill('n3');
-      await rm(path.join(cluster.directoryOf('n3'), 'state', DEFAULT_GROUP, 'app.db'), { force: true });
-    },
-    end: () => cluster.launch('n3'),
-  };
-}
 
 /** The only writer of its count, so it knows what each response must be. */
 class Customer {
@@ -70,21 +50,8 @@ describe('an app in SQLite under faults', function () {
     const checkCounts = (): Promise<unknown> => Promise.all(customers.map((customer) => customer.check()));
     await checkCounts();
 
-    const end = new AbortController();
-    const timer = setTimeout(() => end.abort(), SECONDS * 1_000);
-    const log = (line: string): void => console.log(`      ${line}`);
-    const tasks = [
-      runNemesis(cluster, new Random(SEED), counts, end.signal, log, [...APP_FAULTS, [2, loseFile]]),
-      ...customers.map((customer) => customer.run(end.signal)),
-    ];
-    try {
-      await Promise.all(tasks);
-    } finally {
-      clearTimeout(timer);
-      end.abort();
-      // The end of a fault must not start a node after the cluster has stopped.
-      await Promise.allSettled(tasks);
-    }
+    const loads = customers.map((customer) => customer.run.bind(customer));
+    await runUnderFaults(cluster, SQLITE_FAULTS, counts, loads);
 
     await checkComparisons(cluster, BOUND);
     await checkCounts();
