@@ -77,6 +77,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-changes',
+      what: 'apps that replicate changes, with different code on each node, through faults, deploys and restores',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'changes', '--seeds', `1..${count(2_000)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),
@@ -189,6 +195,13 @@ function steps(scale) {
       what: 'an app in SQLite under kills, pauses, cuts and the loss of its file',
       command: npm('tools/chaos', '--grep', 'SQLite under faults'),
       env: { LOL_CHAOS_SECONDS: count(900), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
+      resultLines: /comparisons|seed \d+|passed,|FAILED/,
+    },
+    {
+      name: 'chaos-changes',
+      what: 'nondeterministic apps that replicate changes, in memory and in SQLite, under kills, pauses and cuts',
+      command: npm('tools/chaos', '--grep', 'replicates changes under faults'),
+      env: { LOL_CHAOS_SECONDS: count(450), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
       resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },
     {

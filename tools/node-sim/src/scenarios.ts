@@ -1,4 +1,5 @@
 import { simulateBootstrap } from './bootstrap/simulate.js';
+import { simulateChanges } from './changes/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
 import { simulateOperations } from './operations/simulate.js';
@@ -6,7 +7,7 @@ import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
 import type { World } from './world/world.js';
 
-/** `share` is the relative number of seeds. */
+/** `share` is the relative number of seeds. A new share would change what each seed chooses; 0 needs `--scenario`. */
 export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(world: World): Promise<void> }>> = {
   operations: { share: 18, run: simulateOperations },
   weeks: { share: 1, run: simulateWeeks },
@@ -14,4 +15,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   locks: { share: 6, run: simulateLocks },
   moves: { share: 1, run: simulateMoves },
   bootstrap: { share: 4, run: simulateBootstrap },
+  changes: { share: 0, run: simulateChanges },
 };

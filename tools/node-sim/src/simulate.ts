@@ -27,7 +27,7 @@ export async function simulate(options: SeedOptions): Promise<SeedResult> {
   let isDone = false;
   const run = async (): Promise<void> => {
     const names = Object.entries(SCENARIOS).flatMap(([name, { share }]) => Array<string>(share).fill(name));
-    await SCENARIOS[world.choose('scenario', names)]?.run(world);
+    await SCENARIOS[world.choose('scenario', names, Object.keys(SCENARIOS))]?.run(world);
     isDone = true;
   };
   process.on('unhandledRejection', escaped).on('uncaughtException', escaped);

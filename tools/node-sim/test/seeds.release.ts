@@ -24,6 +24,30 @@ describe('more seeds of the simulation of whole nodes', function () {
     expectToPass('--scenario replicas --service sqlite --fault random --seeds 156');
   });
 
+  it('reach the rare paths of a log of changes', () => {
+    const paths = [
+      'stale entry',
+      'placeholder',
+      'overloaded',
+      'CHANGES_TOO_LARGE',
+      'newer command',
+      'newer field',
+      'waiting task',
+      'failed migration',
+      'interrupted migration',
+      'snapshot in migration',
+      'unmerged branch',
+      'moved over',
+      'restore',
+      ...['query', 'watch', 'handler', 'snapshot', 'error'].map((what) => `checked ${what}`),
+    ];
+    expectToPass('--scenario changes --seeds 1..100', Object.fromEntries(paths.map((path) => [path, 1])));
+  });
+
+  it('hand over to no newer build that cannot lead, and repeat their traces', () => {
+    expectToPass('--scenario changes --actions unhealthy --twice --seeds 1..3');
+  });
+
   it('move ranges, cancel moves, and place groups', () => {
     expectToPass('--scenario moves --seeds 3..12', { moves: 10, cancelled: 1, placements: 1, crashes: 1 });
   });

@@ -1,7 +1,7 @@
 // What machines, networks and the archive do to production.
 import { BUCKET_FAULTS } from '../world/bucket.js';
 import { HOUR, Violation } from '../world/world.js';
-import type { Action } from './production.js';
+import type { Action, Production } from './production.js';
 
 const CRASHES = 10;
 
@@ -51,7 +51,7 @@ export const FAULTS = {
     await world.sleep(random.between(0, 5_000));
     if (random.chance(0.3)) bucket.fault = undefined;
   },
-} satisfies Record<string, Action>;
+} satisfies Record<string, (target: Pick<Production, 'cluster' | 'world'>, id: string) => Promise<void>>;
 
 /** Only without shards, where no backup is due in the meantime, and the age of the archive needs no date. */
 export const LOG_FAULTS = {

@@ -34,6 +34,7 @@ export interface ClusterSettings {
 export interface RestorePoint {
   readonly cluster?: string;
   readonly at?: string;
+  readonly before?: number;
   readonly acceptDifferences?: boolean;
   readonly migrate?: boolean;
 }

@@ -64,6 +64,7 @@ export interface RestorePlan<N extends RunningNode> {
   readonly launch: Launch<N>;
   readonly method: RestoreMethod;
   readonly at?: string | undefined;
+  readonly before?: number | undefined;
   /** The history that the operator names, if the archive has several ends. */
   readonly history: string | undefined;
   /** Whether the code may give other results than it did. Only then does the operator accept differences. */
@@ -84,9 +85,10 @@ export async function endsOf(world: World): Promise<string[]> {
 
 /** Restores from the archive, with no more options than the refusals call for. */
 export async function restore<N extends RunningNode>(world: World, plan: RestorePlan<N>): Promise<Restored<N>> {
-  const { at, history, mayDiffer } = plan;
+  const { at, before, history, mayDiffer } = plan;
   const refusals: string[] = [];
   let point: RestorePoint = at === undefined ? {} : { at, migrate: true };
+  if (before !== undefined) point = { before, migrate: true };
   for (let { method } = plan; ; method = method === 'init' ? method : 'option') {
     const cluster = new Cluster(world, settingsFor(plan.settings, method, point), plan.launch);
     const refusal = await tryRestore(cluster, method, point);
@@ -112,10 +114,11 @@ function settingsFor(settings: ClusterSettings, method: RestoreMethod, point: Re
   };
 }
 
-function flagsOf({ cluster, at, acceptDifferences, migrate }: RestorePoint): string[] {
+function flagsOf({ cluster, at, before, acceptDifferences, migrate }: RestorePoint): string[] {
   return [
     ...(cluster === undefined ? [] : ['--cluster', cluster]),
     ...(at === undefined ? [] : ['--at', at]),
+    ...(before === undefined ? [] : ['--before', String(before)]),
     ...(acceptDifferences === true ? ['--accept-differences'] : []),
     ...(migrate === true ? ['--migrate'] : []),
   ];
@@ -146,7 +149,8 @@ async function tryRestore(cluster: Cluster, method: RestoreMethod, point: Restor
   return await Promise.race([started, world.sleep(MINUTE).then(() => 'the members wait')]);
 }
 
-export interface DrillPlan<N extends RunningNode> extends Pick<RestorePlan<N>, 'launch' | 'mayDiffer' | 'at'> {
+export interface DrillPlan<N extends RunningNode>
+  extends Pick<RestorePlan<N>, 'launch' | 'mayDiffer' | 'at' | 'before'> {
   /** Whether the timers and effects of the copy run. */
   readonly runsWork: boolean;
 }

@@ -102,9 +102,9 @@ export class World {
   }
 
   /** Picks a value, unless the command line has. */
-  choose<T extends string>(name: string, values: readonly T[]): T {
+  choose<T extends string>(name: string, values: readonly T[], allowed = values): T {
     const picked = this.random.pick(values);
-    const [value = picked] = this.#fixed(name, values) ?? [];
+    const [value = picked] = this.#fixed(name, allowed) ?? [];
     this.chosen.push(`${name}=${value}`);
     return value;
   }
