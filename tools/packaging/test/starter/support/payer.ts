@@ -7,7 +7,7 @@ import { PASSWORD } from './visitor.js';
 
 export const TOP_UP = 20;
 /** Milliseconds between two clicks. It limits the rate, so that a restarted node can catch up on a busy machine. */
-const PAUSE = 25;
+const PAUSE = 100;
 const WATCH = 'view';
 
 /** The starter's view, with what the deploys add to it. */
