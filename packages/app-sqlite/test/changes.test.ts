@@ -130,6 +130,14 @@ describe('the changes of a command in SQLite', function () {
       expect(follower.engine.changesOf(entries[0]!.index)).to.be.above(0);
     });
 
+  it('make no more calls stale after the first violation of a deferred key', async () => {
+    const schema = 'CREATE TABLE t (id INTEGER PRIMARY KEY, v REFERENCES t DEFERRABLE INITIALLY DEFERRED)';
+    await using leader = await ChangesReplica.migrated({ schema }, 'memory');
+    const bad = ['sql', 'INSERT INTO t VALUES (9, 8)'] as const;
+    await leader.batch(bad);
+    expect((await leader.batch(bad, ['sql', 'INSERT INTO t VALUES (1, 1) RETURNING id']))[1]).to.deep.equal([[1]]);
+  });
+
   it('give the results and rows of a log of calls, for random commands', async () => {
     const schema = `CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, v UNIQUE, at DEFAULT (unixepoch()));
       CREATE TABLE child (t REFERENCES t ON DELETE CASCADE, v DEFAULT (random()));`;

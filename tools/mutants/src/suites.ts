@@ -69,6 +69,11 @@ const CORE: readonly Stage[] = [
   { project: 'tools/integration', only: /^memory\b/ },
 ];
 const LOCKS: Stage = { project: 'tools/node-sim', only: /^locks\b/ };
+const OPERATING_CHANGES: Stage = {
+  project: 'tools/integration',
+  only: /^operating-changes\b/,
+  sources: /\/(restore-plan|log-skip)/,
+};
 const KIT: Stage = { project: 'packages/transport-kit' };
 const WS: Stage = { project: 'packages/transport-ws', except: /^broken-variants\b/ };
 /** The conformance suite runs last: it is slowest, and mostly finds faults in code that the transports share. */
@@ -119,10 +124,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    OPERATING_CHANGES,
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/, sources: /\/parts\// },
     { project: 'apps/kvs', only: /^service\b/, sources: /\/parts\// },
-    { project: 'packages/app', only: /^changes\b/, sources: /\/(changes\/|requests|scheduler)/ },
+    { project: 'packages/app', only: /^(changes|newer-callers)\b/, sources: /\/(changes\/|requests|scheduler)/ },
     { project: 'packages/app', only: /^effect-keys\b/ },
     { project: 'packages/sharding', only: /^backup\/effects\b/, sources: /\/(handler-runs|shard-replica)/ },
     { project: 'packages/sharding', only: /^backup\/versions\b/, sources: /\/shards\// },
@@ -158,7 +164,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/cli', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/disks\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
   ],
-  'apps/raftctl': [{ project: 'apps/raftctl', only: /^offline\b/ }],
+  'apps/raftctl': [OPERATING_CHANGES, { project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/api\/(http2|grpc|memory)\// },
     { project: 'apps/kvs', only: /^etcd\/gateway\/http2-routes/, sources: /\/http-call/ },

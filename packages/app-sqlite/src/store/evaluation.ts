@@ -14,6 +14,9 @@ import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import type { SlowCalls } from './slow-calls.js';
 import type { Store } from './store.js';
 
+/** This covers the stale entries of one batch, and their retries. */
+const ALONE_ENTRIES = 1_000;
+
 interface EvaluationDeps {
   readonly store: Store;
   readonly lockWait: LockWait;
@@ -29,6 +32,8 @@ export class Evaluation implements DatabaseEvaluation {
   #isWaiting = false;
   /** The index up to which commands get savepoints. */
   #savepointsUntil = 0;
+  /** The index up to which each batch has one command. */
+  #aloneUntil = 0;
 
   constructor(deps: EvaluationDeps) {
     this.#deps = deps;
@@ -36,6 +41,11 @@ export class Evaluation implements DatabaseEvaluation {
 
   get isOpen(): boolean {
     return this.#writer !== undefined;
+  }
+
+  /** A violated deferred key makes the rest of its batch stale. Bad calls must not do that to each retry again. */
+  failedAtCommit(index: number): void {
+    this.#aloneUntil = index + ALONE_ENTRIES;
   }
 
   /** After false, the group is woken when another attempt may succeed. */
@@ -73,6 +83,7 @@ export class Evaluation implements DatabaseEvaluation {
         }
         this.#descriptorWait.openDeadline = undefined;
         slowCalls.end(name, index, startedAt);
+        if (index <= this.#aloneUntil) this.end();
       },
     };
   }

@@ -343,8 +343,11 @@ export class SqliteEngine implements Engine {
   }
 
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined {
-    if (this.#knownFailure !== undefined) return this.#knownFailure;
     const { index = 0 } = environment;
+    if (this.#knownFailure !== undefined) {
+      this.#evaluation.failedAtCommit(index);
+      return this.#knownFailure;
+    }
     const difference = this.#store.writer.replay(recorded as RecordedCommand, name, environment);
     // The leader's file may be the wrong one, so the comparison of replicas decides which node stops.
     this.#changes.set(index, difference);

@@ -6,7 +6,7 @@ import { CHANGES_SINCE, type Request } from '../machine/messages.js';
 import type { Meta } from '../machine/snapshot.js';
 import { missingFrom } from '../manifest.js';
 import { idsOf, splitIds } from './declared-migrations.js';
-import { droppedBySchema } from './dropped-fields.js';
+import { droppedBySchema, fieldOf } from './dropped-fields.js';
 import { namesOf, type Plan, planFor } from './plan.js';
 
 /** A migration that has failed on this node. */
@@ -120,7 +120,7 @@ export class Build {
     const { name, drops = [] } = request;
     const needed = missingFrom(drops, dropped);
     if (needed.length === 0) return undefined;
-    const fields = needed.join(', ').slice(0, 200);
+    const fields = [...new Set(needed.map(fieldOf))].join(', ').slice(0, 200);
     // The caller of a command runs its own schema only after this error.
     if (request.drops !== undefined) this.onNewerCaller?.(`${name} ${fields}`);
     return `this node's schema of ${name} would drop ${fields}, which the caller's keeps: give both the same build`;

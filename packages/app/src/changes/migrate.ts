@@ -4,7 +4,7 @@ import { invalidValue } from '../errors.js';
 import { type EntryWriter, type Leader, writeEntry } from '../host/leader.js';
 import type { Runner } from '../machine/runner.js';
 import type { NamedMigration } from './declared-migrations.js';
-import { missingFields } from './plan.js';
+import { missingFields, recordsOf } from './plan.js';
 import { recordMigrations } from './record-migrations.js';
 
 /** Characters of a fragment. */
@@ -42,7 +42,7 @@ export async function migrate(
       if (!(await writeEntry(leader, { type: 'fragment', base, position: fragments++ }, text))) return;
   };
   await Promise.all(Array.from({ length: FRAGMENTS_IN_FLIGHT }, send));
-  const migrations = pending.map(({ name, checksum }) => ({ name, checksum }));
+  const migrations = recordsOf(pending, machine.latest.manifest, machine.meta.manifest);
   await writeEntry(leader, { type: 'commitMigration', base, fragments, target: machine.latest.manifest, migrations });
 }
 

@@ -29,6 +29,22 @@ export function missingFields(code: Manifest, recorded: Manifest | undefined, st
   return missingFrom([...stored, ...(recorded?.fields ?? [])], code.fields).filter((path) => !path.includes('.'));
 }
 
+/** What the state records of the migrations that a build has run. */
+export function recordsOf(
+  pending: readonly MigrationRecord[],
+  code: Manifest,
+  recorded: Manifest | undefined,
+): MigrationRecord[] {
+  const removed = hasSchema(code)
+    ? []
+    : missingFrom(code.fields, recorded?.fields ?? []).filter((path) => !path.includes('.'));
+  return pending.map(({ name, checksum }, position) => ({
+    name,
+    checksum,
+    removed: removed.length > 0 && position === pending.length - 1 ? removed : undefined,
+  }));
+}
+
 export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 'state'>): Plan {
   const applied = new Map(meta.migrations?.map((each) => [each.name, each]));
   const own = new Map(code.migrations?.map((each) => [each.name, each]));
@@ -48,8 +64,9 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
         `this build adds the migration ${namesOf(pending)}, but lacks the applied ${namesOf(unknown)}: ` +
         'deploy a build that has both. A deployed migration is never renamed or deleted'
       );
-    const isLevel = meta.manifest !== undefined && pending.length === 0 && unknown.length === 0;
-    const missing = isLevel ? missingFields(code.manifest, meta.manifest, state) : [];
+    if (meta.manifest === undefined || pending.length > 0) return undefined;
+    const removed = unknown.flatMap((each) => each.removed ?? []);
+    const missing = missingFrom(removed, missingFields(code.manifest, meta.manifest, state));
     if (missing.length === 0) return undefined;
     return `state() has ${missing.join(', ')}, and the stored state has not: add a migration that creates it`;
   };

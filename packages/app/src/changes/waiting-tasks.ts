@@ -1,6 +1,17 @@
 import type { DeclaredApp } from '../declaration.js';
 import { taskError } from '../machine/task-draft.js';
 import { merged, type Task, type Tasks, TIMERS } from '../machine/tasks.js';
+import { missingFrom } from '../manifest.js';
+import type { Build } from './build.js';
+import { droppedBySchema } from './dropped-fields.js';
+
+export function droppedOfTask(
+  app: DeclaredApp,
+  { kind, name, input }: Pick<Task, 'kind' | 'name' | 'input'>,
+): string[] {
+  const schemas = kind === 'timer' ? app.input : app.effects;
+  return Object.hasOwn(schemas, name) ? droppedBySchema(schemas, name, input) : [];
+}
 
 /**
  * Finds the due timers and effects that the leader's code cannot run. Another build has made them, so they wait for
@@ -10,12 +21,14 @@ export class WaitingTasks {
   /** The kinds and names that were found since the scheduler has last emptied this set. */
   readonly found = new Set<string>();
   readonly #app: DeclaredApp;
+  readonly #build: Build;
   readonly #log: (line: string) => void;
   readonly #refused = new WeakSet<Task>();
   readonly #logged = new Set<string>();
 
-  constructor(app: DeclaredApp, log: (line: string) => void) {
+  constructor(app: DeclaredApp, build: Build, log: (line: string) => void) {
     this.#app = app;
+    this.#build = build;
     this.#log = log;
   }
 
@@ -29,11 +42,18 @@ export class WaitingTasks {
     return merged(lists);
   }
 
+  /** A build with all migrations may have removed a field on purpose. */
+  #lostField(task: Task): string | undefined {
+    if (!this.#build.plan.isBehind) return undefined;
+    if (missingFrom(task.drops ?? [], droppedOfTask(this.#app, task)).length === 0) return undefined;
+    return `the ${task.kind} ${task.name} waits for a newer build, because this one would drop a field of its input`;
+  }
+
   waits(task: Task): boolean {
     if (task.kind === 'cron') return false;
     const what = `${task.kind} ${task.name}`;
     if (!this.#refused.has(task)) {
-      const error = taskError(this.#app, task, 'drop them with "raftctl app drop"');
+      const error = taskError(this.#app, task, 'drop them with "raftctl app drop"') ?? this.#lostField(task);
       if (error === undefined) return false;
       if (!this.#logged.has(what)) this.#log(error);
       this.#logged.add(what);

@@ -16,6 +16,7 @@ import { Transaction } from '../state/transaction.js';
 import type { OwnEntry } from './change-log.js';
 import { baseAfter, encodeChanges, type Evaluated, MAX_KEPT_INPUT, recordTasks } from './entry.js';
 import { encodeState } from './state-codec.js';
+import { droppedOfTask } from './waiting-tasks.js';
 
 /** The bytes of an entry that are kept free for its header, its input and the ids of expired results. */
 const RESERVED_BYTES = 16 * 1024;
@@ -92,6 +93,7 @@ export class WorkingState implements Target, Commands {
       const text = changes
         ? JSON.stringify(encodeState(this.state, changes))
         : (transaction as RecordedTransaction).recorded();
+      scope.addDrops((task) => droppedOfTask(app, task));
       const results = info.storesResult === true ? [result, result] : [result];
       checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
       if (changes === undefined) transaction.commit();
@@ -113,7 +115,8 @@ function encodeFailure({ appCode, message, data }: AppError): Evaluated['error']
 function checkSize(name: string, state: string, results: string[], { changes }: CommandScope, maxBytes: number): void {
   let length = state.length;
   for (const result of results) length += result.length;
-  for (const task of changes?.values() ?? []) length += 512 + (task?.input.length ?? 0);
+  for (const task of changes?.values() ?? [])
+    length += 512 + (task?.input.length ?? 0) + (task?.drops?.join().length ?? 0);
   // JSON takes at most six bytes for a character.
   if (6 * length <= maxBytes) return;
   const tasks = Array.from(changes ?? [], ([id, task]) => task ?? id);

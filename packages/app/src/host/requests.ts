@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { AppError, type AppHost, InvalidArgumentError, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
 import { Build } from '../changes/build.js';
-import { droppedFields } from '../changes/dropped-fields.js';
+import { droppedBySchema, missingPaths } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, migrating, VERSION_PENDING, versionPending } from '../errors.js';
@@ -142,7 +142,8 @@ export class Requests {
       const input = decode(text);
       if (!Object.hasOwn(app.input, name)) return text;
       const output = checkInput(app.input, name, input);
-      if (this.#machine.replicatesChanges) lacking = this.build.lacksFields(request, droppedFields(input, output));
+      if (!this.build.isOlder(request) && missingPaths(input, output).length > 0)
+        lacking = this.build.lacksFields(request, droppedBySchema(app.input, name, text));
       if (lacking === undefined) return encode(output, () => `the input of ${name}`);
     } catch (error) {
       this.#calls.add('command', name, true);

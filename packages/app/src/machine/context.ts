@@ -75,6 +75,14 @@ export class CommandScope {
     return this.#changes;
   }
 
+  /** Gives the new tasks their `drops`. */
+  addDrops(dropsOf: (task: NewTask) => readonly string[]): void {
+    for (const [id, task] of this.#changes ?? []) {
+      const drops = task === undefined ? [] : dropsOf(task);
+      if (task !== undefined && drops.length > 0) this.#changes?.set(id, { ...task, drops });
+    }
+  }
+
   /** Stores the timers and effects. `sequence` gives the number of the next task. */
   commit(sequence: (isOrdered: boolean) => number): void {
     if (this.#changes === undefined) return;

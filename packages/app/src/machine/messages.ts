@@ -63,7 +63,7 @@ export interface Request {
   readonly idempotencyKey?: string | undefined;
   /** Only from an app that replicates changes: the caller's migrations, as `idsOf` gives them. */
   readonly migrations?: string | undefined;
-  /** The paths of the input that the caller's own schema drops too: see `droppedFields`. */
+  /** The paths of the input that the caller's own schema drops too: see `droppedBySchema`. */
   readonly drops?: readonly string[] | undefined;
   /** Whether no version before `version` may run the call. On the wire, `name` then ends with `WAIT_SUFFIX`. */
   readonly waits?: true | undefined;

@@ -161,8 +161,8 @@ function* taskTexts(tasks: Iterable<TaskRecord>): Generator<[string]> {
 }
 
 function storedFields(task: Task): Task {
-  const { since, lastError, reached } = task;
-  return Object.assign(comparedFields(task), { since, lastError, reached });
+  const { since, lastError, reached, drops } = task;
+  return Object.assign(comparedFields(task), { since, lastError, reached, drops });
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

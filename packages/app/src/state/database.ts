@@ -6,6 +6,8 @@ export interface MigrationRecord {
   readonly name: string;
   /** Only for SQL: changes with its statements, but not with comments or white space. */
   readonly checksum?: string | undefined;
+  /** Only in memory: the fields that `state()` has lost since the migration before. Older builds still declare them. */
+  readonly removed?: readonly string[] | undefined;
 }
 
 /** The SQL of a named migration. It is plain data. */

@@ -213,6 +213,32 @@ describe('a deploy of an app that replicates changes', () => {
     expect(await cluster.client.queries.rows()).to.deep.equal([{}, { name: 'other' }, { name: 'add' }]);
   });
 
+  it("keeps a timer's new field across a rollback, and still checks the fields of state()", async () => {
+    const old = defineApp({ ...withSchema(z.object({})), state: () => ({ ...state(), gone: 0 }) });
+    const next = defineApp({
+      ...withSchema(z.object({ note: z.string() })),
+      migrations: { note: (each) => delete each['gone'] },
+    });
+    await using cluster = await Cluster.of(old);
+    await cluster.deploy(next, ['n2']);
+    for (const input of [{ note: 'new' }, { note: 'new', junk: 1 }])
+      await cluster.client.commands.later(['add', input]);
+    await cluster.deploy(old, ['n2']);
+    await cluster.client.commands.later(['add', { junk: 1 }]);
+    await cluster.pass(2 * MINUTE);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{}]);
+    await cluster.replace('n2', defineApp({ ...build(), state: () => ({ ...state(), total: 0 }) }));
+    await cluster.logged('state() has total');
+    await cluster.deploy(next, ['n2']);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{}, { note: 'new' }, { note: 'new' }]);
+  });
+
+  it('makes a new field wait while the cluster still logs calls', async () => {
+    await using cluster = await Cluster.of(defineApp({ ...parts, input: { add: z.object({}) } }));
+    const { commands } = cluster.clientOf(withSchema(z.object({ note: z.string() })));
+    expect((await rejection(commands.add({ note: '' }, ONCE))).appCode).to.equal('VERSION_PENDING');
+  });
+
   it('follows a log of calls once all members have it, and goes back only by a restore', async () => {
     const previous = defineApp({ ...parts, version: 3 });
     await using cluster = await Cluster.of(previous);

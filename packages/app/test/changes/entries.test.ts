@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from 'chai';
-import { droppedFields } from '../../src/changes/dropped-fields.js';
+import { z } from 'zod';
+import { droppedBySchema, missingPaths } from '../../src/changes/dropped-fields.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { TestLog, thrown } from '../support/log.js';
 import { TestLeader } from './support.js';
@@ -153,10 +154,21 @@ describe('the fragments of a migration', () => {
 });
 
 describe('the dropped fields of an input', () => {
+  it('differ from those that a transform only moves', () => {
+    const old = z.object({ id: z.number(), any: z.unknown() });
+    const text = JSON.stringify({ id: 1, any: { a: 1 }, note: '' });
+    for (const move of [(input: object) => ({ order: input }), (input: object) => [input]]) {
+      const [before, after] = [old, old.extend({ note: z.string() })].map((schema: z.ZodType<object>) =>
+        droppedBySchema({ put: schema.transform<unknown>(move) }, 'put', text),
+      );
+      expect(before).to.deep.equal([...after!, 'note (unread)']);
+    }
+  });
+
   it('are found at any depth, also beside a cycle', () => {
     const input = { a: 1, b: undefined, list: [{ x: 1, y: 2 }], map: new Map([[1, { z: 1 }]]), self: {} };
     const output = { list: [{ x: '1' }], map: new Map([[1, {}]]), self: {}, added: 1 };
     [input.self, output.self] = [input, output];
-    expect(droppedFields(input, output)).to.deep.equal(['a', 'list.*.y', 'map.*.z']);
+    expect(missingPaths(input, output)).to.deep.equal(['a', 'list.*.y', 'map.*.z']);
   });
 });
