@@ -65,7 +65,7 @@ describe('nodes that replicate the changes of SQLite', function () {
     const follower = nodes.find(({ raft }) => raft.status().role !== 'leader')!;
     await follower.queries.read('SELECT 1');
     let installs = 0;
-    follower.raft.events.on('snapshotInstalled', () => void installs++);
+    follower.raft.events.on('snapshotInstalled', () => installs++);
     createFile(cluster.path(follower.id, FILE), 'INSERT INTO t (id, v) VALUES (5, 5)');
     await nodes[0]!.commands.sql('UPDATE t SET v = 1');
     await cluster.logged('give other rows here');

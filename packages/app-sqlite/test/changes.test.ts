@@ -6,7 +6,6 @@ import type { Database } from '../src/index.js';
 import { Recording } from '../src/sql/recording.js';
 import { ROWS, sqlApp } from './support/app.js';
 import { type Call, ChangesReplica } from './support/changes-replica.js';
-import { failure } from './support/cluster.js';
 import { createFile } from './support/plain.js';
 import { TestReplica, textOf } from './support/test-replica.js';
 

@@ -142,7 +142,7 @@ function declare(definition: Definition): DeclaredApp {
   return Object.freeze(app);
 }
 
-/** Such an app has a version only to follow `previous`. A spread copies its mode and migrations, but not that number. */
+/** Such an app has a version only to follow `previous`. A spread copies its mode and migrations, but not that. */
 function withChanges(app: DeclaredApp, definition: Definition): Version {
   const previous = definition.previous && versions.get(definition.previous);
   if (definition.previous !== undefined && (previous?.app.name !== app.name || previous.migrations !== undefined))

@@ -88,3 +88,4 @@ export {
 } from './inspect/protocol.js';
 export { wrongClockText } from './host/clocks.js';
 export { MAX_PAGE } from './task-list.js';
+export { columnErrors } from './state/database.js';

@@ -71,7 +71,9 @@ describe('a nondeterministic app that replicates changes under faults', function
       await using cluster = await ChaosCluster.start({ nodes: 3, serve: [kind], runtimes });
       const clients = Array.from({ length: CLIENTS }, () => connect(app, cluster.addresses, { timeout: BOUND }));
       await using _ = {
-        [Symbol.asyncDispose]: async () => void (await Promise.all(clients.map((each) => each.close()))),
+        [Symbol.asyncDispose]: async () => {
+await Promise.all(clients.map((each) => each.close()));
+},
       };
       const random = new Random(SEED);
       const rounds: Round[] = [];

@@ -36,7 +36,7 @@ describe('operating an app that replicates changes', function () {
       replicate: 'changes',
       state: () => ({
         since: new Date(0),
-        a: new Table<string | number | [string, number], unknown>(),
+        a: new Table<string | number | [string, number]>(),
         A: new Table(),
         _fields: new Table(),
         'sqlite_"': new Table(),

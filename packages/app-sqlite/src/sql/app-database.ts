@@ -1,8 +1,8 @@
-import { type Environment, type RunningQuery, synchronous, warnIfUnhandled } from '@lolraft/app/internal';
+import { columnErrors, type Environment, type RunningQuery, synchronous, warnIfUnhandled } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
-import { asAppError, refused } from './errors.js';
+import { asAppError, isColumnError, refused } from './errors.js';
 import { withRankErrorCode } from './rank-errors.js';
 import { setsFullTextOption } from './full-text-options.js';
 import type { AppStatement, Functions } from './functions.js';
@@ -244,6 +244,7 @@ export class AppDatabase implements Database {
       call.hasFailedStatement = true;
       this.#current.rowDigest = rowDigest;
       const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
+      if (isColumnError(thrown)) columnErrors.add(error);
       if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;
       throw warnIfUnhandled(error);

@@ -114,3 +114,9 @@ export function isOpenError(error: unknown): boolean {
 export function isDamage(error: unknown): boolean {
   return ['CORRUPT', 'NOTADB'].includes(resultCodeOf(error));
 }
+
+/** Whether the error of a binding is that of NOT NULL, or of a type in a STRICT table. */
+export function isColumnError(error: unknown): boolean {
+  const { code, errcode = code } = error as { readonly code?: unknown; readonly errcode?: unknown };
+  return /^(SQLITE_CONSTRAINT_(NOTNULL|DATATYPE)|1299|3091)$/.test(String(errcode));
+}

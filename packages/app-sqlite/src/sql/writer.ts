@@ -42,6 +42,12 @@ export class SavepointNeeded extends Error {
   readonly code = 'SAVEPOINT_NEEDED';
 }
 
+interface Difference {
+  /** Never 0. */
+  readonly hash: number;
+  readonly reason: string;
+}
+
 /** What a file needs that other connections use too. */
 interface SharedFile {
   readonly reads: { readonly add: WorkerRead };
@@ -145,12 +151,12 @@ export class Writer {
   }
 
   /**
-   * @returns 0 if the statements have the outcomes and rows that they had at the leader, or a hash of the difference.
+   * @returns undefined if the statements have the outcomes and rows that they had at the leader.
    * @throws {CorruptionError} if one ends the transaction.
    */
-  replay([digest, steps]: RecordedCommand, name: string, environment: Environment): number {
+  replay([digest, steps]: RecordedCommand, name: string, environment: Environment): Difference | undefined {
     const { connection } = this;
-    let otherOutcomes = 0;
+    let otherOutcome: string | undefined;
     this.open();
     this.#reset('write', environment);
     if (this.#hasVirtualTables) connection.run('SAVEPOINT _lol_command');
@@ -164,12 +170,12 @@ export class Writer {
       }
       if (error !== undefined && !connection.inTransaction)
         throw differsFromLeader(`a statement of ${name} fails only here (${error.message})`, error);
-      if (error?.appCode !== step[3]) otherOutcomes++;
+      if (error?.appCode !== step[3]) otherOutcome ??= error?.message ?? 'a statement succeeds only here';
     }
-    const difference = (this.#writtenDigest ^ digest) >>> 0 || otherOutcomes;
+    const hash = (this.#writtenDigest ^ digest) >>> 0 || Number(otherOutcome !== undefined);
     // See `#flush`.
     if (this.#hasVirtualTables) connection.exec('SAVEPOINT _lol_flush; RELEASE _lol_command');
-    return difference;
+    return hash === 0 ? undefined : { hash, reason: otherOutcome ?? 'no statement fails' };
   }
 
   #begin(app: DeclaredApp, call: Call, mayRepeat: boolean): StateTransaction {

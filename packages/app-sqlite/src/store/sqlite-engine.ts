@@ -349,14 +349,15 @@ export class SqliteEngine implements Engine {
       return this.#knownFailure;
     }
     const difference = this.#store.writer.replay(recorded as RecordedCommand, name, environment);
+    if (difference === undefined) return undefined;
     // The leader's file may be the wrong one, so the comparison of replicas decides which node stops.
-    this.#changes.set(index, difference);
-    if (difference !== 0 && !this.#hasDiffered)
+    this.#changes.set(index, difference.hash);
+    if (!this.#hasDiffered)
       this.#log(
-        `the statements of ${name} at index ${index} give other rows here than the leader's command had: ` +
-          'one of the nodes has other data, or another SQLite',
+        `the statements of ${name} at index ${index} give other rows here than the leader's command had ` +
+ `(${difference.reason}): the leader had other data, or another SQLite than ${this.build}`,
       );
-    this.#hasDiffered ||= difference !== 0;
+    this.#hasDiffered = true;
     return undefined;
   }
 

@@ -286,7 +286,10 @@ function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError
   const { latest, rules } = machine;
   let isOfTasks = false;
   try {
-    if (latest.migrations !== undefined) return void checkUnchanged(machine);
+    if (latest.migrations !== undefined) {
+checkUnchanged(machine);
+return undefined;
+}
     const { draft } = yield* machine.calls.migrate(latest, true);
     isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);

@@ -91,7 +91,7 @@ export class Deploy implements SuccessorPolicy {
     return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, uptime: this.#uptime, error };
   }
 
-  /** A build that is not blocked has a subset or a superset of the applied migrations, so their number orders builds. */
+  /** Unless it is blocked, a build has a subset or a superset of the applied migrations. So their number ranks it. */
   get #rank(): number {
     const { machine, requests } = this.#deps;
     return requests.build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);

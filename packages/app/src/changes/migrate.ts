@@ -8,8 +8,10 @@ import { missingFields, recordsOf } from './plan.js';
 import { recordMigrations } from './record-migrations.js';
 
 /** Characters of a fragment. */
-const FRAGMENT_LENGTH = 128 * 1024;
-const FRAGMENTS_IN_FLIGHT = 16;
+const FRAGMENT_LENGTH = 64 * 1024;
+const MAX_IN_FLIGHT = 32;
+/** Milliseconds for which fragments may queue on a link. The rounds of reads wait behind them. */
+const MAX_QUEUE_DELAY = 250;
 
 /**
  * Runs all pending migrations or none. No command may be evaluated meanwhile. It returns early if the term ends.
@@ -36,14 +38,30 @@ export async function migrate(
   if (texts === undefined) return;
   // A character takes at most three bytes.
   const parts = fragmentsOf(texts, Math.min(FRAGMENT_LENGTH, Math.floor((host.maxPayloadBytes?.() ?? Infinity) / 4)));
-  let fragments = 0;
-  const send = async (): Promise<void> => {
-    for (const text of parts)
-      if (!(await writeEntry(leader, { type: 'fragment', base, position: fragments++ }, text))) return;
-  };
-  await Promise.all(Array.from({ length: FRAGMENTS_IN_FLIGHT }, send));
+  const fragments = await sendFragments(leader, base, parts);
   const migrations = recordsOf(pending, machine.latest.manifest, machine.meta.manifest);
   await writeEntry(leader, { type: 'commitMigration', base, fragments, target: machine.latest.manifest, migrations });
+}
+
+/** The number in flight grows only while it does not delay their commits. Returns how many there were. */
+export async function sendFragments(leader: EntryWriter, base: string, texts: Iterable<string>): Promise<number> {
+  const { host, signal } = leader;
+  const inFlight = new Set<Promise<void>>();
+  let [count, window, fastest] = [0, 1, Infinity];
+  for (const text of texts) {
+    const sentAt = host.clock.now();
+    const write = writeEntry(leader, { type: 'fragment', base, position: count++ }, text).then(() => {
+      const delay = host.clock.now() - sentAt;
+      fastest = Math.min(fastest, delay);
+      window = delay > fastest + MAX_QUEUE_DELAY ? Math.max(1, window - 1) : Math.min(MAX_IN_FLIGHT, window + 1);
+      inFlight.delete(write);
+    });
+    inFlight.add(write);
+    while (inFlight.size >= window) await Promise.race(inFlight);
+    if (signal.aborted) break;
+  }
+  await Promise.all(inFlight);
+  return count;
 }
 
 /** Undefined if the term has ended. */

@@ -64,7 +64,10 @@ export function* recordMigrations(
   // A state without declared fields is a dictionary or has only tables, and would gain nothing by a split.
   const keepsForm = recorder.state.fields.isSplit || manifest.fields.every(isTablePath);
   recorder.add({ allFields: (keepsForm ? recorder.state : splitFields(recorder.state)).fields.encoded });
-  for (const change of recordTasks(draft.tasks, () => draft.commit())) yield void recorder.add({ tasks: [change] });
+  for (const change of recordTasks(draft.tasks, () => draft.commit())) {
+recorder.add({ tasks: [change] });
+yield;
+}
   return recorder.lines;
 }
 

@@ -56,7 +56,9 @@ export function freeSpace(tasks: Tasks, idempotency: Idempotency | undefined, in
     idempotency !== undefined && info.key !== undefined && results.bytesOf(info.key) >= MAX_BYTES_OF_SHARD_KEY;
   for (let count = 0; count < EXPIRED_PER_COMMAND || isFull() || isKeyFull(); count++) {
     const { oldest } = results;
-    if (oldest === undefined || oldest.expires > info.now || count === info.maxExpired) break;
+    if (oldest === undefined || oldest.expires > info.now) break;
+    // The next commands delete the rest.
+    if (count === info.maxExpired) return undefined;
     tasks.delete(oldest.key, oldest.id);
   }
   if (isFull()) return tooManyKeys('have reached idempotency.maxBytes of the app', 'raise that');

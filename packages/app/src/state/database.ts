@@ -37,3 +37,6 @@ export function hasDatabase<A extends { readonly state: object }>(
 ): app is A & { readonly state: { readonly database: DatabaseSchema } } {
   return 'database' in app.state;
 }
+
+/** The errors of statements that violate NOT NULL or the type of a column. Their code is that of any constraint. */
+export const columnErrors = new WeakSet<Error>();

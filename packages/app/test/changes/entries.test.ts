@@ -1,10 +1,13 @@
 import { randomUUID } from 'node:crypto';
+import { waitFor } from '@lolraft/raft-core';
+import { SkippingClock } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { z } from 'zod';
 import { droppedBySchema, missingPaths } from '../../src/changes/dropped-fields.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { TestLog, thrown } from '../support/log.js';
 import { TestLeader } from './support.js';
+import { sendFragments } from '../../src/changes/migrate.js';
 
 const app = defineApp({
   name: 'notes',
@@ -70,6 +73,15 @@ describe('an entry with changes', () => {
     expect([leader.call('scan'), leader.machine.tasks.byId.size]).to.deep.equal([0, 0]);
     leader.call('fill', 40_000);
     expect(leader.query('keys')).to.deep.equal(['large']);
+  });
+
+  it('lists a bounded number of expired keys, and refuses no key for the rest', () => {
+    const leader = TestLeader.start(app);
+    const call = (id: number, maxBytes: number) =>
+      leader.operate({ type: 'command', name: 'scan', version: 1, idempotency: { id: `=${id}`, call: 0, ttl: 1, maxBytes } });
+    for (let id = 0; id < 300; id++) call(id, 1e6);
+    leader.date += 2;
+    expect([call(300, 1_000), leader.machine.tasks.byId.size]).to.deep.equal([0, 45]);
   });
 
   it('has no row that was only read, and only the changed part of a large field', () => {
@@ -140,6 +152,23 @@ describe('the fragments of a migration', () => {
     expect(follower.query('keys')).to.deep.equal([]);
     follower.operate(last);
     expect([follower.query('keys'), follower.machine.tasks.byId.size]).to.deep.equal([['m'], 0]);
+  });
+
+  it('fill a slow link, but no long queue before it', async () => {
+    const clock = new SkippingClock();
+    const [startedAt, roundTrip, sendTime] = [clock.now(), 600, 130];
+    let [freeAt, longest] = [0, 0];
+    const write = async () => {
+      freeAt = Math.max(freeAt, clock.now()) + sendTime;
+      longest = Math.max(longest, freeAt - clock.now());
+      await waitFor(clock, freeAt - clock.now() + roundTrip);
+      return new Uint8Array();
+    };
+    const { machine, requests } = TestLeader.start(app).replica;
+    const leader = { machine, requests, host: { clock, write }, signal: new AbortController().signal };
+    expect(await sendFragments(leader as never, '', Array<string>(100).fill(''))).to.equal(100);
+    expect(longest).to.be.below(1_500);
+    expect(clock.now() - startedAt).to.be.below(2 * 100 * sendTime);
   });
 
   it('are discarded by a command, and belong to one attempt', () => {

@@ -69,7 +69,7 @@ export function mistakes(): void {
   // @ts-expect-error A table needs a function.
   defineApp({ ...shop, migrations: { a: { rows: { carts: 1 } } } });
   // @ts-expect-error A migration adds no field to the state of commands.
-  defineApp({ ...shop, commands: { sum: (state) => void state['sum'] } });
+  defineApp({ ...shop, commands: { sum: (state) => String(state['sum']) } });
 }
 
 describe('a spread of an app that replicates changes', () => {

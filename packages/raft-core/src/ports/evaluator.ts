@@ -19,7 +19,7 @@ export interface EntrySlot {
 export interface Evaluator {
   /**
    * @param payload the result of `RaftApp.prepareEntry`.
-   * @returns the bytes that enter the log. Undefined keeps this and all later writes queued until the group's next turn.
+   * @returns the bytes that enter the log. Undefined keeps this and all later writes queued until a later turn.
    */
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined;
   /** The bytes for a command that must not run, because its session is expected to skip it. */

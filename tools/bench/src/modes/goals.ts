@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { buildCommit, prepareSqlite, UsageError } from '@lolraft/tool-process-kit';
+import { buildCommit, prepareSqlite, SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
 import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { moduleSide } from '../goals/module-side.js';
@@ -83,7 +83,8 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     const rows: Row[] = [];
     for (const [module, what] of Object.entries({ shop: 'realistic app', drizzle: 'Drizzle', sql: 'plain SQL' })) {
       const sides = [moduleSide(`${module}-changes`), moduleSide(module)] as const;
-      for (const { leaderCpu, ...rate } of await compare(sides, { ...options, concurrency: [256] })) {
+      const load = { ...options, concurrency: [256], startOptions: module === 'shop' ? {} : { sqlite: SQLITE_BINDING } };
+      for (const { leaderCpu, ...rate } of await compare(sides, load)) {
         rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...rate });
         rows.push({ titles: ['microseconds of CPU, leader', 'changes', 'calls'], what, ...leaderCpu });
       }

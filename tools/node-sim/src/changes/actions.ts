@@ -100,9 +100,11 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
       'an older build serves',
       async () => (await process.run(() => user.write())) && cluster.findLeader()?.id !== id,
     );
-    for (const end = world.now + 6_000; world.now < end; await world.sleep(300))
+    for (const end = world.now + 6_000; world.now < end; ) {
       if (cluster.findLeader()?.group.consensusState.leadership?.transfer?.target === id && !fleet.hasPriority)
         throw new Violation(`needless transfer: writes wait for ${id}, which cannot lead`);
+await world.sleep(300);
+}
     machine.skew = 0;
     machine.stores.disk.heal();
   },

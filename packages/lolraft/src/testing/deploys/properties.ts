@@ -49,7 +49,10 @@ export class Traps {
     Object.defineProperty(object, name, {
       configurable: true,
       enumerable: false,
-      get: () => void this.#onRead(label),
+      get: () => {
+this.#onRead(label);
+return undefined;
+},
       set(value: unknown) {
         names.delete(name);
         Object.defineProperty(object, name, { value, enumerable: true, writable: true });

@@ -1,7 +1,7 @@
 // Watches the statements of old code, because that may catch their errors, or read a missing column of `SELECT *`.
 import { isDeepStrictEqual } from 'node:util';
 import type { DeclaredApp } from '@lolraft/app';
-import { isPlainObject } from '@lolraft/app/internal';
+import { columnErrors, isPlainObject } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { intercept, type Probe } from './probe.js';
 import { Traps } from './properties.js';
@@ -15,9 +15,8 @@ interface Database {
 }
 
 /** Other constraints refuse certain values, as a command does. The repeated call may well be a duplicate. */
-function isSchemaError({ appCode, message }: AppError): boolean {
-  if (appCode === 'SQLITE_CONSTRAINT') return /NOT NULL constraint|cannot store/.test(message);
-  return appCode === 'SQLITE_ERROR' || appCode === 'SQLITE_MISMATCH';
+function isSchemaError(error: AppError): boolean {
+  return columnErrors.has(error) || error.appCode === 'SQLITE_ERROR' || error.appCode === 'SQLITE_MISMATCH';
 }
 
 function whenDone(result: unknown, use: (value: unknown) => unknown): unknown {

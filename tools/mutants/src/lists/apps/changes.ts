@@ -70,7 +70,7 @@ export const CHANGES: readonly Mutant[] = [
   app('newer-timer-fails', NEWER, 'host/scheduler', 'if (waits) continue;', 'void waits;'),
   sqlite('failed-statement-is-not-recorded', BASE, 'sql/recording', 'step[3] = code;', 'this.#steps.pop();'),
   sqlite('replay-forgets-the-draws-of-reads', BASE, 'sql/replay', 'draws = step[2]', 'draws += 0'),
-  sqlite('replay-hides-other-rows', 'rule 23', 'store/sqlite-engine', 'set(index, difference)', 'set(index, 0)'),
+  sqlite('replay-hides-other-rows', 'rule 23', 'store/sqlite-engine', 'set(index, difference.hash)', 'set(index, 0)'),
   sqlite('evaluation-is-not-rolled-back', BASE, 'store/evaluation', 'writer?.rollBack();', 'void writer;'),
   sqlite(
     'deferred-key-is-acknowledged',
