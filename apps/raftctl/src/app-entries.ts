@@ -10,7 +10,7 @@ export interface ShownEntry
   /** JSON. Undefined if the command has none, or if the log lacks it. */
   readonly input?: unknown;
   /** Only for an entry that runs no command: its type and fields. */
-  readonly operation?: object;
+  readonly operation?: { readonly type: string };
   /** In a log of changes: set for a stale entry, and for a call that was repeated or has not run. */
   readonly hasNoEffect?: true;
 }
@@ -45,8 +45,8 @@ export function entryCells(entry: ShownEntry): [string, string, string] {
     input !== undefined && printableJson(input),
     inputLength !== undefined && `(${inputLength} characters)`,
     timer !== undefined && `(by the timer ${printable(timer)})`,
-    error !== undefined && `(failed: ${printable(error)})`,
     migrations !== undefined && printable(migrations.join(', ')),
+    error !== undefined && `(failed: ${printable(error)})`,
   ];
   return [date, printable(name), parts.filter((part) => part !== false).join(' ')];
 }

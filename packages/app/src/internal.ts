@@ -9,7 +9,7 @@ export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-
 // For lolraft/testing.
 export { decodeChanges } from './changes/entry.js';
 export { migrate } from './changes/migrate.js';
-export { namesOf } from './changes/plan.js';
+export { migrationsText } from './changes/plan.js';
 export { hasChanges, UNCHECKED } from './machine/messages.js';
 export { checkInput } from './schema.js';
 export { Runner } from './machine/runner.js';

@@ -48,6 +48,10 @@ export interface AppReport extends AppStatus {
   readonly clockProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
+  /** Set if that problem needs no correction: a migration or the initial state is pending. */
+  readonly isMigrating?: true;
+  /** By member that could lead: the number of applied migrations that its build lacks, if any. */
+  readonly lackedMigrations?: Readonly<Record<string, number>>;
   /** At the leader: the kinds and names of the due tasks whose name or input its code does not accept. */
   readonly waitingTasks?: readonly string[];
 }

@@ -43,9 +43,9 @@ describe('operating an app that replicates changes', function () {
     await (await deploy(app)).commands.add(1);
     await stopArchived();
     for (const file of backups().slice(1)) rmSync(file);
-    const { index } = (await archivedLog()).find(({ migrations }) => migrations)!;
+    const { index } = (await archivedLog()).find(({ migrations, error }) => migrations && error === undefined)!;
     expect(await exported()).to.deep.equal([1]);
-    await rejects(exported('--before', index), /no entry yet/);
+    await rejects(exported('--before', index), /exporting entry \d+ of \d{4}-.* cluster .*before the app's initial/s);
     expect(await restored(app, { before: index })).to.deep.equal([0]);
     expect(await restored(app)).to.deep.equal([0, 1]);
   });

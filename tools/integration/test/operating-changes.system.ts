@@ -123,5 +123,26 @@ describe('operating an app that replicates changes', function () {
     const page = await (await fetch(`${node.httpUrl}/status`)).text();
     expect(page).to.include('Last migration</dt><dd>double').and.not.include('App version');
     expect(page.split('n1: the migration bad has failed')).to.have.length(2);
+    expect(page).to.include('data-kind="migration"');
+    const checks = await (await fetch(`${node.httpUrl}/readyz?verbose`)).text();
+    expect(checks).to.include('tasks ok').and.not.include('migration ok');
+    const failure = /\(migration\) +bad \(failed: MIGRATION_FAILED\)/;
+    expect(await raftctl('app', 'log')).to.match(failure);
+    await until(async () => failure.test(await raftctl('archive', 'log', archive())), 'the failure is archived');
+
+    let isHeld = true;
+    function* slow(): Generator<void> {
+      while (isHeld) yield;
+    }
+    const next = await deploy(notes('memory', [], { migrations: { double: slow, slow } }), 'n1', {
+      http: '127.0.0.1:0',
+      statusPage: true,
+    });
+    await cluster.logged('commands wait for the migration slow');
+    await rejects(raftctl('can-stop', 'n2'), /n1: the migration slow is pending/);
+    expect((await fetch(`${next.httpUrl}/readyz`)).status).to.equal(503);
+    expect(await (await fetch(`${next.httpUrl}/status`)).text()).to.include('data-kind="migrating"');
+    isHeld = false;
+    await until(async () => (await raftctl('app', 'status')).includes('n2 lacks 1 of the applied'), 'the old builds');
   });
 });

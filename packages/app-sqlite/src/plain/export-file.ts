@@ -8,9 +8,7 @@ import { DumpReader, WITHOUT_JOURNAL } from '../store/dump.js';
 import { exportState, type ToJson } from './export-state.js';
 
 function noDatabase(): InvalidArgumentError {
-  return new InvalidArgumentError(
-    'there is no SQLite database to export: the app is not declared, has shards, or has no entry yet',
-  );
+  return new InvalidArgumentError('there is no SQLite database to export: the app is not declared, or has shards');
 }
 
 /**
@@ -31,8 +29,10 @@ export async function exportFile(
     connection.exec(WITHOUT_JOURNAL);
     let reader = undefined as DumpReader | undefined;
     const check = ({ manifest }: Meta): void => {
-      if (manifest !== undefined && hasSchema(manifest)) reader = new DumpReader(connection, 'plain');
-      else if (manifest === undefined || toJson === undefined) throw noDatabase();
+      if (manifest === undefined)
+        throw new InvalidArgumentError("that point is before the app's initial state: export a later one");
+      if (hasSchema(manifest)) reader = new DumpReader(connection, 'plain');
+      else if (toJson === undefined) throw noDatabase();
     };
     const { state, tasks } = await readSnapshot(ofDeclaredApp(snapshot), check, (items) => reader?.add(items));
     if (reader === undefined) exportState(state, connection, toJson as ToJson);

@@ -7,7 +7,7 @@ import type { Meta } from '../machine/snapshot.js';
 import { missingFrom } from '../manifest.js';
 import { idsOf, splitIds } from './declared-migrations.js';
 import { droppedBySchema, fieldOf } from './dropped-fields.js';
-import { namesOf, type Plan, planFor } from './plan.js';
+import { migrationsText, type Plan, planFor } from './plan.js';
 
 /** A migration that has failed on this node. */
 interface Failure {
@@ -80,9 +80,11 @@ export class Build {
     if (this.fits) return undefined;
     const { pending, conflict } = this.plan;
     const isNew = this.#machine.meta.manifest === undefined;
-    const what = isNew ? 'the creation of the initial state' : `the migration ${namesOf(pending)}`;
-    const state = this.failure === undefined ? 'is pending' : 'has failed: read the log of this node';
-    return conflict ?? `${what} ${state}`;
+    const what = (singular: string, plural: string): string =>
+      isNew ? `the creation of the initial state ${singular}` : migrationsText(pending, singular, plural);
+    if (conflict !== undefined) return conflict;
+    if (this.failure === undefined) return `${what('is', 'are')} pending`;
+    return `${what('has', 'have')} failed: read the log of this node`;
   }
 
   /** The Raft client retries a write within its session, and so learns the result of an earlier attempt. */

@@ -32,7 +32,7 @@ export async function migrate(
   try {
     texts = await record(leader, runner, pending);
   } catch (error) {
-    await writeEntry(leader, { type: 'abortMigration' });
+    await writeEntry(leader, { type: 'abortMigration', names: pending.map(({ name }) => name) });
     throw error;
   }
   if (texts === undefined) return;

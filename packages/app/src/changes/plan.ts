@@ -22,6 +22,12 @@ export function namesOf(migrations: readonly MigrationRecord[]): string {
   return names.join(', ') + (migrations.length > MAX_LISTED ? ` and ${migrations.length - MAX_LISTED} more` : '');
 }
 
+/** Such as `the migration a is` or `the migrations a, b are`. @param verb its singular and its plural. */
+export function migrationsText(migrations: readonly MigrationRecord[], ...verb: [] | [string, string]): string {
+  const [noun, form] = migrations.length > 1 ? ['migrations', verb[1]] : ['migration', verb[0]];
+  return `the ${noun} ${namesOf(migrations)}${form === undefined ? '' : ` ${form}`}`;
+}
+
 /** The properties of a build's `state()` that the stored state lacks, and that are new since the last migration. */
 export function missingFields(code: Manifest, recorded: Manifest | undefined, state: StoredState): string[] {
   if (hasSchema(code)) return [];
@@ -58,10 +64,13 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
         'To go back, restore a backup into a new cluster'
       );
     if (edited.length > 0)
-      return `the SQL of the applied migration ${namesOf(edited)} has changed: restore it, and add a new migration`;
+      return (
+        `the SQL of the applied migration${edited.length > 1 ? 's' : ''} ${namesOf(edited)} has changed: ` +
+        'restore it, and add a new migration'
+      );
     if (pending.length > 0 && unknown.length > 0)
       return (
-        `this build adds the migration ${namesOf(pending)}, but lacks the applied ${namesOf(unknown)}: ` +
+        `this build adds ${migrationsText(pending)}, but lacks the applied ${namesOf(unknown)}: ` +
         'deploy a build that has both. A deployed migration is never renamed or deleted'
       );
     if (meta.manifest === undefined || pending.length > 0) return undefined;

@@ -8,7 +8,7 @@ import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { Tasks } from '../machine/tasks.js';
-import { isTablePath } from '../manifest.js';
+import { isTablePath, type Manifest } from '../manifest.js';
 import type { StateChanges } from '../state/changes.js';
 import { isPlainObject } from '../state/check-value.js';
 import { mapRows } from '../state/rows.js';
@@ -17,7 +17,7 @@ import { Transaction } from '../state/transaction.js';
 import type { NamedMigration } from './declared-migrations.js';
 import { recordTasks } from './entry.js';
 import type { MigrationLine } from './migration-log.js';
-import { missingFields, namesOf } from './plan.js';
+import { missingFields, migrationsText } from './plan.js';
 import { encodeState } from './state-codec.js';
 
 class Recorder {
@@ -56,10 +56,12 @@ export function* recordMigrations(
   const draft = new TaskDraft(new Tasks(tasks));
   if (meta.manifest === undefined) yield* recorder.store(Draft.of(app.state()).changesInSteps());
   else if (pending.length > 0) {
-    for (const migration of pending) yield* run(migration, recorder, draft.context());
+    for (const migration of pending) yield* run(migration, recorder, draft.context(), manifest);
     const missing = missingFields(manifest, meta.manifest, recorder.state);
     if (missing.length > 0)
-      throw invalidValue(`state() has ${missing.join(', ')}, which the migration ${namesOf(pending)} does not create`);
+      throw invalidValue(
+        `state() has ${missing.join(', ')}, which ${migrationsText(pending, 'does', 'do')} not create`,
+      );
   }
   // A state without declared fields is a dictionary or has only tables, and would gain nothing by a split.
   const keepsForm = recorder.state.fields.isSplit || manifest.fields.every(isTablePath);
@@ -75,6 +77,7 @@ function* run(
   { name, change, rows = {} }: NamedMigration,
   recorder: Recorder,
   context: MigrationContext,
+  manifest: Manifest,
 ): Stepwise<void> {
   try {
     for (const [table, changeRow] of Object.entries(rows)) {
@@ -84,7 +87,10 @@ function* run(
     }
     if (change !== undefined) yield* runFunction(name, (state) => change(state, context), recorder);
   } catch (cause) {
-    const error = new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${errorMessage(cause)}`);
+    // The development mode creates such fields by itself, so the migration may have worked there.
+    const missing = missingFields(manifest, undefined, recorder.state).join(', ');
+    const hint = missing && ` (new in state(), and missing until a migration creates it: ${missing})`;
+    const error = new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${errorMessage(cause)}${hint}`);
     throw Object.assign(error, { cause });
   }
 }

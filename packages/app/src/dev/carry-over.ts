@@ -16,7 +16,7 @@ import { digestOf, NO_STATE, storeState } from '../state/stored-state.js';
 import { type Drift, fitState } from './fit-state.js';
 import { readStateFile, type Rename, StateFile } from './state-file.js';
 import { AppError, type AppliedCommand } from '@lolraft/raft-core';
-import { namesOf } from '../changes/plan.js';
+import { migrationsText } from '../changes/plan.js';
 import type { Meta } from '../machine/snapshot.js';
 import { type Edits, editsOf, runMigrations } from './named-migrations.js';
 import { decodeChanges } from '../changes/entry.js';
@@ -115,7 +115,9 @@ async function redo(latest: DeclaredApp, source: Source, { edited, removed }: Ed
     if (error instanceof AppError && edited.length === 0) return false;
     throw error;
   }
-  source.log(`the migration ${namesOf(undone)} is edited or removed, so this start began with the data from before it`);
+  source.log(
+    `${migrationsText(undone, 'is', 'are')} edited or removed, so this start began with the data from before it`,
+  );
   return true;
 }
 
@@ -128,6 +130,7 @@ async function writeFitted(latest: DeclaredApp, stored: Stored, source: Source, 
   for (const { kind, key, id } of [...tasks.byId.values()]) if (kind === 'fragment') tasks.delete(key, id);
   const { now, sequence, mayRaise, inputKeys } = meta;
   await write({ meta: { manifest, now, sequence, mayRaise, inputKeys, ...migratedMeta(app, meta) }, tasks, ...fitted });
+  if (stored.edits.pending.length > 0) source.log(`${migrationsText(stored.edits.pending, 'is', 'are')} applied`);
   if (migrate !== undefined && app.version !== (meta.manifest ?? app).version)
     source.log(`migrate to version ${app.version} has not run, because the data is not that of a previous version`);
   if (unfit.length > 0) source.log(`timers and effects that this code cannot run were dropped: ${unfit.length}`);
@@ -172,9 +175,9 @@ function openStored(latest: DeclaredApp, { folder, scratch, sqlite }: Source): S
     const { added, kept }: Drift = { added: [], kept: [] };
     const fitted = fitState(runMigrations(code, contents, edits.pending), shape, app, { added, kept });
     if (edits.edited.length > 0)
-      log(`the migration ${namesOf(edits.edited)} is edited, and does not run again on this data: add a new one`);
+      log(`${migrationsText(edits.edited, 'is', 'are')} edited, and will not run again on this data: add a new one`);
     if (added.length > 0)
-      log(`${added.join(', ')} got its initial value. A deployed cluster needs a migration for that`);
+      log(`${added.join(', ')} got its initial value. A deployed cluster needs a migration that creates it`);
     if (kept.length > 0)
       log(`${kept.join(', ')} is no longer in state(), and keeps its data until a migration deletes it`);
     return { state: fitted };

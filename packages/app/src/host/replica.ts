@@ -110,6 +110,10 @@ export class Replica {
   report(): AppReport {
     const { descriptions, problem, ahead } = this.requests.members;
     const buildProblem = this.requests.build.problem;
+    const applied = this.machine.meta.migrations?.length ?? 0;
+    const lacked = [...descriptions].flatMap(([id, { build }]) =>
+      build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
+    );
     const waitingTasks = this.scheduler?.waitingTasks ?? [];
     return {
       ...this.requests.status(),
@@ -118,6 +122,8 @@ export class Replica {
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
       ...(buildProblem !== undefined && { buildProblem }),
+      ...(buildProblem !== undefined && this.requests.build.error === undefined && { isMigrating: true }),
+      ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
       ...(waitingTasks.length > 0 && { waitingTasks }),
     };
   }

@@ -17,7 +17,7 @@ export interface LoggedCommand {
   readonly shardKey?: string | undefined;
   /** Only in a log of changes: the code of the command's error. */
   readonly error?: string | undefined;
-  /** Set if this is no command, but the entry that applies these migrations. */
+  /** Set if this is no command, but the entry that applies these migrations, or with `error` gives them up. */
   readonly migrations?: readonly string[] | undefined;
 }
 
@@ -50,6 +50,8 @@ export function listedAs(entry: LoggedEntry, outcome: 'stale' | 'failed' | undef
   if (outcome === 'stale') return undefined;
   if (header.type === 'commitMigration' && header.migrations.length > 0)
     return { date: header.now, name: '(migration)', migrations: header.migrations.map(({ name }) => name) };
+  if (header.type === 'abortMigration')
+    return { date: header.now, name: '(migration)', migrations: header.names ?? [], error: 'MIGRATION_FAILED' };
   const command = commandOf(entry);
   const error = outcome === 'failed' ? 'SQLITE_CONSTRAINT' : changes?.error?.[0];
   return command && error !== undefined ? { ...command, error } : command;

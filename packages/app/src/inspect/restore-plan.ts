@@ -1,6 +1,6 @@
 import { AppError } from '@lolraft/raft-core';
 import { checkFitsCalls } from '../changes/migrate.js';
-import { namesOf, planFor } from '../changes/plan.js';
+import { migrationsText, planFor } from '../changes/plan.js';
 import type { Machine } from '../machine/machine.js';
 
 /** See `RestorePlan` of `@lolraft/node`. */
@@ -22,7 +22,7 @@ export function restorePlan(machine: Machine): RestorePlan | undefined {
   if (conflict !== undefined) return { conflict };
   if (pending.length === 0) return undefined;
   return {
-    change: `this code runs the migration ${namesOf(pending)} on the restored state`,
+    change: `this code runs ${migrationsText(pending)} on the restored state`,
     fittingCode: 'a build from before that migration',
   };
 }

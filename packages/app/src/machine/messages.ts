@@ -157,7 +157,8 @@ export type MigrationOperation =
       readonly target: Manifest;
       readonly migrations: readonly MigrationRecord[];
     }
-  | { readonly type: 'abortMigration' }
+  /** The `names` of the attempt's migrations are only for readers of the log. */
+  | { readonly type: 'abortMigration'; readonly names?: readonly string[] }
   /** A restored cluster goes back to a log of calls. */
   | { readonly type: 'logCalls'; readonly target: Manifest };
 

@@ -113,7 +113,7 @@ describe('a deploy of an app that replicates changes', () => {
       expect((await cluster.client.status()).upgradeError)
         .to.include('n2: ')
         .and.include(message);
-      expect(cluster.problem('n2')).to.include('has failed');
+      expect(cluster.problem('n2')).to.include('the migrations good, bad have failed');
       expect(new Set(cluster.running.map(({ replica }) => replica.machine.digest)).size).to.equal(1);
       expect(thrown(() => cluster.node('n2').replica.requests.query(request('query', 'rows'))).code).to.equal(
         'UNAVAILABLE',

@@ -11,7 +11,7 @@ import { type RunningNode, startNode } from '../node/start-node.js';
 import { hostOrExplain } from './host-or-explain.js';
 import { appOverview } from './local-app.js';
 import { appMetrics } from './metrics.js';
-import { appNotes } from './notes.js';
+import { appNotes, buildCheck } from './notes.js';
 
 export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOptions, 'cluster'> {
   /** The result of `defineApp`. */
@@ -126,7 +126,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     notes: appNotes(app),
-    readiness: [{ name: 'app', kind: 'migration', severity: 'error', problem: () => app.localReport().buildProblem }],
+    readiness: [buildCheck(app)],
   }).finally(removeImport);
   try {
     const group = node.host.group(DEFAULT_GROUP);

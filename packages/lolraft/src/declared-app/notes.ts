@@ -2,6 +2,18 @@ import type { AppReport } from '@lolraft/app/internal';
 import type { Check } from '@lolraft/node';
 import type { LocalApp } from './local-app.js';
 
+/** Keeps a node unready while its build does not fit the state. */
+export function buildCheck(local: LocalApp): Check {
+  return {
+    name: 'app',
+    get kind() {
+      return local.localReport().isMigrating ? 'migrating' : 'migration';
+    },
+    severity: 'error',
+    problem: () => local.localReport().buildProblem,
+  };
+}
+
 /** The problems of a declared app. They omit the app's error messages, which may contain data. */
 export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] {
   const statusOf = (): AppReport => local.localReport();

@@ -28,7 +28,8 @@ describe('named migrations in the development mode', function () {
     await (await laptop.start(defineApp({ ...calls, version: 3 }))).commands.set({ text: 'a' });
     for (let i = 0; i < 2; i++) expect(await run({ shout })).to.deep.equal({ text: 'a!' });
     expect(await (await laptop.start(calls)).queries.all()).to.deep.equal({ text: 'a!' });
-    expect(laptop.lines).to.deep.equal([]);
+    expect(laptop.lines).to.have.length(1);
+    expect(laptop.lines[0]).to.include('the migration shout is applied');
   });
 
   it('redoes an edited migration and undoes a removed one, but never loses a command', async () => {
@@ -39,7 +40,7 @@ describe('named migrations in the development mode', function () {
     await run({ mark: ask }, { text: 'b' });
     for (const migrations of [{ mark: shout }, { renamed: shout }, { mark: ask }])
       expect(await run(migrations)).to.deep.equal({ text: 'b' });
-    expect(laptop.lines.at(-1)).to.include('mark is edited, and does not run again');
+    expect(laptop.lines.at(-1)).to.include('mark is edited, and will not run again');
   });
 
   it('follows state(), and returns the data once a failing migration is corrected', async () => {
@@ -49,6 +50,8 @@ describe('named migrations in the development mode', function () {
     const state = (): State => ({ text: Math.random(), fee: '' });
     expect(await run({ convert: () => JSON.parse('{') as unknown }, undefined, state)).to.include({ fee: '' });
     expect(laptop.lines.at(-1)).to.include('the migration convert has failed');
+    await run({ fill: (old) => (old['tags'] as string[]).push('a') }, undefined, () => ({ ...state(), tags: [] }));
+    expect(laptop.lines.at(-1)).to.include('missing until a migration creates it: tags');
     const convert = (old: State): unknown => Object.assign(old, { text: Number(old['text']), fee: 'one' });
     expect(await run({ convert }, undefined, state)).to.deep.equal({ text: 7, fee: 'one' });
   });

@@ -107,7 +107,13 @@ export class Health implements Disposable {
       problem: failedChecks([note])[0]?.text,
       isNote: true,
     }));
-    return [...checks, ...groupResults, ...runChecks(this.#options.ready), ...warnings];
+    const ready = runChecks(this.#options.ready);
+    // A note that says "ok" would contradict a failed check of that kind.
+    const failed = this.#options.ready?.filter((_, i) => ready[i]?.problem !== undefined) ?? [];
+    const notes = warnings.filter(
+      ({ name, problem }) => problem !== undefined || failed.every(({ kind }) => kind !== name),
+    );
+    return [...checks, ...groupResults, ...ready, ...notes];
   }
 
   /** @internal The failed checks that are about no group. A survey covers the others. */

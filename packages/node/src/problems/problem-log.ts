@@ -23,7 +23,9 @@ export class ProblemLog {
   update(problems: readonly Problem[], now: number): void {
     const current = new Map<string, Seen>();
     for (const problem of problems) {
-      const { kind, severity, subject, check } = problem;
+      const { kind, subject, check } = problem;
+      // That node is not ready, but this is a normal part of a deploy.
+      const severity = kind === 'migrating' ? 'warning' : problem.severity;
       // Without certificates, nodes may lack the right to read each other. Each still logs its own problems.
       if (kind === 'statusRefused') continue;
       const key = JSON.stringify([kind, severity, subject, check]);
@@ -31,7 +33,7 @@ export class ProblemLog {
       current.set(key, seen);
       if (seen.isLogged || now - seen.since < GRACE) continue;
       seen.isLogged = true;
-      this.#log.warn({ ...seen.fields, why: problemLine(problem) }, 'problem');
+      this.#log.warn({ ...seen.fields, why: problemLine({ ...problem, severity }) }, 'problem');
     }
     for (const [key, { fields, isLogged }] of this.#seen)
       if (isLogged && !current.has(key)) notice(this.#log, fields, 'problem ended');

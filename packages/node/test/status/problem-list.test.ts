@@ -64,5 +64,7 @@ describe('the log of problems', () => {
       'problem (kind: down, severity: error, subject: n2): n2 is down (try 5): start it',
       'problem ended (kind: down, severity: error, subject: n2)',
     ]);
+    for (const now of [50_000, 60_000]) log.update([{ ...down('pending'), kind: 'migrating' }], now);
+    expect(lines.at(-1)).to.include('kind: migrating, severity: warning');
   });
 });

@@ -9,7 +9,7 @@ type DiskKind = 'diskFull' | 'diskHangs' | 'diskSlow';
 type ShardKind = 'unserved' | 'directoryDown' | 'halted' | 'noMap' | 'conversion' | 'ownAddress';
 type PlacementKind = 'replicaMissing' | 'tooFewReplicas' | 'underReplicated' | 'moveStalled' | 'drainBlocked';
 /** A `ProblemCheck` may state any kind. Rules depend on these. */
-type CheckKind = 'check' | 'archive' | 'certificate' | 'expiry' | 'files' | 'migration' | 'quota';
+type CheckKind = 'check' | 'archive' | 'certificate' | 'expiry' | 'files' | 'migrating' | 'migration' | 'quota';
 
 export type ProblemKind =
   | ClusterKind

@@ -117,7 +117,9 @@ export function stopObstacle({ quorums, problems }: Findings, node: string): Sto
   const files = problems.find((problem) => problem.kind === 'files' && problem.subject === node);
   if (files !== undefined) return { reason: `it would not start again (${files.text})`, isPermanent: false };
   // Such a node still votes. But a rollout that went on would replace all builds that can serve.
-  const unfit = problems.filter(({ kind, severity }) => kind === 'migration' && severity === 'error');
+  const unfit = problems.filter(
+    ({ kind, severity }) => kind === 'migrating' || (kind === 'migration' && severity === 'error'),
+  );
   if (unfit[0] !== undefined && unfit.every(({ subject }) => subject !== node))
     return { reason: `the build of another node cannot serve (${unfit[0].text})`, isPermanent: false };
   const works = worksDespite(problems);

@@ -178,9 +178,9 @@ export function itRestoresAnyPoint(kind: 'memory' | 'SQLite'): void {
     await stopArchived();
     // The migration is replayed then.
     for (const file of backups().slice(1)) rmSync(file);
-    expect(await raftctl('archive', 'log', archive())).to.match(
-      new RegExp(`^${index} .* \\(migration\\) double$`, 'm'),
-    );
+    expect(await raftctl('archive', 'log', archive()))
+      .to.match(new RegExp(`^${index} .* \\(migration\\) double$`, 'm'))
+      .and.not.match(/beginMigration|"fragment"/);
     expect(await exported()).to.deep.equal([2, 5]);
     expect(await exported('--before', index + 1)).to.deep.equal([2]);
     expect(await exported('--before', index)).to.deep.equal([1]);

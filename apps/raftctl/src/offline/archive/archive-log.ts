@@ -20,6 +20,8 @@ import { describeCommand } from './describe-command.js';
 
 /** Milliseconds of log after `--until` that are read too, because only a later entry shows that one is stale. */
 const LOOKAHEAD = 60_000;
+/** Only the last entry of a migration is listed. */
+const STAGING_TYPES = new Set(['beginMigration', 'fragment']);
 
 export interface LogFlags {
   readonly cluster?: string;
@@ -76,6 +78,7 @@ async function printLog(
       const date = Date.parse(fields.date);
       // A restore to this date ends here too.
       if (date > until) return code;
+      if (STAGING_TYPES.has(fields.operation?.type ?? '')) continue;
       if (date < since || !text.includes(options.grep ?? '')) continue;
       terminal.print(json ? printableJson({ cluster: id, index, ...fields }) : `${index}  ${fields.date}  ${text}`);
       await terminal.drained();

@@ -10,6 +10,7 @@ export interface PointOptions {
   readonly folder: string;
   readonly openApp: (app: StoredApp, folder: string) => RaftApp & { close(): Promise<void> };
   readonly onProgress: (text: string) => void;
+  readonly onPoint: (description: string) => void;
   readonly warn: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -24,6 +25,7 @@ export async function* readPoint(
   const [fetched, replayed] = [path.join(folder, 'fetched'), path.join(folder, 'replayed')];
   using opened = await openArchive(location, openBucket);
   const point = await findRestorePoint(opened.archive, target, { ...options, dateOf: dateOfEntry });
+  options.onPoint(point.description);
   await mkdir(folder, { mode: 0o700 });
   try {
     await writeFile(fetched, point.read());

@@ -78,8 +78,12 @@ async function write(
   using interruption = new Interruption();
   const { signal } = interruption;
   const openApp: PointOptions['openApp'] = (app, folder) => load('hostStandIn')(app, { folder, sqlite, log: warn });
+  const onPoint = (description: string): void => {
+    onProgress(undefined);
+    call.terminal.note(`raftctl: exporting ${description}`);
+  };
   async function* bytes(folder: string): AsyncGenerator<Uint8Array, void> {
-    for await (const piece of read({ folder, openApp, onProgress, warn, signal })) {
+    for await (const piece of read({ folder, openApp, onProgress, onPoint, warn, signal })) {
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       yield piece;
     }

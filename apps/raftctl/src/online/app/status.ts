@@ -84,6 +84,9 @@ function warnings({ replicate }: AppDescription, report: AppReport): string[] {
   const wrong = Object.entries(wrongClocks).map(([id, ahead]) => wrongClockText(id, ahead));
   return [
     ...(upgradeError === undefined ? [] : [`${failure}: ${upgradeError}`]),
+    ...Object.entries(report.lackedMigrations ?? {}).map(
+      ([id, count]) => `the build of ${id} lacks ${count} of the applied migrations`,
+    ),
     ...waitingTasks.map((task) => `a due ${task} waits, because the leader's code lacks its name or refuses its input`),
     ...(clockProblem === undefined ? wrong : [clockProblem]),
   ];

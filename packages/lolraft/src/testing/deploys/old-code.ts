@@ -1,4 +1,4 @@
-import { checkInput, decode, encode, namesOf, taskError } from '@lolraft/app/internal';
+import { checkInput, decode, encode, migrationsText, taskError } from '@lolraft/app/internal';
 import { show } from '../difference.js';
 import { AppTestError } from '../errors.js';
 import { type Loss, memoryProbe } from './memory-probe.js';
@@ -51,7 +51,7 @@ export async function checkOldCode(
   const added = after.machine.meta.migrations?.slice(before.machine.meta.migrations?.length) ?? [];
   throw new AppTestError(
     'MIGRATION_FAILED',
-    `the older build does not fit the data after the migration ${namesOf(added)}:` +
+    `the older build does not fit the data after ${migrationsText(added)}:` +
       `${[...problems.values()].join('')}\n${advice}`,
   );
 }
