@@ -55,7 +55,7 @@ describe('a large migration of SQLite on three nodes', function () {
     const delay = monitorEventLoopDelay();
     const startedAt = performance.now();
     delay.enable();
-    await until(() => cluster.hasLogged('index is applied'), 'the migration is applied', TIMEOUT);
+    await until(() => cluster.hasLogged('index are applied'), 'the migration is applied', TIMEOUT);
     const duration = performance.now() - startedAt;
     for (const each of [node, ...others]) {
       expect(await each.queries.inWorker(SUMMARY, { timeout: TIMEOUT })).to.deep.equal([[1_000_000, 1, 1]]);

@@ -1,4 +1,6 @@
 import { rejects } from 'node:assert/strict';
+import { rmSync } from 'node:fs';
+import type { Database } from '@lolraft/app-sqlite';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, Table } from 'lolraft';
@@ -8,6 +10,7 @@ import {
   ORPHAN,
   archive,
   archivedLog,
+  backups,
   cluster,
   deploy,
   exported,
@@ -61,16 +64,38 @@ describe('operating an app that replicates changes', function () {
     await rejects(exportFile('--before', 5), /need --from with an archive/);
   });
 
+  it('fails an export whose statements give other rows than they did', async () => {
+    await listen('n1');
+    const commands = { touch: (db: Database) => db.exec('UPDATE rows SET value = 2') };
+    const node = await deploy(
+      defineApp({ ...notes('SQLite', []), commands: commands as { touch: (db: unknown) => void } }),
+    );
+    await node.commands.touch();
+    select(cluster.path('n1', 'state/main/app.db'), 'INSERT INTO rows VALUES (1, 1, NULL) RETURNING key');
+    // No later backup may have that row.
+    const older = backups();
+    await node.commands.touch();
+    await stopArchived();
+    for (const file of backups()) if (!older.includes(file)) rmSync(file);
+    await rejects(exported(), /give other rows here/);
+  });
+
   it('lists no stale entry of SQLite as a command', async () => {
     await listen('n1');
-    const node = await deploy(notes('SQLite', []));
-    await node.commands.add(0);
-    const expected = ['0'];
+    const expected: string[] = [];
     // Only a command in the batch of the failing one becomes stale, and a busy machine may end that batch early.
     await until(async () => {
+      // After a failure, a leader has no batches for a while.
+      const node = await deploy(notes('SQLite', []));
+      await node.commands.add(expected.length);
+      expected.push(String(expected.length));
       const n = ORPHAN + expected.length;
       await Promise.all([rejects(node.commands.add(ORPHAN), { appCode: 'SQLITE_CONSTRAINT' }), node.commands.add(n)]);
       expected.push(`${ORPHAN}SQLITE_CONSTRAINT`, `${n}`);
+      await until(
+        async () => (await archivedLog()).some(({ input, hasNoEffect }) => input === n && !hasNoEffect),
+        'the archive',
+      );
       return (await raftctl('archive', 'log', archive())).includes('(no effect)');
     }, 'a stale entry');
     const recent = await recentLog('--limit', '1000');

@@ -9,7 +9,7 @@ import { CHANGES_SINCE } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { hashText } from '../state/digest.js';
 import { migrate, returnToCalls } from './migrate.js';
-import { namesOf } from './plan.js';
+import { migrationsText } from './plan.js';
 
 /** Milliseconds between two steps of a node that waits for another. */
 const POLL_INTERVAL = 250;
@@ -240,14 +240,14 @@ export class Deploy implements SuccessorPolicy {
     if (unfinished > FREE_ATTEMPTS && unfinished !== this.#waitedAfter) {
       this.#waitedAfter = unfinished;
       const message =
-        `${unfinished} attempts of the migration ${namesOf(pending)} have ended with their process or their term` +
+        `${unfinished} attempts of ${migrationsText(pending)} have ended with their process or their term` +
         (machine.engine === undefined ? ' (a long one needs rows, or a generator function that yields)' : '');
       this.#fail(message, host.clock.now() + backoff(UNFINISHED_BACKOFF, unfinished - FREE_ATTEMPTS));
       return;
     }
-    if (runsCode) log(`commands wait for the migration ${namesOf(pending)}`);
+    if (runsCode) log(`commands wait for ${migrationsText(pending)}`);
     await migrate(leader, this.#deps.runner, pending, build);
-    if (runsCode && requests.build.fits) log(`the migration ${namesOf(pending)} is applied`);
+    if (runsCode && requests.build.fits) log(`${migrationsText(pending, 'is', 'are')} applied`);
   }
 
   async #handOver({ requests, host, signal, isDraining }: Leader): Promise<void> {

@@ -12,6 +12,7 @@ export interface PointOptions {
   readonly onProgress: (text: string) => void;
   readonly onPoint: (description: string) => void;
   readonly warn: (text: string) => void;
+  readonly onDifference: (text: string) => void;
   readonly signal: AbortSignal;
 }
 
@@ -33,10 +34,14 @@ export async function* readPoint(
     if (bundle === undefined) return yield* readFile(fetched);
     const { header, state, close } = await openResource(bundle.backup());
     const stored = await storedAppOf(state, commandsIn(bundle.entries(header.index))).finally(close);
-    if (stored === undefined) return yield* bundle.backup();
+    if (stored === undefined) {
+      yield* bundle.backup();
+      return;
+    }
     const app = openApp(stored, path.join(folder, 'state'));
-    // No other code could give other results, so a difference is only reported.
-    await replayBundle(bundle, app, replayed, { ...options, acceptDifferences: true }).finally(() => app.close());
+    // The rows may still be the best that can be had.
+    const replay = { ...options, warn: options.onDifference, acceptDifferences: true };
+    await replayBundle(bundle, app, replayed, replay).finally(() => app.close());
     yield* readFile(replayed);
   } finally {
     await rm(folder, { recursive: true, force: true });

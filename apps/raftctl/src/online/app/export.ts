@@ -82,8 +82,10 @@ async function write(
     onProgress(undefined);
     call.terminal.note(`raftctl: exporting ${description}`);
   };
+  const differences: string[] = [];
+  const onDifference = (text: string): void => void differences.push(text);
   async function* bytes(folder: string): AsyncGenerator<Uint8Array, void> {
-    for await (const piece of read({ folder, openApp, onProgress, onPoint, warn, signal })) {
+    for await (const piece of read({ folder, openApp, onProgress, onPoint, warn, onDifference, signal })) {
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       yield piece;
     }
@@ -100,7 +102,8 @@ async function write(
     () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}`}`,
     () => ({ file, index, omittedTasks: tasks }),
   );
-  return EXIT.ok;
+  for (const text of differences) warn(`${text}. If the nodes had another binding of SQLite, name it with --sqlite`);
+  return differences.length === 0 ? EXIT.ok : EXIT.failed;
 }
 
 function refusePoint({ at, before, cluster }: Flags): void {
