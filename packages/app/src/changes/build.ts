@@ -83,6 +83,7 @@ export class Build {
     const what = (singular: string, plural: string): string =>
       isNew ? `the creation of the initial state ${singular}` : migrationsText(pending, singular, plural);
     if (conflict !== undefined) return conflict;
+    if (this.failure === undefined && isNew) return 'this node has not received the state yet';
     if (this.failure === undefined) return `${what('is', 'are')} pending`;
     return `${what('has', 'have')} failed: read the log of this node`;
   }

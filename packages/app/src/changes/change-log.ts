@@ -70,7 +70,8 @@ export class ChangeLog {
     }
     this.migrations.discardFragments();
     storeTasks(machine.tasks, changes.tasks);
-    machine.meta = { ...meta, now, sequence, base };
+    // A spread of the previous copy takes a twentieth of a follower's time.
+    machine.meta = Object.assign({}, meta, { now, sequence, base });
     if (name !== undefined && changes.hasNotRun !== true)
       machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, error !== undefined);
     // All replicas have the same result, so only the digest of the state is compared: see `digestIn`.

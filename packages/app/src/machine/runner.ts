@@ -36,7 +36,7 @@ export interface CommandCall {
   readonly info: CommandInfo;
   /** Set if the state of `app` is a database. */
   readonly engine?: Pick<Engine, 'begin'> | undefined;
-  /** Replaces `Runner.commit`. */
+  /** Replaces `Runner.commit` at the leader of a log of changes. */
   readonly commit?: (transaction: StateTransaction, scope: CommandScope, response: string) => StoredState;
 }
 
@@ -85,7 +85,7 @@ export class Runner {
     const { now, seed, index } = info;
     const transaction: StateTransaction =
       call.engine?.begin(app, 'write', name, { now, seed, index, savepoint: () => scope.savepoint() }) ??
-      new Transaction(stored, 'write', info.key);
+      new Transaction(stored, call.commit === undefined ? 'write' : 'evaluate', info.key);
     let done: CommandResult;
     try {
       const input = decode(call.input);

@@ -1,5 +1,6 @@
-// Decoding is most of a scan, and a copy of a decoded row takes a fifth of that. Only queries use this cache, so the
-// replicated state cannot depend on it.
+// Decoding is most of a scan, and a copy of a decoded row takes a fifth of that. A log of calls uses this cache only
+// for queries, so that replicas cannot differ by it.
+import { types } from 'node:util';
 import { isPlainObject } from './check-value.js';
 import { decode } from './codec.js';
 import type { Row } from './tree.js';
@@ -27,6 +28,34 @@ export function decodeCached(row: Row): unknown {
     missedLength = 0;
   }
   return value;
+}
+
+/**
+ * Whether a result of `decodeCached` is known to be unchanged, so that it need not be encoded. A changed row leaves the
+ * cache, because its command replaces it.
+ */
+export function isUnchanged(row: Row, value: unknown): boolean {
+  const cached = cache.get(row);
+  if (!cached) return false;
+  if (isCopyOf(cached, value, new Set())) return true;
+  cache.delete(row);
+  missedLength -= row.text.length + ROW_LENGTH;
+  return false;
+}
+
+/** The order of keys counts, and `value` must have no object twice. */
+function isCopyOf(cached: unknown, value: unknown, seen: Set<unknown>): boolean {
+  if (typeof cached !== 'object' || cached === null) return Object.is(cached, value);
+  if (typeof value !== 'object' || value === null || seen.has(value)) return false;
+  if (Object.getPrototypeOf(cached) !== Object.getPrototypeOf(value)) return false;
+  seen.add(value);
+  if (types.isDate(cached)) return types.isDate(value) && cached.getTime() === value.getTime();
+  if (Array.isArray(cached) && cached.length !== (value as unknown[]).length) return false;
+  const [keys, others] = [Object.keys(cached), Object.keys(value)];
+  return (
+    keys.length === others.length &&
+    keys.every((key, at) => key === others[at] && isCopyOf(Reflect.get(cached, key), Reflect.get(value, key), seen))
+  );
 }
 
 /** Whether a value has only primitives, plain objects, dense arrays and dates, and no object twice. */

@@ -1,17 +1,18 @@
 import { AppError } from '@lolraft/raft-core/client/internal';
 import type { RowChange, StateChanges, TableChanges } from './changes.js';
 import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
-import type { Owners } from './check-value.js';
+import { type Owners, ValueCheck } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
-import { decodeCached } from './row-cache.js';
+import { decodeCached, isUnchanged } from './row-cache.js';
 import { errorMessage, invalidValue } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
 export interface Access {
-  mode: 'read' | 'write' | 'ended';
+  /** `evaluate` is a write that only the leader runs. */
+  mode: 'read' | 'write' | 'evaluate' | 'ended';
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
   readonly reads: ReadSet | undefined;
@@ -115,7 +116,8 @@ export class Rows {
   /** The value of a row that the tree has for `key`. */
   decode(key: string, row: Row | undefined): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
-    const value = row && (this.#access?.mode === 'read' ? decodeCached(row) : decode(row.text));
+    const value =
+      row && (this.#access === undefined || this.#access.mode === 'write' ? decode(row.text) : decodeCached(row));
     // A command may change the object in place, and any call may compare it by identity.
     if (typeof value === 'object') this.#decoded.set(key, value);
     return value;
@@ -169,9 +171,14 @@ export class Rows {
       if (step.add(key, isDeleted ? [key, undefined] : undefined)) yield step.take();
     }
     for (const [key, value] of this.#decoded) {
-      const text = encode(value, () => rowName(field, key), owners);
-      if (step.add(text, stored?.get(key)?.text === text ? undefined : [key, newRow(key, text, value)]))
-        yield step.take();
+      const old = stored?.get(key);
+      const name = (): string => rowName(field, key);
+      if (old !== undefined && this.#access?.mode === 'evaluate' && isUnchanged(old, value)) {
+        new ValueCheck(name, owners).visit(value);
+        continue;
+      }
+      const text = encode(value, name, owners);
+      if (step.add(text, old?.text === text ? undefined : [key, newRow(key, text, value)])) yield step.take();
     }
     yield step.take();
   }

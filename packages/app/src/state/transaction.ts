@@ -25,7 +25,7 @@ export class Transaction {
   /** Defined once the object has its properties: the getters among them, each with its part unless it is a table. */
   #getters: Map<unknown, Part | undefined> | undefined;
 
-  constructor(stored: StoredState, mode: 'read' | 'write', shardKey?: string, reads?: ReadSet) {
+  constructor(stored: StoredState, mode: Exclude<Access['mode'], 'ended'>, shardKey?: string, reads?: ReadSet) {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads };

@@ -78,7 +78,12 @@ describe('an entry with changes', () => {
   it('lists a bounded number of expired keys, and refuses no key for the rest', () => {
     const leader = TestLeader.start(app);
     const call = (id: number, maxBytes: number) =>
-      leader.operate({ type: 'command', name: 'scan', version: 1, idempotency: { id: `=${id}`, call: 0, ttl: 1, maxBytes } });
+      leader.operate({
+        type: 'command',
+        name: 'scan',
+        version: 1,
+        idempotency: { id: `=${id}`, call: 0, ttl: 1, maxBytes },
+      });
     for (let id = 0; id < 300; id++) call(id, 1e6);
     leader.date += 2;
     expect([call(300, 1_000), leader.machine.tasks.byId.size]).to.deep.equal([0, 45]);
@@ -91,6 +96,31 @@ describe('an entry with changes', () => {
     leader.call('scan');
     leader.call('push', 'y');
     for (const { payload } of leader.entries.slice(-2)) expect(payload.length).to.be.below(300);
+  });
+
+  it('has each change of a row in place', () => {
+    const row = () => ({ at: new Date(0), zero: 0, list: [1], a: {} as object, b: {} });
+    const edits: ((each: ReturnType<typeof row>) => unknown)[] = [
+      (each) => each.at.setTime(1),
+      (each) => (each.zero = -0),
+      (each) => (each.list.length = 2),
+      (each) => (each.a = each.b),
+      (each) => (each.a = new Map()),
+      (each) => Object.assign(each.a, { more: undefined }),
+      (each) => Reflect.deleteProperty(each, 'zero') && (each.zero = 0),
+    ];
+    const leader = TestLeader.start(
+      defineApp({
+        name: 'edits',
+        replicate: 'changes',
+        state: () => ({ rows: new Table(edits.map((_, key) => [key, row()])) }),
+        commands: { edit: ({ rows }, key: number) => void edits[key]!(rows.get(key)!) },
+      }),
+    );
+    for (const key of edits.keys()) {
+      leader.call('edit', key);
+      expect(Buffer.from(leader.entries.at(-1)!.payload).toString(), String(key)).to.include('"tables"');
+    }
   });
 
   for (const initial of [{}, { a: 0 }])

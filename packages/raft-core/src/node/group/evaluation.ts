@@ -2,11 +2,13 @@ import type { Consensus } from '../../consensus/consensus.js';
 import { EntryKind, type Proposal } from '../../model/entry.js';
 import { AppFailedError, type RaftError } from '../../model/errors.js';
 import type { Evaluator } from '../../ports/evaluator.js';
-import { SLICE_MS } from '../app/steps.js';
 import type { HostServices } from '../host/host-services.js';
 import { maxPayloadBytes } from '../message-size.js';
 import type { Applier } from './applier.js';
 import type { PendingProposal, Proposals } from './proposals.js';
+
+/** Longer than a slice of the applier, because each one costs a round of replication, for which a database waits. */
+const SLICE_MS = 25;
 
 export interface EvaluationDeps {
   readonly host: HostServices;
