@@ -86,4 +86,4 @@ export * from './input/index.js';
 export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';
 export { warnOnce } from './internal/warn-once.js';
 export type { EntrySlot, Evaluator } from './ports/evaluator.js';
-export type { LeadershipControl, SuccessorPolicy } from './ports/app-host.js';
+export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';

@@ -1,32 +1,13 @@
 import type { EntryBatch } from '../model/entry-batch.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
+import type { LeadershipControl, SuccessorPolicy } from './leadership.js';
 
 /** @internal See `AppHost.members`. */
 export interface DescribedMember {
   readonly id: NodeId;
   readonly isVoter: boolean;
   describe(): Promise<Uint8Array | undefined>;
-}
-
-/** @internal Lets an app choose among the voters. It never affects an election. */
-export interface SuccessorPolicy {
-  /** Whether this leader may hand over to a voter with a higher priority. Never rejects. */
-  allows(target: NodeId): Promise<boolean>;
-  /** The voter that a stopping leader tries first. Never rejects. */
-  choose(): Promise<NodeId | undefined>;
-  /** A member has called `LeadershipControl.notifyLeader`. */
-  notified(): void;
-}
-
-/** @internal See `AppHost.controlLeadership`. */
-export interface LeadershipControl {
-  /** Drains the app's work, and hands over. @throws {RaftError} */
-  transfer(target: NodeId): Promise<unknown>;
-  /** False while this node avoids leading, or its disk is full or hangs. A transfer to it would hold writes in vain. */
-  canLead(): boolean;
-  /** The message may be lost. */
-  notifyLeader(): void;
 }
 
 /** The interface that a group offers to its app's background work on this node: see `RaftApp.attachToHost`. */

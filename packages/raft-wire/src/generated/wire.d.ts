@@ -2330,6 +2330,7 @@ export namespace lol {
              * - 3: the leader compares the state soon. The response has no payload.
              * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
              * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
+             * - 6: the leader's app should request topic 1 from the sender again. The response has no payload.
              */
             topic: number;
 
@@ -2371,6 +2372,7 @@ export namespace lol {
                  * - 3: the leader compares the state soon. The response has no payload.
                  * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
                  * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
+                 * - 6: the leader's app should request topic 1 from the sender again. The response has no payload.
                  */
                 topic?: (number|null);
 

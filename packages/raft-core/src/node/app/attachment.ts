@@ -7,7 +7,8 @@ import { AppFailedError, NotLeaderError, RaftError } from '../../model/errors.js
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
-import type { AppHost, DescribedMember, SuccessorPolicy } from '../../ports/app-host.js';
+import type { AppHost, DescribedMember } from '../../ports/app-host.js';
+import type { SuccessorPolicy } from '../../ports/leadership.js';
 import type { CallerOptions, ReadOptions } from '../calls/call-options.js';
 import { maxPayloadBytes } from '../message-size.js';
 import { waitAtMost } from '../wait-for.js';
