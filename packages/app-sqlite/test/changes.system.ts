@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import { sqlite } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
 import { changesApp, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
@@ -30,6 +31,13 @@ describe('nodes that replicate the changes of SQLite', function () {
     expect(await (await cluster.start('n1', { folder, restore }, calls)).commands.sql(ADD)).to.deep.equal([[4]]);
     const restarted = await cluster.start('n1', { folder }, calls);
     expect(await restarted.queries.read('SELECT sum(w) FROM t')).to.deep.equal([[28]]);
+  });
+
+  it('warn if the option last hides new migrations', async () => {
+    await using cluster = await Cluster.of(1);
+    const state = sqlite({ last: 'rows', files: [{ name: 'rows', sql: ROWS }] });
+    await cluster.start('n1', {}, changesApp({ rows: ROWS }, { state }));
+    await cluster.logged('remove the option last');
   });
 
   it('import a plain file, and wait alone for a foreign write lock', async () => {

@@ -29,7 +29,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { loadBinding } from '../sql/load-binding.js';
 import { asStorageError, isDamage, isDiskError } from '../sql/errors.js';
 import type { RecordedCommand } from '../sql/replay.js';
-import { tablesOf } from '../sql/schema.js';
+import { declarationOf, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
 import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost } from '../sql/writer.js';
 import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
@@ -137,6 +137,11 @@ export class SqliteEngine implements Engine {
   }
 
   attach(host: AppHost): void {
+    const { app, manifest } = this.#machine.latest;
+    const last = declarationOf(app).history?.last;
+    // A log of calls has needed that option.
+    if (last !== undefined && manifest.replicate === 'changes' && this.durableState !== undefined)
+      this.#log(`no migration after ${last} will run: remove the option last of migrations()`);
     this.#lockWait.host = host;
     this.#store.stop = (error) => host.fail?.(error);
   }
@@ -355,7 +360,7 @@ export class SqliteEngine implements Engine {
     if (!this.#hasDiffered)
       this.#log(
         `the statements of ${name} at index ${index} give other rows here than the leader's command had ` +
- `(${difference.reason}): the leader had other data, or another SQLite than ${this.build}`,
+          `(${difference.reason}): the leader had other data, or another SQLite than ${this.build}`,
       );
     this.#hasDiffered = true;
     return undefined;

@@ -114,7 +114,7 @@ export class Build {
         if (!this.#ids.has(id)) return `the caller's build has a migration that this node lacks: ${advice}`;
     if (Object.hasOwn(kind === 'command' ? app.commands : app.queries, name) || this.isOlder(request)) return undefined;
     this.onNewerCaller?.(name.slice(0, 128));
-    return `the caller's build has the ${kind} ${name.slice(0, 128)}, which this node lacks: ${advice}`;
+    return `the caller's build has the ${kind} ${name.slice(0, 128)}, which this node lacks: give both the same build`;
   }
 
   /** Rule 30: the fields that this build's schema has dropped, and that the caller's keeps. */

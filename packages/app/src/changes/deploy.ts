@@ -77,7 +77,9 @@ export class Deploy implements SuccessorPolicy {
     this.#startedAt = host.clock.now();
     this.#control = host.controlLeadership?.(this);
     deps.requests.build.onNewerCaller = (missing) => {
-      if (this.#missedAt.has(missing) || this.#missing < MAX_MISSING) this.#missedAt.set(missing, host.clock.now());
+      this.#missedAt.delete(missing);
+      this.#missedAt.set(missing, host.clock.now());
+      for (const name of this.#missedAt.keys()) if (this.#missedAt.size > MAX_MISSING) this.#missedAt.delete(name);
       this.#hasNewerCaller = deps.requests.build.leads;
       this.notified();
     };
@@ -88,7 +90,8 @@ export class Deploy implements SuccessorPolicy {
     const { requests, isDraining } = this.#deps;
     const canLead = this.#isCurrent && !isDraining() && this.#control?.canLead() === true;
     const error = this.#isCurrent ? requests.build.error : undefined;
-    return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, uptime: this.#uptime, error };
+    const lacks = [...this.#missedAt.keys()];
+    return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, lacks, uptime: this.#uptime, error };
   }
 
   /** Unless it is blocked, a build has a subset or a superset of the applied migrations. So their number ranks it. */
@@ -97,10 +100,14 @@ export class Deploy implements SuccessorPolicy {
     return requests.build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);
   }
 
-  get #missing(): number {
+  /** What callers have lately needed. */
+  get #wanted(): string[] {
     const oldest = this.#host.clock.now() - MISSING_TTL;
-    for (const [name, time] of this.#missedAt) if (time < oldest) this.#missedAt.delete(name);
-    return this.#missedAt.size;
+    return [...this.#missedAt].flatMap(([name, time]) => (time < oldest ? [] : name));
+  }
+
+  get #missing(): number {
+    return this.#wanted.length;
   }
 
   get #uptime(): number {
@@ -139,7 +146,10 @@ export class Deploy implements SuccessorPolicy {
       others.map(async (member): Promise<Voter[]> => {
         const bytes = await member.describe();
         const build = bytes && parseDescription(bytes)?.build;
-        return build !== undefined && build.rank > CANNOT_LEAD ? [{ ...build, id: member.id }] : [];
+        if (build === undefined || build.rank <= CANNOT_LEAD) return [];
+        // Otherwise a caller that no build can serve would move the leadership again each minute.
+        const known = this.#wanted.filter((name) => build.lacks.includes(name)).length;
+        return [{ ...build, id: member.id, missing: Math.max(build.missing, known) }];
       }),
     );
     return voters.flat().sort((a, b) => compareBuilds(a, b) || a.uptime - b.uptime);

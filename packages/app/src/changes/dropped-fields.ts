@@ -13,30 +13,26 @@ export function fieldOf(dropped: string): string {
 }
 
 /**
- * The paths at which the output of a schema lacks a part of its input, such as `items.*.note`. A transform may only
+ * The paths at which the output of a schema lacks a part of its input, such as `items.0.note`. A transform may only
  * have moved that part.
  */
 export function missingPaths(input: unknown, output: unknown): string[] {
-  let missing: Set<string> | undefined;
-  // An input may have cycles, and may be deep.
-  const pairs = new Map<object, readonly [output: unknown, prefix: string]>();
-  const add = (before: unknown, after: unknown, prefix: string, name: string): void => {
-    if (typeof before === 'object' && before !== null && before !== after && !pairs.has(before))
-      pairs.set(before, [after, name === '' ? prefix : `${prefix}${name}.`]);
-  };
-  add(input, output, '', '');
-  for (const [before, [after, prefix]] of pairs) {
-    if (isPlainObject(before))
-      for (const name of Object.keys(before)) {
-        if (isPlainObject(after) && Object.hasOwn(after, name)) add(before[name], after[name], prefix, name);
-        else if (before[name] !== undefined) (missing ??= new Set()).add(prefix + name);
-      }
-    else {
-      const items = itemsOf(after);
-      for (const [position, item] of itemsOf(before).entries()) add(item, items[position], prefix, '*');
+  const missing: string[] = [];
+  // An input may be deep, may have cycles, and may have one object at places with different schemas.
+  const seen = new Map<unknown, Set<unknown>>();
+  const pairs: (readonly [before: unknown, after: unknown, prefix: string])[] = [[input, output, '']];
+  for (const [before, after, prefix] of pairs) {
+    const others = seen.get(before) ?? new Set();
+    if (before === after || others.has(after)) continue;
+    seen.set(before, others.add(after));
+    const [parts, kept] = [partsOf(before), partsOf(after)];
+    for (const name of Object.keys(parts)) {
+      const part = parts[name];
+      if (part !== undefined && isPlainObject(before) && !Object.hasOwn(kept, name)) missing.push(prefix + name);
+      else if (typeof part === 'object') pairs.push([part, kept[name], `${prefix}${name}.`]);
     }
   }
-  return missing === undefined ? [] : [...missing];
+  return missing;
 }
 
 /** The paths of the fields that `validate` neither reads nor returns. It replaces the fields of `input` by getters. */
@@ -54,15 +50,14 @@ function unreadPaths(input: unknown, validate: () => unknown): string[] {
     }
   // This reads the objects that the schema has returned unchecked.
   objectsIn(validate());
-  return [...new Set(Array.from(unread, ({ path }) => path + UNREAD))];
+  return Array.from(unread, ({ path }) => path + UNREAD);
 }
 
 /** Each object of a value, with the prefix of the paths of its fields. */
 function objectsIn(root: unknown): Map<unknown, string> {
   const objects = new Map([[root, '']]);
   for (const [object, prefix] of objects) {
-    const parts = isPlainObject(object) ? Object.entries(object) : itemsOf(object).map((item) => ['*', item] as const);
-    for (const [name, part] of parts)
+    for (const [name, part] of Object.entries(partsOf(object)))
       if (typeof part === 'object' && !objects.has(part)) objects.set(part, `${prefix}${name}.`);
   }
   return objects;
@@ -84,7 +79,8 @@ export function droppedBySchema(schemas: Schemas, name: string, text: string): s
   }
 }
 
-function itemsOf(value: unknown): unknown[] {
-  if (Array.isArray(value)) return Object.values(value);
-  return value instanceof Map || value instanceof Set ? [...(value as Set<unknown>).values()] : [];
+/** The fields of an object by name, or the items of a collection by position. */
+function partsOf(value: unknown): Readonly<Record<string, unknown>> {
+  const parts: unknown = value instanceof Map || value instanceof Set ? [...(value as Set<unknown>).values()] : value;
+  return isPlainObject(parts) || Array.isArray(parts) ? (parts as Record<string, unknown>) : {};
 }

@@ -1,8 +1,8 @@
 import type { DeclaredApp } from '../declaration.js';
+import type { Version } from '../define-app.js';
 import { taskError } from '../machine/task-draft.js';
 import { merged, type Task, type Tasks, TIMERS } from '../machine/tasks.js';
 import { missingFrom } from '../manifest.js';
-import type { Build } from './build.js';
 import { droppedBySchema } from './dropped-fields.js';
 
 export function droppedOfTask(
@@ -21,14 +21,14 @@ export class WaitingTasks {
   /** The kinds and names that were found since the scheduler has last emptied this set. */
   readonly found = new Set<string>();
   readonly #app: DeclaredApp;
-  readonly #build: Build;
+  readonly #migrations: number;
   readonly #log: (line: string) => void;
   readonly #refused = new WeakSet<Task>();
   readonly #logged = new Set<string>();
 
-  constructor(app: DeclaredApp, build: Build, log: (line: string) => void) {
+  constructor({ app, migrations = [] }: Version, log: (line: string) => void) {
     this.#app = app;
-    this.#build = build;
+    this.#migrations = migrations.length;
     this.#log = log;
   }
 
@@ -42,10 +42,11 @@ export class WaitingTasks {
     return merged(lists);
   }
 
-  /** A build with all migrations may have removed a field on purpose. */
+  /** A later build than the task's may have removed a field on purpose. */
   #lostField(task: Task): string | undefined {
-    if (!this.#build.plan.isBehind) return undefined;
-    if (missingFrom(task.drops ?? [], droppedOfTask(this.#app, task)).length === 0) return undefined;
+    const [migrations, ...drops] = task.build ?? [0];
+    if (migrations <= this.#migrations) return undefined;
+    if (missingFrom(drops, droppedOfTask(this.#app, task)).length === 0) return undefined;
     return `the ${task.kind} ${task.name} waits for a newer build, because this one would drop a field of its input`;
   }
 

@@ -87,13 +87,13 @@ export class WorkingState implements Target, Commands {
   }
 
   run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
-    const { app, manifest } = this.#code;
+    const { app, manifest, migrations = [] } = this.#code;
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
       const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
       const text = changes
         ? JSON.stringify(encodeState(this.state, changes))
         : (transaction as RecordedTransaction).recorded();
-      scope.addDrops((task) => droppedOfTask(app, task));
+      if (migrations.length > 0) scope.setBuild((task) => [migrations.length, ...droppedOfTask(app, task)]);
       const results = info.storesResult === true ? [result, result] : [result];
       checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
       if (changes === undefined) transaction.commit();
@@ -116,7 +116,7 @@ function checkSize(name: string, state: string, results: string[], { changes }: 
   let length = state.length;
   for (const result of results) length += result.length;
   for (const task of changes?.values() ?? [])
-    length += 512 + (task?.input.length ?? 0) + (task?.drops?.join().length ?? 0);
+    length += 512 + (task?.input.length ?? 0) + (task?.build?.join().length ?? 0);
   // JSON takes at most six bytes for a character.
   if (6 * length <= maxBytes) return;
   const tasks = Array.from(changes ?? [], ([id, task]) => task ?? id);

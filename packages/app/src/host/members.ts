@@ -9,6 +9,8 @@ export interface BuildDescription {
   readonly rank: number;
   /** The number of functions and fields that callers have lately needed, and that it lacks. */
   readonly missing: number;
+  /** The last few of those, however long ago. */
+  readonly lacks: readonly string[];
   /** Milliseconds since its start. */
   readonly uptime: number;
   /** See `Build.error`. */

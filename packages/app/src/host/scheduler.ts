@@ -73,7 +73,7 @@ export class Scheduler {
     this.#runs = new HandlerRuns(leader, this.#logFailure, serves);
     this.#cronJobs = new CronJobs(leader.log);
     this.#parked = new ParkedTasks(leader.clock);
-    this.#waiting = new WaitingTasks(leader.machine.latest.app, leader.requests.build, leader.log);
+    this.#waiting = new WaitingTasks(leader.machine.latest, leader.log);
     onAbort(leader.signal, () => this.#timer?.cancel());
     this.wake();
   }

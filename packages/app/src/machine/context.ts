@@ -75,12 +75,10 @@ export class CommandScope {
     return this.#changes;
   }
 
-  /** Gives the new tasks their `drops`. */
-  addDrops(dropsOf: (task: NewTask) => readonly string[]): void {
-    for (const [id, task] of this.#changes ?? []) {
-      const drops = task === undefined ? [] : dropsOf(task);
-      if (task !== undefined && drops.length > 0) this.#changes?.set(id, { ...task, drops });
-    }
+  /** Gives the new tasks their `build`. */
+  setBuild(buildOf: (task: NewTask) => Task['build']): void {
+    for (const [id, task] of this.#changes ?? [])
+      if (task !== undefined) this.#changes?.set(id, { ...task, build: buildOf(task) });
   }
 
   /** Stores the timers and effects. `sequence` gives the number of the next task. */

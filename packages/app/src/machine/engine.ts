@@ -14,6 +14,7 @@ import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
+import type { Manifest } from '../manifest.js';
 
 /** The state during one command or query, in memory or in a database. */
 export interface StateTransaction {
@@ -76,7 +77,7 @@ export interface MigrationStep {
 
 /** The part of the `Machine` that an engine drives and stores. */
 export interface EngineMachine {
-  readonly latest: { readonly app: DeclaredApp };
+  readonly latest: { readonly app: DeclaredApp; readonly manifest: Manifest };
   readonly meta: Meta;
   readonly tasks: Tasks;
   /** Whether the version in force has its state in the database. */

@@ -161,8 +161,8 @@ function* taskTexts(tasks: Iterable<TaskRecord>): Generator<[string]> {
 }
 
 function storedFields(task: Task): Task {
-  const { since, lastError, reached, drops } = task;
-  return Object.assign(comparedFields(task), { since, lastError, reached, drops });
+  const { since, lastError, reached, build } = task;
+  return Object.assign(comparedFields(task), { since, lastError, reached, build });
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

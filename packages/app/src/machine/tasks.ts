@@ -39,8 +39,8 @@ export interface Task {
   readonly lastError?: string | undefined;
   /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */
   readonly reached?: number | undefined;
-  /** With a log of changes: what the schema of the build that has made it drops of its input, if anything. */
-  readonly drops?: readonly string[] | undefined;
+  /** With a log of changes: the migrations of the build that has made it, and what its schema drops of the input. */
+  readonly build?: readonly [migrations: number, ...drops: string[]] | undefined;
 }
 
 /** All data of a shard key whose version is above that of its group. See shards/newer-keys.ts. */

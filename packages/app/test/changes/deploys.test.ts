@@ -2,6 +2,7 @@ import { nodeId, unwrapResponse } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { z } from 'zod';
 import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';
+import type { LeaderEvaluator } from '../../src/changes/evaluator.js';
 import { encodeMessage } from '../../src/machine/messages.js';
 import { decodeResult } from '../../src/machine/response.js';
 import { AppCluster, MINUTE } from '../support/cluster.js';
@@ -231,6 +232,39 @@ describe('a deploy of an app that replicates changes', () => {
     await cluster.logged('state() has total');
     await cluster.deploy(next, ['n2']);
     expect(await cluster.client.queries.rows()).to.deep.equal([{}, { note: 'new' }, { note: 'new' }]);
+  });
+
+  it("runs an older build's timer without a removed field, also after a rollback", async () => {
+    await using cluster = await Cluster.of(build('a'));
+    await cluster.client.commands.later(['add', { removed: 1 }]);
+    await cluster.deploy(build('a', 'b', 'c'), ['n2']);
+    await cluster.deploy(defineApp({ ...build('a', 'b'), input: { add: z.object({}) } }), ['n2']);
+    await cluster.pass(MINUTE);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{}]);
+  });
+
+  it('tries each voter only once for a command that no build has', async () => {
+    await using cluster = await Cluster.of(build());
+    const client = cluster.clientOf(defineApp({ ...build(), commands: { gone: () => 0 } }));
+    const { term } = cluster.node('n1').group.status();
+    for (let calls = 0; calls < 8; calls++) {
+      await rejection(client.commands.gone(undefined, ONCE));
+      await cluster.pass(20_000);
+    }
+    expect(cluster.node('n1').group.status().term).to.equal(term + 2);
+  });
+
+  it('runs no command on the state that keep rejects', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.pass(1_000);
+    const { replica } = cluster.node('n1');
+    // This opens the session, so that the next call follows at once.
+    await cluster.client.commands.add({});
+    const tree = replica.machine.state.tables.get('rows')!;
+    tree.put('damage', '{}');
+    (replica.app.entryEvaluator as LeaderEvaluator).drop();
+    await cluster.client.client.keepState(nodeId('n2'));
+    expect(await cluster.client.commands.add({})).to.equal(2);
   });
 
   it('makes a new field wait while the cluster still logs calls', async () => {

@@ -228,6 +228,8 @@ describe('the dropped fields of an input', () => {
     const input = { a: 1, b: undefined, list: [{ x: 1, y: 2 }], map: new Map([[1, { z: 1 }]]), self: {} };
     const output = { list: [{ x: '1' }], map: new Map([[1, {}]]), self: {}, added: 1 };
     [input.self, output.self] = [input, output];
-    expect(missingPaths(input, output)).to.deep.equal(['a', 'list.*.y', 'map.*.z']);
+    expect(missingPaths(input, output)).to.deep.equal(['a', 'list.0.y', 'map.0.z']);
+    const address = { phone: '' };
+    expect(missingPaths([address, address], [{ ...address }, {}])).to.deep.equal(['1.phone']);
   });
 });

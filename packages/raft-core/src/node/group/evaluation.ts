@@ -24,6 +24,8 @@ type Refuse = (evaluated: Uint8Array, before: Uint8Array) => RaftError | undefin
 
 /** Passes the queued commands of a leader through the app's `Evaluator`, one time slice in each turn. */
 export class Evaluation {
+  /** The last `keep` that this node has appended. Later changes would spread the state that it may reject. */
+  keep: { readonly term: number; readonly index: number } | undefined;
   readonly #deps: EvaluationDeps;
   readonly #evaluator: Evaluator;
   readonly #proposals: Proposals;
@@ -44,8 +46,9 @@ export class Evaluation {
   /** Fills the draft with as many queued writes as consensus accepts now, and returns them. The others stay queued. */
   takeBatch(): PendingProposal[] {
     const { consensus, applier } = this.#deps;
-    const { leadership, log } = consensus.state;
+    const { leadership, log, term } = consensus.state;
     if (leadership === undefined || applier.applied < leadership.termStart) return [];
+    if (this.keep?.term === term && applier.applied < this.keep.index) return [];
     const { draft } = this.#proposals;
     const queued = this.#proposals.takeQueued();
     try {

@@ -373,6 +373,11 @@ export class GroupWrites {
     }
   }
 
+  /** See `Evaluation.keep`. */
+  stateMayBeRejectedAt(index: number): void {
+    if (this.#evaluation !== undefined) this.#evaluation.keep = { term: this.#deps.consensus.state.term, index };
+  }
+
   get hasQueued(): boolean {
     return this.#proposals.queued > 0;
   }
@@ -388,7 +393,8 @@ export class GroupWrites {
     const evaluation = this.#evaluation;
     if (evaluation === undefined)
       return this.#proposeDraft(this.#recheckClusterVersion(this.#proposals.takeQueued()), stepConsensus, failure);
-    if (failure !== undefined) this.#proposals.failQueued(() => notApplied(failure));
+    const refusal = failure ?? this.#deps.comparison.refusal;
+    if (refusal !== undefined) this.#proposals.failQueued(() => notApplied(refusal));
     else if (!this.#isLeader) this.#proposals.failQueued(() => new NotLeaderError(this.#leaderElsewhere));
     const batch = this.hasQueued ? evaluation.takeBatch() : [];
     const effects = batch.length === 0 ? [] : this.#proposeDraft(batch, stepConsensus, failure);

@@ -36,6 +36,7 @@ export function keepState(driver: GroupDriver, target: NodeId | undefined): Tran
     throw new UnavailableError(`${target} does not get the leader's entries: retry when it does`, 'not_applied');
   if (!comparison.writer.append({ type: 'keep', node: hashText(target) }))
     throw new UnavailableError('the leader cannot append now: check its disk, and retry', 'not_applied');
+  driver.writes.stateMayBeRejectedAt(consensus.state.log.lastIndex);
   return { leader: identity.node, term };
 }
 

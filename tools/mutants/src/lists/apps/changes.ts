@@ -34,6 +34,13 @@ export const CHANGES: readonly Mutant[] = [
     "if (base === '-') return",
   ),
   core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'this.#inFlight.has(call) || ', ''),
+  core(
+    'rejected-state-is-evaluated',
+    'rule 23',
+    'node/group/evaluation',
+    'this.keep?.term === term',
+    'this.keep?.term === -term',
+  ),
   app('migration-runs-again', FITS, 'changes/migration-log', '...(meta.migrations ?? []), ', ''),
   app(
     'new-query-meets-an-old-state',
@@ -85,8 +92,8 @@ export const CHANGES: readonly Mutant[] = [
     'newer-timer-loses-a-field',
     NEWER,
     'changes/waiting-tasks',
-    '!this.#build.plan.isBehind',
-    'this.#build.plan.isBehind',
+    'migrations <= this.#migrations',
+    'migrations > this.#migrations',
   ),
   app(
     'newer-query-loses-a-field',
