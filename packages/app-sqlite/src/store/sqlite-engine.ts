@@ -70,7 +70,8 @@ export class SqliteEngine implements Engine {
   /** By index: the digests of the rows that the commands of the last batch have changed. */
   readonly #changes = new Map<number, number>();
   readonly #log: EngineOptions['log'];
-  #hasDiffered = false;
+  /** The commands whose first difference is logged. */
+  readonly #differing = new Set<string>();
   #bytesSinceCheckpoint = 0;
   /** The next transaction deletes the responses up to this index. */
   #recordedIndex: number | undefined;
@@ -357,12 +358,12 @@ export class SqliteEngine implements Engine {
     if (difference === undefined) return undefined;
     // The leader's file may be the wrong one, so the comparison of replicas decides which node stops.
     this.#changes.set(index, difference.hash);
-    if (!this.#hasDiffered)
+    if (!this.#differing.has(name))
       this.#log(
         `the statements of ${name} at index ${index} give other rows here than the leader's command had ` +
           `(${difference.reason}): the leader had other data, or another SQLite than ${this.build}`,
       );
-    this.#hasDiffered = true;
+    this.#differing.add(name);
     return undefined;
   }
 

@@ -7,7 +7,7 @@ import type { Version } from '../define-app.js';
 import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
-import { Tasks } from '../machine/tasks.js';
+import { isTask, Tasks } from '../machine/tasks.js';
 import { isTablePath, type Manifest } from '../manifest.js';
 import type { StateChanges } from '../state/changes.js';
 import { isPlainObject } from '../state/check-value.js';
@@ -19,6 +19,7 @@ import { recordTasks } from './entry.js';
 import type { MigrationLine } from './migration-log.js';
 import { missingFields, migrationsText } from './plan.js';
 import { encodeState } from './state-codec.js';
+import { buildOfTask } from './waiting-tasks.js';
 
 class Recorder {
   readonly lines: string[] = [];
@@ -48,10 +49,11 @@ class Recorder {
  * @throws {AppError} that names the migration. Its `cause` is what the app has thrown.
  */
 export function* recordMigrations(
-  { app, manifest }: Version,
+  code: Version,
   { meta, state, tasks }: Contents,
   pending: readonly NamedMigration[],
 ): Stepwise<string[]> {
+  const { app, manifest } = code;
   const recorder = new Recorder(state);
   const draft = new TaskDraft(new Tasks(tasks));
   if (meta.manifest === undefined) yield* recorder.store(Draft.of(app.state()).changesInSteps());
@@ -67,9 +69,10 @@ export function* recordMigrations(
   const keepsForm = recorder.state.fields.isSplit || manifest.fields.every(isTablePath);
   recorder.add({ allFields: (keepsForm ? recorder.state : splitFields(recorder.state)).fields.encoded });
   for (const change of recordTasks(draft.tasks, () => draft.commit())) {
-recorder.add({ tasks: [change] });
-yield;
-}
+    const isRewritten = typeof change !== 'string' && isTask(change);
+    recorder.add({ tasks: [isRewritten ? { ...change, build: buildOfTask(code, change) } : change] });
+    yield;
+  }
   return recorder.lines;
 }
 

@@ -5,10 +5,15 @@ import { merged, type Task, type Tasks, TIMERS } from '../machine/tasks.js';
 import { missingFrom } from '../manifest.js';
 import { droppedBySchema } from './dropped-fields.js';
 
-export function droppedOfTask(
-  app: DeclaredApp,
-  { kind, name, input }: Pick<Task, 'kind' | 'name' | 'input'>,
-): string[] {
+/** The `Task.build` of a task that this code makes or rewrites. No build is older than one without migrations. */
+export function buildOfTask(
+  { app, migrations = [] }: Version,
+  task: Pick<Task, 'kind' | 'name' | 'input'>,
+): Task['build'] {
+  return migrations.length === 0 ? undefined : [migrations.length, ...droppedOfTask(app, task)];
+}
+
+function droppedOfTask(app: DeclaredApp, { kind, name, input }: Pick<Task, 'kind' | 'name' | 'input'>): string[] {
   const schemas = kind === 'timer' ? app.input : app.effects;
   return Object.hasOwn(schemas, name) ? droppedBySchema(schemas, name, input) : [];
 }

@@ -16,7 +16,7 @@ import { Transaction } from '../state/transaction.js';
 import type { OwnEntry } from './change-log.js';
 import { baseAfter, encodeChanges, type Evaluated, MAX_KEPT_INPUT, recordTasks } from './entry.js';
 import { encodeState } from './state-codec.js';
-import { droppedOfTask } from './waiting-tasks.js';
+import { buildOfTask } from './waiting-tasks.js';
 
 /** The bytes of an entry that are kept free for its header, its input and the ids of expired results. */
 const RESERVED_BYTES = 16 * 1024;
@@ -87,13 +87,13 @@ export class WorkingState implements Target, Commands {
   }
 
   run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
-    const { app, manifest, migrations = [] } = this.#code;
+    const { app, manifest } = this.#code;
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
       const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
       const text = changes
         ? JSON.stringify(encodeState(this.state, changes))
         : (transaction as RecordedTransaction).recorded();
-      if (migrations.length > 0) scope.setBuild((task) => [migrations.length, ...droppedOfTask(app, task)]);
+      scope.setBuild((task) => buildOfTask(this.#code, task));
       const results = info.storesResult === true ? [result, result] : [result];
       checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
       if (changes === undefined) transaction.commit();

@@ -243,6 +243,21 @@ describe('a deploy of an app that replicates changes', () => {
     expect(await cluster.client.queries.rows()).to.deep.equal([{}]);
   });
 
+  it('keeps the field that a migration has given a timer across a rollback', async () => {
+    const old = withSchema(z.object({}));
+    await using cluster = await Cluster.of(old);
+    await cluster.client.commands.later(['add', {}]);
+    const next = withMigrations({
+      memo(_, { tasks }) {
+        for (const task of tasks) task.rewrite({ input: { memo: 1 } });
+      },
+    });
+    for (const app of [next, old]) await cluster.deploy(app, ['n2']);
+    await cluster.pass(MINUTE);
+    await cluster.deploy(next, ['n2']);
+    expect(await cluster.client.queries.rows()).to.deep.equal([{ memo: 1 }]);
+  });
+
   it('tries each voter only once for a command that no build has', async () => {
     await using cluster = await Cluster.of(build());
     const client = cluster.clientOf(defineApp({ ...build(), commands: { gone: () => 0 } }));
