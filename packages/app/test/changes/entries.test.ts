@@ -196,7 +196,7 @@ describe('the fragments of a migration', () => {
     };
     const { machine, requests } = TestLeader.start(app).replica;
     const leader = { machine, requests, host: { clock, write }, signal: new AbortController().signal };
-    expect(await sendFragments(leader as never, '', Array<string>(100).fill(''))).to.equal(100);
+    expect(await sendFragments(leader, '', Array<string>(100).fill(''))).to.equal(100);
     expect(longest).to.be.below(1_500);
     expect(clock.now() - startedAt).to.be.below(2 * 100 * sendTime);
   });
