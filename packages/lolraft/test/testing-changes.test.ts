@@ -159,7 +159,10 @@ describe('a test cluster that replicates changes', function () {
     const state = () => ({ ...desk.state(), settings: { ...desk.state().settings, fee: 1 } });
     for (const migrations of [{}, { empty: () => undefined }])
       await refused(cluster.deploy(defineApp({ ...desk, state, migrations })), 'state() has settings.fee');
-    await refused(cluster.deploy(defineApp({ ...desk, commands: { open: desk.commands.open.bind(null) } })), 'timers wait for');
+    await refused(
+      cluster.deploy(defineApp({ ...desk, commands: { open: desk.commands.open.bind(null) } })),
+      'timers wait for',
+    );
     await cluster.deploy(defineApp({ ...desk, state, migrations: { fee: (old) => (old.settings.fee = 2) } }));
     expect(await cluster.queries.settings()).to.include({ fee: 2 });
   });

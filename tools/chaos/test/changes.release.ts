@@ -72,8 +72,8 @@ describe('a nondeterministic app that replicates changes under faults', function
       const clients = Array.from({ length: CLIENTS }, () => connect(app, cluster.addresses, { timeout: BOUND }));
       await using _ = {
         [Symbol.asyncDispose]: async () => {
-await Promise.all(clients.map((each) => each.close()));
-},
+          await Promise.all(clients.map((each) => each.close()));
+        },
       };
       const random = new Random(SEED);
       const rounds: Round[] = [];

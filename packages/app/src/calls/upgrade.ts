@@ -287,9 +287,9 @@ function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError
   let isOfTasks = false;
   try {
     if (latest.migrations !== undefined) {
-checkUnchanged(machine);
-return undefined;
-}
+      checkUnchanged(machine);
+      return undefined;
+    }
     const { draft } = yield* machine.calls.migrate(latest, true);
     isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);

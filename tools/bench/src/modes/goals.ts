@@ -83,7 +83,11 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     const rows: Row[] = [];
     for (const [module, what] of Object.entries({ shop: 'realistic app', drizzle: 'Drizzle', sql: 'plain SQL' })) {
       const sides = [moduleSide(`${module}-changes`), moduleSide(module)] as const;
-      const load = { ...options, concurrency: [256], startOptions: module === 'shop' ? {} : { sqlite: SQLITE_BINDING } };
+      const load = {
+        ...options,
+        concurrency: [256],
+        startOptions: module === 'shop' ? {} : { sqlite: SQLITE_BINDING },
+      };
       for (const { leaderCpu, ...rate } of await compare(sides, load)) {
         rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...rate });
         rows.push({ titles: ['microseconds of CPU, leader', 'changes', 'calls'], what, ...leaderCpu });

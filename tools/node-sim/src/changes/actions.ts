@@ -103,8 +103,8 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
     for (const end = world.now + 6_000; world.now < end; ) {
       if (cluster.findLeader()?.group.consensusState.leadership?.transfer?.target === id && !fleet.hasPriority)
         throw new Violation(`needless transfer: writes wait for ${id}, which cannot lead`);
-await world.sleep(300);
-}
+      await world.sleep(300);
+    }
     machine.skew = 0;
     machine.stores.disk.heal();
   },

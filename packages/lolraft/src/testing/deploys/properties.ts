@@ -50,9 +50,9 @@ export class Traps {
       configurable: true,
       enumerable: false,
       get: () => {
-this.#onRead(label);
-return undefined;
-},
+        this.#onRead(label);
+        return undefined;
+      },
       set(value: unknown) {
         names.delete(name);
         Object.defineProperty(object, name, { value, enumerable: true, writable: true });
