@@ -15,3 +15,4 @@ export { prepareSqlite, SQLITE_BINDING } from './sqlite-binding.js';
 export { type Condition, ends, until } from './wait.js';
 export { imitateWindows } from './windows.js';
 export { type CommandInfo, describeProgram } from './describe-program.js';
+export { makeLeader } from './make-leader.js';

@@ -3,7 +3,7 @@ import { type NodeStatus, nodeId, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NumberedWrites } from '@lolraft/tool-demo';
-import { until } from '@lolraft/tool-process-kit';
+import { until, makeLeader } from '@lolraft/tool-process-kit';
 import { del } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
@@ -61,7 +61,7 @@ describe('two builds in one cluster', function () {
     await writes.many(BETWEEN, 3);
     // Downgrade: the older build can read all that was written, and can lead nodes of the newer one.
     await change(old, 'this', fleet, load);
-    await administrator.transferLeadership(nodeId(old));
+    await makeLeader(administrator, nodeId(old));
     await writes.many(BETWEEN, 3);
     const early = await failure(administrator.raiseClusterVersion(10));
     expect(early).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
@@ -85,7 +85,7 @@ describe('two builds in one cluster', function () {
       await fleet.waitForStatus(id, 'has version 10', ({ clusterVersion }) => clusterVersion === 10);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
     // The new leader begins its term with an entry that only the next build knows.
-    await administrator.transferLeadership(nodeId(other));
+    await makeLeader(administrator, nodeId(other));
     await writes.many(BETWEEN, 3);
     await load.more(BETWEEN);
 

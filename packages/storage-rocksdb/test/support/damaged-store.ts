@@ -14,6 +14,7 @@ import {
 } from '@lolraft/tool-storage-testkit';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
 import { copyFolder } from './folder.js';
+import { Database } from '../../src/native/database.js';
 
 /** Bounds are raised only on open and close, so that tests control the timing. */
 export const QUIET: RocksStorageOptions = {
@@ -49,7 +50,7 @@ export class DamagedStore {
     }
     await storage.write([{ group: A, truncateFrom: 500, entries: [entries(500, 3)] }, snapshotAt(AB, 200, 1, 150)]);
     await storage.close();
-    // Opening moves what the write-ahead log held into a table.
+    await moveIntoTables(live);
     storage = await RocksStorage.open(live, QUIET);
     const states: string[] = [await dump(storage)];
     const write = async (...writes: Parameters<RocksStorage['write']>[0]) => {
@@ -148,4 +149,17 @@ export function spread(count: number, size: number, from = 0): number[] {
   const offsets: number[] = [];
   for (let at = from; at < size; at += step) offsets.push(Math.floor(at));
   return offsets;
+}
+
+/**
+ * An open store compacts its first table in the background. A copy from that time has a table that RocksDB does not
+ * need, and whose loss is rightly no error.
+ */
+async function moveIntoTables(directory: string): Promise<void> {
+  const database = await Database.open(path.join(directory, 'db'), {
+    createIfMissing: false,
+    writeBufferBytes: 2 ** 20,
+  });
+  await database.compact(Buffer.of(0), Buffer.of(0xff));
+  await database.close();
 }

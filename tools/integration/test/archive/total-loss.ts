@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { listBackups, listHistories } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import { nodeId } from '@lolraft/raft-core';
-import { ProcessCluster, Random, until } from '@lolraft/tool-process-kit';
+import { ProcessCluster, Random, until, makeLeader } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { MIGRATED, type Stored } from './apps.js';
 import type { TestArchive } from './locations.js';
@@ -139,7 +139,7 @@ class Run {
 
   async #transfer(): Promise<void> {
     const { leader } = await this.#admin.status();
-    await this.#admin.transferLeadership(nodeId(this.#random.pick(IDS.filter((id) => id !== leader))));
+    await makeLeader(this.#admin, nodeId(this.#random.pick(IDS.filter((id) => id !== leader))));
     await this.#more(5);
   }
 

@@ -1,10 +1,10 @@
 import type { KvsClient } from '@lolraft/kvs-client';
-import { nodeId, TransferFailedError } from '@lolraft/raft-core';
+import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
 import { Counters } from '@lolraft/tool-demo';
-import { until } from '@lolraft/tool-process-kit';
+import { until, makeLeader } from '@lolraft/tool-process-kit';
 import { kvs, output } from '../../support/call.js';
 import { Fleet } from '../support/fleet.js';
 import { gone, present } from '../support/leased-keys.js';
@@ -88,12 +88,7 @@ describe('a store without shards', function () {
     await fleet.start('n1');
     // A transfer fails while the two nodes still elect a leader.
     const client = fleet.client(...ids);
-    await until(async () => {
-      await client.transferLeadership(nodeId('n1')).catch((error: unknown) => {
-        if (!(error instanceof TransferFailedError || String(error).includes('n1 leads already'))) throw error;
-      });
-      return (await client.status()).leader === 'n1';
-    }, 'n1 leads');
+    await makeLeader(client, nodeId('n1'));
     await output(['snapshot', 'save', path.join(fleet.folder, 'backup.kvs')]);
     await fleet.terminate('n1');
     const leaderless = await kvs(['snapshot', 'save', path.join(fleet.folder, 'none.kvs'), '--timeout', '1s']);
