@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { Table } from '../src/index.js';
 import { decode, encode, MAX_VALUE_LENGTH } from '../src/state/codec.js';
 import { thrown } from './support/log.js';
+import { decodeRow, encodeRow } from '../src/state/row-codec.js';
 
 const text = (value: unknown) => encode(value, () => 'value');
 /** Through UTF-8, as in the log. */
@@ -98,4 +99,41 @@ describe('the codec', () => {
       expect(error.appCode).to.equal('INVALID_VALUE');
       expect(error.message).to.include(message);
     });
+});
+
+describe('the codec of rows in a log of changes', () => {
+  const rowText = (value: unknown) => encodeRow(value, () => 'row');
+  const { tree } = fc.letrec((tie) => ({
+    tree: fc.oneof(
+      { maxDepth: 4 },
+      fc.oneof(fc.date({ noInvalidDate: true }), fc.integer(), fc.string(), fc.constant(null)),
+      fc.array(tie('tree'), { maxLength: 4 }),
+      fc.dictionary(fc.constantFrom('a', '0', 'length', 'getTime', 'constructor'), tie('tree'), {
+        noNullPrototype: true,
+      }),
+    ),
+  }));
+
+  it('restores each value, changes none, and reads the rows of a log of calls', () => {
+    fc.assert(
+      fc.property(fc.oneof(anyValue, tree), (value) => {
+        const before = text(value);
+        const copy = decodeRow(Buffer.from(rowText(value)).toString());
+        expect([text(value), text(copy), text(decodeRow(before))]).to.deep.equal([before, before, before]);
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  it('has a fixed format, which no input may have', () => {
+    const row = rowText({ n: 1, list: [2, new Date(3)] });
+    expect(row).to.equal('@[{"n":1,"list":[2,3]},{"list":{"1":1}}]');
+    expect(() => decode(row)).to.throw(SyntaxError);
+  });
+
+  it('restores an invalid date, and one that a row has twice', () => {
+    expect(String(decodeRow(rowText(new Date(NaN))))).to.equal('Invalid Date');
+    const [a, b] = decodeRow(rowText(Array<Date>(2).fill(new Date(1)))) as Date[];
+    expect(a).to.equal(b);
+  });
 });

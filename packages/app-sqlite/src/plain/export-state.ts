@@ -1,4 +1,4 @@
-import { type Contents, decode, decodeKey, textsOf } from '@lolraft/app/internal';
+import { type Contents, decodeRow, decodeKey, textsOf } from '@lolraft/app/internal';
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
 import { quoteName } from '../sql/tokens.js';
@@ -24,7 +24,7 @@ export function exportState({ fields, tables }: Contents['state'], connection: C
   for (const name of fields.names) if (!tables.has(name)) addField(name, values[name]);
   for (const [name, rows] of tables) {
     const addRow = create(name);
-    for (const [key, text] of textsOf(rows)) addRow(keyValue(decodeKey(key), toJson), decode(text));
+    for (const [key, text] of textsOf(rows)) addRow(keyValue(decodeKey(key), toJson), decodeRow(text));
   }
   connection.exec('COMMIT');
 }

@@ -9,7 +9,7 @@ import { CHANGES_SINCE } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { hashText } from '../state/digest.js';
 import { migrate, returnToCalls } from './migrate.js';
-import { migrationsText } from './plan.js';
+import { migrationsText, withChecksum } from './plan.js';
 
 /** Milliseconds between two steps of a node that waits for another. */
 const POLL_INTERVAL = 250;
@@ -238,13 +238,7 @@ export class Deploy implements SuccessorPolicy {
     const { machine, requests, host, log } = leader;
     const { pending } = requests.build.plan;
     const { manifest, attempts } = machine.meta;
-    const sources = pending.map(({ name, checksum, change, rows }) => [
-      name,
-      checksum,
-      change,
-      Object.values(rows ?? {}),
-    ]);
-    const build = String(hashText(sources.flat(2).map(String).join()));
+    const build = String(hashText(JSON.stringify(pending.map(withChecksum))));
     const runsCode = manifest !== undefined && pending.length > 0;
     const unfinished = runsCode && attempts?.build === build ? attempts.count : 0;
     if (unfinished > FREE_ATTEMPTS && unfinished !== this.#waitedAfter) {

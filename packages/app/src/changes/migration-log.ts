@@ -7,9 +7,10 @@ import type { ReplicatedState } from '../machine/replicated-state.js';
 import { changesMeta } from '../machine/snapshot.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { encodeKey } from '../state/keys.js';
-import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
+import { cloneState, storeChanges, type StoredState, storeInSteps } from '../state/stored-state.js';
 import { baseAfter, storeTasks, type TaskChange } from './entry.js';
 import { decodeState, type EncodedState } from './state-codec.js';
+import { mapRows } from '../state/rows.js';
 
 /** The changes of a migration in memory are lines of JSON, each for one step. */
 export interface MigrationLine extends EncodedState {
@@ -69,6 +70,8 @@ export class MigrationLog {
         break;
       case 'logCalls':
         machine.rules = rulesFor(machine.latest, entry.target);
+        machine.state = (this.#prepared ?? complete(encodedForCalls(machine.state))).state;
+        this.#prepared = undefined;
         this.discardFragments();
         machine.meta = { ...meta, ...changesMeta({}), manifest: entry.target };
         machine.wantsSnapshot = true;
@@ -112,8 +115,15 @@ export class MigrationLog {
 
   /** See `Machine.prepare`. */
   prepare(command: AppliedCommand): Stepwise<void> | undefined {
+    const { payload } = command;
     const fragments = this.fragmentsFor(command);
-    return fragments && this.#prepare(command, fragments);
+    if (fragments !== undefined) return this.#prepare(command, fragments);
+    if (this.#machine.meta.base === undefined || !isMessage(payload) || hasChanges(payload)) return undefined;
+    return decodeMessage<Entry>(payload).header.type === 'logCalls' ? this.#prepareCalls() : undefined;
+  }
+
+  *#prepareCalls(): Stepwise<void> {
+    this.#prepared = yield* encodedForCalls(this.#machine.state);
   }
 
   *#prepare({ payload }: AppliedCommand, fragments: readonly string[]): Stepwise<void> {
@@ -147,4 +157,15 @@ export function* migrated(before: StoredState, fragments: readonly string[]): St
     }
   }
   return { state, tasks };
+}
+
+/** A copy without the rows of `encodeRow`, which the older builds that may follow cannot read. */
+function* encodedForCalls(before: StoredState): Stepwise<Migrated> {
+  let state = cloneState(before);
+  for (const [name, tree] of before.tables)
+    state = yield* storeInSteps(
+      state,
+      mapRows('the return to calls', name, tree, (row) => row),
+    );
+  return { state, tasks: [] };
 }

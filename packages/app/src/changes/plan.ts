@@ -4,6 +4,7 @@ import { hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { NamedMigration } from './declared-migrations.js';
+import { hashText } from '../state/digest.js';
 
 /** How a build relates to a state that has a log of changes. */
 export interface Plan {
@@ -80,4 +81,10 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
     return `state() has ${missing.join(', ')}, and the stored state has not: add a migration that creates it`;
   };
   return { pending, isBehind: unknown.length > 0, conflict: conflict() };
+}
+
+/** A function gets the hash of its source text. A cluster has none for it, because a build tool may change that. */
+export function withChecksum({ name, checksum, change, rows = {} }: NamedMigration): MigrationRecord {
+  const source = [change, ...Object.entries(rows).flat()].map(String).join();
+  return { name, checksum: checksum ?? String(hashText(source.replaceAll(/\s+/g, ''))) };
 }

@@ -20,6 +20,7 @@ import type { MigrationLine } from './migration-log.js';
 import { missingFields, migrationsText } from './plan.js';
 import { encodeState } from './state-codec.js';
 import { buildOfTask } from './waiting-tasks.js';
+import { encodeRow } from '../state/row-codec.js';
 
 class Recorder {
   readonly lines: string[] = [];
@@ -86,7 +87,7 @@ function* run(
     for (const [table, changeRow] of Object.entries(rows)) {
       const tree = recorder.state.tables.get(table);
       if (tree === undefined) throw invalidValue(`the state has no Table ${table}`);
-      yield* recorder.store(mapRows('its function', table, tree, changeRow));
+      yield* recorder.store(mapRows('its function', table, tree, changeRow, encodeRow));
     }
     if (change !== undefined) yield* runFunction(name, (state) => change(state, context), recorder);
   } catch (cause) {
@@ -100,7 +101,7 @@ function* run(
 
 function* runFunction(name: string, change: (state: unknown) => unknown, recorder: Recorder): Stepwise<void> {
   const { names } = recorder.state.fields;
-  const transaction = new Transaction(recorder.state, 'write');
+  const transaction = new Transaction(recorder.state, 'evaluate');
   const { state } = transaction;
   try {
     const result = synchronous(change(state), 'the migration', name);

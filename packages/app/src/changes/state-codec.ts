@@ -12,7 +12,7 @@ type Edit = string | readonly [head: number, middle: string, tail: number];
 /** By the first name of a part: its new text, or null if it is gone. Joined fields are one part without a name. */
 type EncodedParts = readonly (readonly [string, Edit | null])[];
 
-/** A key alone deletes its row. The number saves a follower from decoding the row: see `decodeRow`. */
+/** A key alone deletes its row. The number saves a follower from decoding the row: see `decodeChange`. */
 type EncodedRow = readonly [key: string, text?: string, digests?: number];
 
 export interface EncodedState {
@@ -78,13 +78,13 @@ function decodeFields(before: Fields, { names, parts: edits }: EncodedState): Fi
   return new Fields(changed || before.names, all, true);
 }
 
-function encodeRow([key, row]: RowChange): EncodedRow {
+function encodeChange([key, row]: RowChange): EncodedRow {
   if (row === undefined) return [key];
   return row.keyOrder === 0 ? [key, row.text] : [key, row.text, row.digest ^ row.keyOrder];
 }
 
 /** The follower hashes the text itself. So it gets the leader's digest only for the leader's text. */
-function decodeRow([key, text, digests]: EncodedRow): RowChange {
+function decodeChange([key, text, digests]: EncodedRow): RowChange {
   if (text === undefined) return [key, undefined];
   if (digests === undefined) return [key, newRow(key, text)];
   const keyOrder = hashKeyOrder(text, hashText(key));
@@ -100,8 +100,8 @@ export function encodeState(before: StoredState, changes: StateChanges): Encoded
   const isComplete = (changes.isComplete === true && !hasSameTables(before, changes.tables)) || undefined;
   const tables: NonNullable<EncodedState['tables']>[number][] = [];
   for (const { name, source, rows } of changes.tables) {
-    if (source !== name) tables.push([name, rows.map(encodeRow), source]);
-    else if (rows.length > 0 || isComplete) tables.push([name, rows.map(encodeRow)]);
+    if (source !== name) tables.push([name, rows.map(encodeChange), source]);
+    else if (rows.length > 0 || isComplete) tables.push([name, rows.map(encodeChange)]);
   }
   return {
     names: encodeNames(before.fields, fields),
@@ -116,7 +116,7 @@ export function decodeState(before: StoredState, encoded: EncodedState): StateCh
   const tables = (encoded.tables ?? []).map(([name, rows, source = name]) => {
     if (source !== null && !before.tables.has(source))
       throw new CorruptionError(`an entry changes the table ${source}, which the state of this node lacks`);
-    return { name, source, rows: rows.map(decodeRow) };
+    return { name, source, rows: rows.map(decodeChange) };
   });
   return { fields: decodeFields(before.fields, encoded), tables, isComplete: encoded.isComplete };
 }

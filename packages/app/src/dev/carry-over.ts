@@ -19,8 +19,7 @@ import { AppError, type AppliedCommand } from '@lolraft/raft-core';
 import { migrationsText } from '../changes/plan.js';
 import type { Meta } from '../machine/snapshot.js';
 import { type Edits, editsOf, runMigrations } from './named-migrations.js';
-import { decodeChanges } from '../changes/entry.js';
-import { decodeMessage, hasChanges, isMessage } from '../machine/messages.js';
+import { readEntry } from '../inspect/logged-command.js';
 
 const STATE_FILE = 'state.jsonl';
 const DATABASE_FILE = 'app.db';
@@ -78,8 +77,8 @@ export function hostDevelopmentApp<A extends DeclaredApp>(
 
 function hasWritten(engine: Engine | undefined, { index, payload }: AppliedCommand): boolean {
   if (engine === undefined) return false;
-  if (!isMessage(payload) || !hasChanges(payload)) return (engine.changesOf(index) ?? 0) !== 0;
-  return decodeChanges(decodeMessage(payload).input).changes.state !== undefined;
+  const changes = readEntry(payload)?.changes;
+  return changes === undefined ? (engine.changesOf(index) ?? 0) !== 0 : changes.state !== undefined;
 }
 
 /** Whether `hostDevelopmentApp` has stored a state in this folder. Both files appear by a rename. */

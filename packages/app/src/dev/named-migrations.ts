@@ -7,7 +7,7 @@ import { recordMigrations } from '../changes/record-migrations.js';
 import type { Version } from '../define-app.js';
 import type { Contents } from '../machine/snapshot.js';
 import type { MigrationRecord } from '../state/database.js';
-import { hashText } from '../state/digest.js';
+import { withChecksum } from '../changes/plan.js';
 import type { StoredState } from '../state/stored-state.js';
 
 /** How the migrations of the code differ from those of the last start. */
@@ -15,12 +15,6 @@ export interface Edits {
   readonly pending: readonly NamedMigration[];
   readonly edited: readonly MigrationRecord[];
   readonly removed: readonly MigrationRecord[];
-}
-
-/** A function gets the hash of its source text. A cluster has none for it, because a build tool may change that. */
-export function withChecksum({ name, checksum, change, rows = {} }: NamedMigration): MigrationRecord {
-  const source = [change, ...Object.entries(rows).flat()].map(String).join();
-  return { name, checksum: checksum ?? String(hashText(source.replaceAll(/\s+/g, ''))) };
 }
 
 /** @param declared the migrations of the code that has stored the data, each `withChecksum`. */

@@ -11,7 +11,7 @@ import { cloneState, NO_STATE, type StoredState } from '../state/stored-state.js
 import { newRowTree, type Row, type Tree } from '../state/tree.js';
 import { type Shape, shapeOf } from './fit-state.js';
 import type { MigrationRecord } from '../state/database.js';
-import { withChecksum } from './named-migrations.js';
+import { withChecksum } from '../changes/plan.js';
 
 /** A key with its new value. Without one, it was deleted. */
 type Change<V> = [key: string, value?: V];

@@ -24,8 +24,9 @@ export function showLazyState(this: object): object {
 
 /** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
 export class ValueCheck {
-  /** Whether JSON restores the value. Valid after `visit`. */
-  isJson = true;
+  #hasDates = false;
+  /** Whether the value has anything else that JSON does not restore. */
+  #hasOthers = false;
   readonly #name: () => string;
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
@@ -39,6 +40,16 @@ export class ValueCheck {
     this.#owners = owners;
   }
 
+  /** Whether JSON restores the value. Valid after `visit`. */
+  get isJson(): boolean {
+    return !this.#hasDates && !this.#hasOthers;
+  }
+
+  /** Whether the value has dates, and JSON restores all the rest. */
+  get isJsonWithDates(): boolean {
+    return this.#hasDates && !this.#hasOthers;
+  }
+
   /** @throws {AppError} `INVALID_VALUE`, with the path of the part that cannot be restored. */
   visit(value: unknown): void {
     switch (typeof value) {
@@ -46,11 +57,11 @@ export class ValueCheck {
       case 'boolean':
         return;
       case 'number':
-        if (!Number.isFinite(value) || Object.is(value, -0)) this.isJson = false;
+        if (!Number.isFinite(value) || Object.is(value, -0)) this.#hasOthers = true;
         return;
       case 'undefined':
       case 'bigint':
-        this.isJson = false;
+        this.#hasOthers = true;
         return;
       case 'object':
         if (value !== null && this.#claim(value)) this.#visitObject(value);
@@ -65,7 +76,7 @@ export class ValueCheck {
     this.#owners ??= new Map();
     const owner = this.#owners.get(object);
     if (owner === this) {
-      this.isJson = false;
+      this.#hasOthers = true;
       return false;
     }
     // Rows are stored apart, so a later change of the object would reach only one of them.
@@ -88,7 +99,8 @@ export class ValueCheck {
       this.#visitArray(object);
       return;
     }
-    this.isJson = false;
+    if (kind === 'Date') this.#hasDates = true;
+    else this.#hasOthers = true;
     if (prototype === null) this.#visitProperties(object);
     else if ((kind === 'Uint8Array' || kind === 'Buffer') && types.isUint8Array(object)) return;
     else if (kind === 'Map' && types.isMap(object)) this.#visitItems(object, kind, [...object].flat());
@@ -130,7 +142,7 @@ export class ValueCheck {
     if (last !== undefined && !(String(Number(last) >>> 0) === last && Number(last) < array.length))
       this.#refuse(`is an array with the property ${JSON.stringify(last)}, which cannot be stored`);
     const isDense = keys.length === array.length;
-    if (!isDense) this.isJson = false;
+    if (!isDense) this.#hasOthers = true;
     for (let i = 0; i < keys.length; i++) {
       const index = isDense ? i : Number(keys[i]);
       this.#path.push(index);

@@ -35,10 +35,19 @@ const REVIVERS = {
  * @throws {AppError} `INVALID_VALUE` if `decode` would not restore the value, or if the value is too large.
  */
 export function encode(value: unknown, name: () => string, owners?: Owners): string {
-  if (value === undefined) return '';
   const check = new ValueCheck(name, owners);
   check.visit(value);
-  const text = check.isJson ? JSON.stringify(value) : DEVALUE + stringify(value, REDUCERS);
+  return checkLength(encodeChecked(value, check), name, owners);
+}
+
+/** @param check has visited the value. */
+export function encodeChecked(value: unknown, check: ValueCheck): string {
+  if (value === undefined) return '';
+  return check.isJson ? JSON.stringify(value) : DEVALUE + stringify(value, REDUCERS);
+}
+
+/** @returns the text. @throws {AppError} `INVALID_VALUE` */
+export function checkLength(text: string, name: () => string, owners: Owners | undefined): string {
   if (text.length > MAX_VALUE_LENGTH) {
     const advice = owners === undefined ? 'split it over several calls' : 'split it into rows of a Table';
     throw invalidValue(`${name()} takes ${text.length} bytes, and the limit is 4 MiB: ${advice}`);

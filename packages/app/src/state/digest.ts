@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { decode, isJson } from './codec.js';
+import { hasDateMask } from './row-codec.js';
 
 /*
  * The digest of a state is a sum of one hash for each of its parts, so a change costs only the parts that it changes.
@@ -20,17 +21,17 @@ export function hashText(text: string, seed = 0): number {
  * @param value what `text` was encoded from, if the caller has it.
  */
 export function hashEncoded(text: string, seed = 0, value?: unknown): number {
-  if (!mayHaveKeys(text)) return hashText(text, seed);
+  if (!mayDifferInKeyOrder(text)) return hashText(text, seed);
   return mix(mix(seed, (isJson(text) ? hashJson : hashGraph)(value ?? decode(text))), 0);
 }
 
-/** A hash of an encoded value in which the order of properties counts. It is 0 for a value that has none. */
+/** A hash of an encoded value in which the order of properties counts. It is 0 if `hashEncoded` counts it too. */
 export function hashKeyOrder(text: string, seed = 0): number {
-  return mayHaveKeys(text) ? hashText(text, seed) : 0;
+  return mayDifferInKeyOrder(text) ? hashText(text, seed) : 0;
 }
 
-function mayHaveKeys(text: string): boolean {
-  return !isJson(text) || text.includes('{');
+function mayDifferInKeyOrder(text: string): boolean {
+  return !isJson(text) || (!hasDateMask(text) && text.includes('{'));
 }
 
 function mix(hash: number, word: number): number {

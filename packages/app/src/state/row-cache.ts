@@ -2,7 +2,7 @@
 // for queries, so that replicas cannot differ by it.
 import { types } from 'node:util';
 import { isPlainObject } from './check-value.js';
-import { decode } from './codec.js';
+import { decodeRow } from './row-codec.js';
 import type { Row } from './tree.js';
 
 /** Characters of the cached rows of the process. Each row counts with `ROW_LENGTH` more. */
@@ -15,11 +15,11 @@ const RESET_FACTOR = 16;
 const cache = new Map<Row, object | null>();
 let missedLength = 0;
 
-/** Like `decode` of the row's text. */
+/** Like `decodeRow` of the row's text. */
 export function decodeCached(row: Row): unknown {
   const cached = cache.get(row);
   if (cached) return copy(cached);
-  const value = decode(row.text);
+  const value = decodeRow(row.text);
   if (cached === null || typeof value !== 'object' || value === null) return value;
   missedLength += row.text.length + ROW_LENGTH;
   if (missedLength <= MAX_LENGTH) cache.set(row, isTree(value, new Set()) ? (copy(value) as object) : null);

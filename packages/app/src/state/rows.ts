@@ -2,7 +2,8 @@ import { AppError } from '@lolraft/raft-core/client/internal';
 import type { RowChange, StateChanges, TableChanges } from './changes.js';
 import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
 import { type Owners, ValueCheck } from './check-value.js';
-import { decode, encode } from './codec.js';
+import { encode } from './codec.js';
+import { decodeRow, encodeRow } from './row-codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
@@ -117,7 +118,7 @@ export class Rows {
   decode(key: string, row: Row | undefined): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
     const value =
-      row && (this.#access === undefined || this.#access.mode === 'write' ? decode(row.text) : decodeCached(row));
+      row && (this.#access === undefined || this.#access.mode === 'write' ? decodeRow(row.text) : decodeCached(row));
     // A command may change the object in place, and any call may compare it by identity.
     if (typeof value === 'object') this.#decoded.set(key, value);
     return value;
@@ -177,7 +178,7 @@ export class Rows {
         new ValueCheck(name, owners).visit(value);
         continue;
       }
-      const text = encode(value, name, owners);
+      const text = (this.#access?.mode === 'evaluate' ? encodeRow : encode)(value, name, owners);
       if (step.add(text, old?.text === text ? undefined : [key, newRow(key, text, value)])) yield step.take();
     }
     yield step.take();
@@ -214,11 +215,12 @@ export function* mapRows(
   table: string,
   tree: RowTree,
   change: (row: never, key: never) => unknown,
+  toText = encode,
 ): Generator<StateChanges, void, undefined> {
   const step = new Step();
   const take = (): StateChanges => ({ tables: [{ name: table, source: table, rows: step.take() }] });
   for (const [key, { text }] of tree.clone().entries()) {
-    const row = decode(text);
+    const row = decodeRow(text);
     const name = (): string => rowName(table, key);
     let value: unknown;
     try {
@@ -227,9 +229,13 @@ export function* mapRows(
       throw invalidValue(`${subject} failed for ${name()}: ${errorMessage(error)}`);
     }
     // A function that changes its row in place, such as `(row) => (row.n = 1)`, would erase the table.
-    if (value === undefined ? text !== '' : typeof value !== 'object' && encode(row, name) !== text)
+    if (
+      value === undefined
+        ? text !== ''
+        : typeof value !== 'object' && encode(row, name) !== encode(decodeRow(text), name)
+    )
       throw invalidValue(`${subject} returned no row for ${name()}: return the new row`);
-    const mapped = encode(value, name);
+    const mapped = toText(value, name);
     if (step.add(mapped, mapped === text ? undefined : [key, newRow(key, mapped, value)])) yield take();
   }
   yield take();

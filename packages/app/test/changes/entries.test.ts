@@ -42,6 +42,18 @@ describe('an entry with changes', () => {
     }
   });
 
+  it('has rows that get the encoding of older builds when the app returns to calls', async () => {
+    const leader = TestLeader.start(app);
+    leader.call('add', 'a');
+    expect(String(await leader.snapshot())).to.include('"@[');
+    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' }));
+    node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
+    expect(String(await node.snapshot()))
+      .to.include('"~[')
+      .and.not.include('"@[');
+    expect(node.query('all')).to.deep.equal(leader.query('all'));
+  });
+
   it('is seen by later commands at once, and by all else only when it is applied', async () => {
     const leader = TestLeader.start(app);
     const before = await leader.snapshot();

@@ -2,6 +2,7 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import {
   type Contents,
   decode,
+  decodeRow,
   decodeKey,
   isTask,
   decodeResult,
@@ -58,7 +59,7 @@ function isSameValue(a: string, b: string): boolean {
 /** Describes how two encoded values differ, if they do. */
 function encodedDifference(path: () => string, a: string, b: string): Difference | undefined {
   if (isSameValue(a, b)) return undefined;
-  const [one, other] = [decode(a), decode(b)];
+  const [one, other] = [decodeRow(a), decodeRow(b)];
   return valueDifference(path(), one, other) ?? { path: path(), values: [show(one), show(other)] };
 }
 
