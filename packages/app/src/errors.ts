@@ -20,9 +20,24 @@ export function wrongCode(message: string): AppError {
   return new AppError('WRONG_CODE', message);
 }
 
+/** The codes alone would not do: an app may use one of them, such as `INVALID_VALUE`, for its own refusals. */
+const unexpected = new WeakSet<AppError>();
+
+/** An error that lol raises for a bug in a command or query. */
+export function bugError(appCode: string, message: string, options?: AppErrorOptions): AppError {
+  const error = new AppError(appCode, message, options);
+  unexpected.add(error);
+  return error;
+}
+
+/** Whether a thrown value, or its `callerError`, is anything else than the app's own `AppError`. */
+export function isUnexpected(error: unknown): boolean {
+  return !(error instanceof AppError) || unexpected.has(error) || /^(SQLITE_|SQL_REFUSED$)/.test(error.appCode);
+}
+
 /** A value that the codec cannot restore, or that is too large. */
 export function invalidValue(message: string): AppError {
-  return new AppError('INVALID_VALUE', message);
+  return bugError('INVALID_VALUE', message);
 }
 
 /** The message of anything that was thrown. Never throws. */
@@ -45,9 +60,15 @@ export function errorStack(error: unknown): string {
  * thrown error says, because the state has not changed.
  */
 export function callerError(error: unknown, code: 'COMMAND_FAILED' | 'QUERY_FAILED'): AppError {
-  if (!(error instanceof AppError)) return new AppError(code, errorMessage(error));
-  // Not `error.data`: a subclass may keep a private value there.
-  return new AppError(error.appCode, errorMessage(error), errorData(error.details));
+  try {
+    if (!(error instanceof AppError)) return bugError(code, errorMessage(error));
+    // Not `error.data`: a subclass may keep a private value there.
+    const parts = [error.appCode, errorMessage(error), errorData(error.details)] as const;
+    return isUnexpected(error) ? bugError(...parts) : new AppError(...parts);
+  } catch (invalid) {
+    // A subclass may have replaced the code by an invalid one.
+    return bugError(code, `${errorMessage(error)} (${errorMessage(invalid)})`);
+  }
 }
 
 /** Whether the engine raised the error, which means a bug in the app and not a refusal. */
@@ -64,11 +85,11 @@ export function synchronous<T>(result: T, what: string, name: string): Exclude<T
   if (typeof promise?.then !== 'function') return result as Exclude<T, PromiseLike<unknown>>;
   // A statement of Drizzle has `then` too, which would run it.
   if ('toSQL' in promise)
-    throw new AppError(
+    throw bugError(
       'ASYNC_FUNCTION',
       `${what} ${name} returned a statement that has not run: end it with run(), get(), all() or sync()`,
     );
   // The caller gets the error below. Without a handler, a rejection would end the process.
   promise.then(undefined, () => undefined);
-  throw new AppError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);
+  throw bugError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);
 }

@@ -90,3 +90,4 @@ export { wrongClockText } from './host/clocks.js';
 export { MAX_PAGE } from './task-list.js';
 export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
+export { bugError } from './errors.js';

@@ -1,4 +1,11 @@
-import { columnErrors, type Environment, type RunningQuery, synchronous, warnIfUnhandled } from '@lolraft/app/internal';
+import {
+  bugError,
+  columnErrors,
+  type Environment,
+  type RunningQuery,
+  synchronous,
+  warnIfUnhandled,
+} from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { Database, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
@@ -204,7 +211,7 @@ export class AppDatabase implements Database {
     const cells = recording === undefined ? [] : values.map(toCell);
     return this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
-        throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
+        throw bugError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
       if (queryOnly !== undefined && call.mode !== 'read')
         throw refused(`${queryOnly} outside a query`, 'it can differ between nodes after a snapshot');
       if (kind === 'schema') {
@@ -232,9 +239,7 @@ export class AppDatabase implements Database {
   #attempt<T>(run: (call: Call) => T): T {
     const call = running?.call;
     if (call === undefined)
-      throw warnIfUnhandled(
-        new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'),
-      );
+      throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'));
     if (call.failure !== undefined) throw call.failure;
     const { rowDigest } = this.#current;
     try {

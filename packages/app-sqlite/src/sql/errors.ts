@@ -1,5 +1,6 @@
 import { AppError, CorruptionError, StorageFailedError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { bugError } from '@lolraft/app/internal';
 
 /** The names of result codes, which node:sqlite gives as numbers. */
 const NAMES: Readonly<Record<number, string>> = {
@@ -70,7 +71,7 @@ export function asAppError(error: unknown, hasWriteLock = false): AppError | und
     return new AppError(`SQLITE_${code}`, errorMessage(error) + (code === 'CORRUPT_VTAB' ? REBUILD : ''));
   // An endless recursion of the app may overflow the stack inside a statement.
   return error instanceof RangeError && error.message.includes('call stack')
-    ? new AppError('COMMAND_FAILED', error.message)
+    ? bugError('COMMAND_FAILED', error.message)
     : undefined;
 }
 

@@ -1,10 +1,10 @@
-import { AppError } from '@lolraft/raft-core';
 import type { Connection } from './binding.js';
 import { type Cell, toCell } from './cells.js';
 import { asAppError } from './errors.js';
 import type { Functions } from './functions.js';
 import type { Step } from './replay.js';
 import { splitStatements } from './tokens.js';
+import { bugError } from '@lolraft/app/internal';
 
 /** The writes and savepoints of one command, or of the pending migrations. */
 export class Recording {
@@ -22,7 +22,7 @@ export class Recording {
   /** @throws {AppError} if other nodes could not repeat them. */
   get steps(): readonly Step[] {
     if (this.#unfinished > 0)
-      throw new AppError('COMMAND_FAILED', 'the call stack has overflowed within a statement: end the recursion');
+      throw bugError('COMMAND_FAILED', 'the call stack has overflowed within a statement: end the recursion');
     return this.#steps;
   }
 

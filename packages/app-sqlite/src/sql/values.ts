@@ -2,9 +2,10 @@ import { types } from 'node:util';
 import { AppError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import { toBlob } from './cells.js';
+import { bugError } from '@lolraft/app/internal';
 
 function invalid(message: string): AppError {
-  return new AppError('INVALID_VALUE', message);
+  return bugError('INVALID_VALUE', message);
 }
 
 /** Bindings differ in the type that they give to a whole number, and in the values that they refuse. */

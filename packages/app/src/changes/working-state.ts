@@ -1,7 +1,7 @@
 import { AppError } from '@lolraft/raft-core';
 import { type EntrySlot, sizeText } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
-import { versionPending } from '../errors.js';
+import { bugError, versionPending } from '../errors.js';
 import type { CommandInfo, CommandScope } from '../machine/context.js';
 import type { DatabaseEvaluation, RecordedTransaction, StateTransaction } from '../machine/engine.js';
 import { beginEntry, type Commands, evaluate, type Outcome, type Target } from '../machine/evaluate.js';
@@ -122,7 +122,7 @@ function checkSize(name: string, state: string, results: string[], { changes }: 
   const tasks = Array.from(changes ?? [], ([id, task]) => task ?? id);
   const bytes = Buffer.byteLength(state + JSON.stringify([results, tasks])) + SEQUENCE_BYTES * tasks.length;
   if (bytes > maxBytes)
-    throw new AppError(
+    throw bugError(
       'CHANGES_TOO_LARGE',
       `the changes and the result of ${name} take ${sizeText(bytes)}, and the limit is ${sizeText(maxBytes)}: ` +
         'split the work over several commands, or do it in a migration',

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { AppError } from '@lolraft/raft-core';
 import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
-import { invalidValue } from '../errors.js';
+import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
@@ -113,7 +112,7 @@ export class CommandScope {
 
   #checkOpen(): void {
     if (this.#hasEnded)
-      throw warnIfUnhandled(new AppError('OUTSIDE_COMMAND', 'the context was used after its command had ended'));
+      throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the context was used after its command had ended'));
   }
 
   /** SHA-256 in counter mode, so that one number or id does not reveal another. */
@@ -152,15 +151,15 @@ export class CommandScope {
 
   #addTimer(due: number, name: string, input: unknown, since?: number): string {
     if (!this.#commands.includes(name))
-      throw new AppError('UNKNOWN_COMMAND', `a timer needs the name of a command, and there is no command ${name}`);
+      throw bugError('UNKNOWN_COMMAND', `a timer needs the name of a command, and there is no command ${name}`);
     if (!(Math.abs(due) <= MAX_DATE))
-      throw new AppError('INVALID_TIMER', `the timer for ${name} needs a number of milliseconds, or a valid Date`);
+      throw bugError('INVALID_TIMER', `the timer for ${name} needs a number of milliseconds, or a valid Date`);
     return this.#add({ kind: 'timer', name, input: encodeTaskInput(input, `the timer for ${name}`), due, since });
   }
 
   #emit(name: string, input: unknown, options: EmitOptions | null | undefined): string {
     if (!Object.hasOwn(this.#app.effects, name))
-      throw new AppError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
+      throw bugError('UNKNOWN_EFFECT', `there is no effect ${name}: add it to the effects of the app`);
     const text = encodeTaskInput(input, `the effect ${name}`);
     const isAllowed = this.#info.ordering === true;
     this.lacksOrdering ||= !isAllowed && options?.orderingKey !== undefined;

@@ -3,7 +3,7 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
-import { callerError, errorMessage, errorStack, isBug, synchronous, versionPending } from '../errors.js';
+import { bugError, callerError, errorMessage, errorStack, isBug, synchronous, versionPending } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -80,7 +80,7 @@ export class Runner {
     const { state: stored, tasks } = contents;
     const { app, commands, name, info } = call;
     const run = commands.includes(name) ? own(app.commands, name) : undefined;
-    if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
+    if (run === undefined) return bugError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
     const scope = new CommandScope(app, commands, tasks, info);
     const { now, seed, index } = info;
     const transaction: StateTransaction =
@@ -176,7 +176,7 @@ export class Runner {
     const promises: Promise<unknown>[] = [];
     const result = handlePromises(run, (error) => this.#logRejection('migrate', error), promises);
     if (isTrial && promises.length > 0)
-      throw new AppError('ASYNC_FUNCTION', `migrate created a promise: ${PROMISE_ADVICE}`);
+      throw bugError('ASYNC_FUNCTION', `migrate created a promise: ${PROMISE_ADVICE}`);
     return result;
   }
 

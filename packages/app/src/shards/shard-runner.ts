@@ -2,7 +2,7 @@ import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
-import { invalidValue } from '../errors.js';
+import { bugError, invalidValue } from '../errors.js';
 import type { CommandScope } from '../machine/context.js';
 import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
@@ -196,7 +196,7 @@ function findTaskExcess({ tasks }: Contents, key: string, { changes }: CommandSc
 }
 
 export function tooManyTasks(key: string, size: number): AppError {
-  return new AppError(
+  return bugError(
     'KEY_TOO_LARGE',
     `the timers, effects and failures of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +
       'and the limit is 256 KiB: keep their input in rows, dismiss failures, or use more shard keys',
@@ -204,7 +204,7 @@ export function tooManyTasks(key: string, size: number): AppError {
 }
 
 export function tooManyRows(key: string, size: number): AppError {
-  return new AppError(
+  return bugError(
     'KEY_TOO_LARGE',
     `the rows of the shard key ${JSON.stringify(key)} would take ${size} bytes, ` +
       'and the limit is 1 MiB: use more shard keys',
@@ -212,7 +212,7 @@ export function tooManyRows(key: string, size: number): AppError {
 }
 
 function movedRow(what: string, key: string, table: string, row: string): AppError {
-  return new AppError(
+  return bugError(
     'OTHER_SHARD',
     `${what} has made the row ${JSON.stringify(decodeKey(row))} of state.${table} ` +
       `from the rows of the shard key ${JSON.stringify(key)}: on shards, rows must keep their shard key`,

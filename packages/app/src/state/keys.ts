@@ -1,4 +1,5 @@
 import { AppError } from '@lolraft/raft-core/client/internal';
+import { bugError } from '../errors.js';
 
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */
 export type Key = string | number | readonly (string | number)[];
@@ -35,7 +36,7 @@ function decodeNumber(digits: string): number {
 }
 
 function invalidKey(problem: string): AppError {
-  return new AppError('INVALID_KEY', `the key of a row must be a string, a number or an array of these, ${problem}`);
+  return bugError('INVALID_KEY', `the key of a row must be a string, a number or an array of these, ${problem}`);
 }
 
 function encodePart(part: unknown): string {

@@ -1,4 +1,3 @@
-import { AppError } from '@lolraft/raft-core/client/internal';
 import type { RowChange, StateChanges, TableChanges } from './changes.js';
 import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
 import { type Owners, ValueCheck } from './check-value.js';
@@ -7,7 +6,7 @@ import { decodeRow, encodeRow } from './row-codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
-import { errorMessage, invalidValue } from '../errors.js';
+import { bugError, errorMessage, invalidValue } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -79,7 +78,7 @@ export class Rows {
   #readable(): RowTree {
     if (this.#access?.mode === 'ended')
       throw warnIfUnhandled(
-        new AppError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
+        bugError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
       );
     return this.#tree;
   }
@@ -89,7 +88,7 @@ export class Rows {
     const shardKey = this.#access?.shardKey;
     if (shardKey === undefined || (typeof key === 'object' ? key[0] : key) === shardKey) return;
     const text = JSON.stringify(shardKey);
-    throw new AppError(
+    throw bugError(
       'OTHER_SHARD',
       `a call for the key ${text} can only use the rows ${text} and [${text}, ...]: other rows may be on other shards`,
     );
@@ -149,7 +148,7 @@ export class Rows {
 
   #checkWritable(): void {
     if (this.#access?.mode === 'read')
-      throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
+      throw bugError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
     this.#readable();
   }
 
