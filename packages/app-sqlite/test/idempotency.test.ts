@@ -8,16 +8,18 @@ import { Cluster } from './support/cluster.js';
 const INSERT = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 
 describe('an idempotency key in SQLite', () => {
-  it('keeps results and errors through snapshots and replays, until it expires', async () => {
+  it('keeps results, and no error of SQL, through snapshots and replays, until it expires', async () => {
     await using cluster = await testCluster(sqlApp(ROWS), { sqlite: BINDING, timeout: 60_000 });
     const call = (idempotencyKey: string, sql: string) => cluster.commands.sql(sql, { idempotencyKey });
     const conflict = 'INSERT OR ROLLBACK INTO t VALUES (1, 0)';
     expect([await call('a', INSERT), await call('a', INSERT)]).to.deep.equal([[[1]], [[1]]]);
     await rejects(call('b', conflict), { appCode: /^SQL/ });
     await cluster.commands.sql('DELETE FROM t');
-    await rejects(call('b', conflict), { appCode: /^SQL/ });
-    await cluster.advance(3_600_000);
-    expect([await call('b', conflict), await call('a', INSERT)]).to.deep.equal([[], [[2]]]);
+    expect([await call('b', conflict), await call('b', conflict)]).to.deep.equal([[], []]);
+    await cluster.advance(3_599_999);
+    expect(await call('a', INSERT)).to.deep.equal([[1]]);
+    await cluster.advance(1);
+    expect(await call('a', INSERT)).to.deep.equal([[2]]);
   });
 
   it('counts once in batches that are rewound, and after a restart from the file', async () => {

@@ -118,7 +118,7 @@ export type CompleteMigration<Old, S, Mapped> = [Mapped] extends [never]
 
 /** How long the results of idempotency keys are kept. A change needs no new version. */
 export interface IdempotencyOptions {
-  /** Milliseconds after its first command at which a key expires. Default: 3,600,000. */
+  /** Milliseconds for which a key lasts after its first command. Downtime may not count. Default: 3,600,000. */
   readonly ttl?: number | undefined;
   /**
    * Bytes of all keys and results of one group, at which new keys get `TOO_MANY_KEYS`. A key counts as 122 bytes and

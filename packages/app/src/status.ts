@@ -37,6 +37,15 @@ export interface TaskCount extends Pick<Failure, 'kind' | 'name'> {
   readonly lag: number;
 }
 
+/** In bytes of the heap. */
+export interface MemoryUse {
+  /** An estimate for rows, fields, tasks and idempotency keys. */
+  readonly used: number;
+  readonly limit: number;
+  /** Whether commands that grow the state are refused. A log of calls refuses none. */
+  readonly isFull: boolean;
+}
+
 /** What a node knows of its app, for operators. */
 export interface AppReport extends AppStatus {
   readonly tasks: readonly TaskCount[];
@@ -44,6 +53,8 @@ export interface AppReport extends AppStatus {
   readonly members: Readonly<Record<string, number>>;
   /** Bytes of the results of idempotency keys, in the group that has the most. Older builds do not report it. */
   readonly idempotencyBytes?: number;
+  /** Older builds do not report it. */
+  readonly memory?: MemoryUse;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
@@ -89,11 +100,14 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
 /** The report of several shards together. There must be at least one. */
 export function combineReports(reports: readonly AppReport[]): AppReport {
   const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
+  const uses = reports.flatMap(({ memory }) => memory ?? []);
   return {
     ...(reports as readonly AppStatus[]).reduce(combineStatus),
     tasks: sumTaskCounts(reports.flatMap(({ tasks }) => tasks)),
     idempotencyBytes: Math.max(...reports.map(({ idempotencyBytes = 0 }) => idempotencyBytes)),
     members: Object.fromEntries(reports.flatMap(({ members }) => Object.entries(members))),
+    // The groups of a host share its heap.
+    ...(uses.length > 0 && { memory: uses.reduce((sum, { used }) => ({ ...sum, used: sum.used + used })) }),
     ...(clockProblem !== undefined && { clockProblem }),
   };
 }

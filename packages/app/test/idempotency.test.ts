@@ -184,7 +184,7 @@ describe('an idempotency key', () => {
     await cluster.stop('n3');
     const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a', timeout: 500 });
     expect(await add()).to.equal(2);
-    expect(cluster.node('n1').group.configuration.clusterVersion).to.equal(7);
+    expect(cluster.node('n1').group.configuration.clusterVersion).to.equal(10);
     await cluster.start(['n3']);
     await cluster.makeLeader('n3');
     expect([await add(), await cluster.client.queries.count()]).to.deep.equal([2, 2]);
@@ -196,7 +196,7 @@ describe('an idempotency key', () => {
     await cluster.client.commands.add();
     await cluster.makeLeader('n1');
     const { machine } = cluster.node('n1').replica;
-    machine.meta = { ...machine.meta, mayRaise: undefined };
+    machine.meta = { ...machine.meta, mayRaise: undefined, inputKeys: undefined };
     await cluster.stop('n3');
     const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a', timeout: 1_000 });
     await rejects(add(), { appCode: 'VERSION_PENDING', message: /needs cluster version 7.*n3 is not connected/ });

@@ -258,6 +258,22 @@ groups:
         annotations:
           summary: The {{ $labels.kind }} {{ $labels.name }} has been due for more than 5 minutes
           description: Its handler is missing or too slow, or a cron job catches up on missed runs. See docs/background.md.
+      - alert: LolRaftAppMemoryNearlyFull
+        expr: lol_app_memory_bytes / lol_app_memory_limit_bytes > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The state of the app on {{ $labels.instance }} is near its memory limit
+          description: Delete rows or tasks, or raise --max-old-space-size on all nodes.
+      - alert: LolRaftAppMemoryFull
+        expr: lol_app_memory_bytes / lol_app_memory_limit_bytes >= 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The state of the app on {{ $labels.instance }} has reached its memory limit
+          description: A log of changes refuses growth, and a log of calls may crash. Delete data, or raise the heap.
       - alert: LolRaftAppClockWrong
         expr: lol_app_clock_wrong > 0
         for: 2m

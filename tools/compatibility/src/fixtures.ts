@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 export const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 export const FIXTURES = path.join(ROOT, 'tools/compatibility/fixtures');
 
-/** A folder with data and backups in the formats of cluster version 9, from before their first release. */
-export const VERSION_9 = 'version-9';
+/** Folders with data and backups in the formats of these cluster versions, from before their first release. */
+export const UNRELEASED = ['version-9', 'version-10'];
 
 /** The released commits whose fixtures include `part`. Each has a folder of its name. */
 export function releases(part = '.'): string[] {

@@ -51,16 +51,22 @@ describe(`a declared app of ${RELEASE}`, function () {
           await progress(id);
         }
       };
+      const withKey = () => app.commands.add(-1, { idempotencyKey: 'once' });
       const operate = async () => {
         await progress('n1');
+        await withKey();
         await rollOut('calls');
+        await withKey();
         expect((await app.client.status()).clusterVersion).to.equal(7);
         await rollOut('moving');
         await until(async () => (await app.status()).migrations !== undefined, 'the app replicates changes');
         for (const id of IDS) await progress(id);
         expect((await app.client.status()).clusterVersion).to.equal(9);
+        await withKey();
+        expect((await app.client.status()).clusterVersion).to.equal(10);
         expect((await raftctl('compact')).stdout).to.include('from 2 on');
         await rollOut('changes');
+        await withKey();
       };
       await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
       await until(async () => {
@@ -71,16 +77,16 @@ describe(`a declared app of ${RELEASE}`, function () {
       const backup = path.join(cluster.folder, 'changes.backup');
       await raftctl('snapshot', 'save', backup);
       await cluster.terminate('n1');
-      await rejects(run(commandOf('n1', 'old')), /version 9.*newer build/s);
+      await rejects(run(commandOf('n1', 'old')), /version (9|10).*newer build/s);
       // The refusal has left the directory as it was.
       await cluster.start('n1');
       for (const id of IDS) {
         if ((await app.client.status()).leader !== id) await raftctl('transfer', id);
-        expect(await app.queries.count()).to.equal(writes);
+        expect(await app.queries.count()).to.equal(writes + 1);
         expect(cluster.log(id)).to.not.include('docs/comparison.md');
       }
       for (const id of IDS) await cluster.kill(id);
       cluster.wipe('n1');
-      await rejects(run(commandOf('n1', 'old', 'calls', backup)), /format 3: run a newer build of lol/);
+      await rejects(run(commandOf('n1', 'old', 'calls', backup)), /format 4: run a newer build of lol/);
     });
 });

@@ -58,7 +58,7 @@ const KVS = process.env['LOL_RELEASED_KVS'];
           expect((await app.client.status()).clusterVersion).to.equal(7);
           // All members have run this build, and the way back is still open.
           for (const build of hasKeys ? ['old', 'new'] : []) await deploy('n3', build, 'SIGTERM');
-          await app.client.raiseClusterVersion(8);
+          await app.client.raiseClusterVersion(10);
           await deploy('n2', 'new', 'SIGKILL');
           await withKey(120_000);
         };

@@ -69,7 +69,7 @@ describe('the opening of a page', function () {
 
     // Not with kvs, which raises the version of a new cluster by itself.
     it('docs/upgrade.md raises the version', async () => {
-      expect(await project.follow('docs/upgrade.md')).to.match(/has version 1\b.*has version 9\b/s);
+      expect(await project.follow('docs/upgrade.md')).to.match(/has version 1\b.*has version 10\b/s);
     });
 
     it('docs/lock.md takes locks, and elects a leader', async () => {

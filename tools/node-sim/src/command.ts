@@ -12,7 +12,6 @@ const { values } = parseArgs({
     trace: flag,
     twice: flag,
     list: flag,
-    'key-ttl': flag,
     scenario: text,
     service: text,
     fault: text,
@@ -20,7 +19,7 @@ const { values } = parseArgs({
     actions: text,
   },
 });
-const { seeds: ranges, trace, twice, list, 'key-ttl': checksKeyTtl, ...choices } = values;
+const { seeds: ranges, trace, twice, list, ...choices } = values;
 
 const counts = new Map<string, number>();
 
@@ -37,7 +36,6 @@ async function passes(seed: number): Promise<boolean> {
     seed,
     choices,
     counts,
-    checksKeyTtl,
     print: trace ? (line: string) => void lines.push(line) : undefined,
   };
   const before = process.cpuUsage();

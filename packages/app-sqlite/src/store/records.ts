@@ -6,8 +6,8 @@ import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntr
 import type { Connection } from '../sql/binding.js';
 import { hasTable } from '../sql/schema.js';
 
-/** Builds that can only log calls refuse the second format. */
-const FORMATS = { calls: 1, changes: 2 };
+/** Builds that can only log calls refuse the second format, and those without `Meta.keyClock` the third. */
+const FORMATS = { calls: 1, changes: 2, keyClock: 3 };
 /** Before each response: its index as a double, and its length. */
 const HEAD_BYTES = 12;
 /** The digest of a command's rows follows as a response with the negated index, which older builds ignore. */
@@ -46,7 +46,8 @@ export function saveTasks(connection: RecordWriter, tasks: Tasks, ids: Iterable<
 }
 
 export function saveState(connection: RecordWriter, { position, installed, meta, tasks }: Records): void {
-  const format = meta.base === undefined ? FORMATS.calls : FORMATS.changes;
+  const ofMode = meta.base === undefined ? FORMATS.calls : FORMATS.changes;
+  const format = meta.keyClock === undefined ? ofMode : FORMATS.keyClock;
   const json = JSON.stringify({ format, position, installed, meta, taskDigest: tasks.digest });
   connection.run('REPLACE INTO _lol_state VALUES (0, ?, ?)', json, crc32(json));
 }

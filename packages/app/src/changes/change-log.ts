@@ -1,6 +1,7 @@
 import { AppError, type AppliedCommand, encodeError } from '@lolraft/raft-core';
 import { versionPending } from '../errors.js';
 import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
+import { keyClockAfter } from '../machine/key-clock.js';
 import { decodeMessage, type Entry, hasChanges, isMessage, isMigrationEntry } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { StateChanges } from '../state/changes.js';
@@ -71,7 +72,7 @@ export class ChangeLog {
     this.migrations.discardFragments();
     storeTasks(machine.tasks, changes.tasks);
     // A spread of the previous copy takes a twentieth of a follower's time.
-    machine.meta = Object.assign({}, meta, { now, sequence, base });
+    machine.meta = Object.assign({}, meta, { now, sequence, base, keyClock: keyClockAfter(meta, entry) });
     if (name !== undefined && changes.hasNotRun !== true)
       machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, error !== undefined);
     // All replicas have the same result, so only the digest of the state is compared: see `digestIn`.

@@ -1,20 +1,22 @@
 import { AppError } from '@lolraft/raft-core';
 import { type EntrySlot, sizeText } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
-import { bugError, versionPending } from '../errors.js';
+import { bugError, isUnexpected, versionPending } from '../errors.js';
 import type { CommandInfo, CommandScope } from '../machine/context.js';
 import type { DatabaseEvaluation, RecordedTransaction, StateTransaction } from '../machine/engine.js';
 import { beginEntry, type Commands, evaluate, type Outcome, type Target } from '../machine/evaluate.js';
+import { memoryUsedBy } from '../machine/memory.js';
 import type { Entry } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { CommandResult, Runner } from '../machine/runner.js';
 import type { Meta } from '../machine/snapshot.js';
-import { Tasks } from '../machine/tasks.js';
+import { heapBytesOfRecord, Tasks } from '../machine/tasks.js';
 import type { StateChanges } from '../state/changes.js';
 import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { OwnEntry } from './change-log.js';
 import { baseAfter, encodeChanges, type Evaluated, MAX_KEPT_INPUT, recordTasks } from './entry.js';
+import { GrowthCheck } from './growth.js';
 import { encodeState } from './state-codec.js';
 import { buildOfTask } from './waiting-tasks.js';
 
@@ -27,6 +29,8 @@ const SEQUENCE_BYTES = 32;
 /** What the running command has given so far. */
 interface Run {
   readonly maxBytes: number;
+  /** The heap bytes of the timer that fires. */
+  freed?: number;
   outcome?: Outcome;
   hasRun?: true;
   now?: number;
@@ -42,10 +46,13 @@ export class WorkingState implements Target, Commands {
   readonly database: DatabaseEvaluation | undefined;
   readonly #code: Version;
   readonly #runner: Runner;
+  readonly #machine: Pick<ReplicatedState, 'memoryLimit'>;
   #base: string | undefined;
   #run: Run = { maxBytes: 0 };
 
-  constructor({ meta, state, tasks, latest }: ReplicatedState, runner: Runner, database?: DatabaseEvaluation) {
+  constructor(machine: ReplicatedState, runner: Runner, database?: DatabaseEvaluation) {
+    const { meta, state, tasks, latest } = machine;
+    this.#machine = machine;
     this.meta = meta;
     this.state = cloneState(state);
     this.tasks = new Tasks(tasks);
@@ -59,6 +66,7 @@ export class WorkingState implements Target, Commands {
   evaluate(entry: Entry, input: string, slot: EntrySlot): OwnEntry & { readonly payload: Uint8Array } {
     const { sequence } = this.meta;
     const run: Run = (this.#run = { maxBytes: slot.maxBytes - Math.min(RESERVED_BYTES, slot.maxBytes >> 1) });
+    if (entry.type === 'fire') run.freed = heapBytesOfRecord(this.tasks.get('', entry.id));
     const info = beginEntry(this, entry, slot.index, MAX_EXPIRED);
     const tasks = recordTasks(this.tasks, () => (run.outcome = evaluate(this, this, entry, input, info)));
     const { outcome } = run;
@@ -88,6 +96,7 @@ export class WorkingState implements Target, Commands {
 
   run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
     const { app, manifest } = this.#code;
+    const growth = this.#growthCheck(info);
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
       const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
       const text = changes
@@ -96,6 +105,7 @@ export class WorkingState implements Target, Commands {
       scope.setBuild((task) => buildOfTask(this.#code, task));
       const results = info.storesResult === true ? [result, result] : [result];
       checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
+      if (growth?.allows(this, changes, scope) === false) throw growth.refusal(name);
       if (changes === undefined) transaction.commit();
       else this.#run.state = changes;
       this.#run.stateText = text;
@@ -103,7 +113,18 @@ export class WorkingState implements Target, Commands {
       return changes === undefined ? this.state : storeChanges(this.state, changes);
     };
     const { commands } = manifest;
-    return this.#runner.command({ app, commands, name, input, info, engine: this.database, commit }, this);
+    const outcome = this.#runner.command({ app, commands, name, input, info, engine: this.database, commit }, this);
+    // An idempotency key would store the app's own error too.
+    const lacksMemory = growth?.fitsOutcome === false && outcome instanceof AppError && !isUnexpected(outcome);
+    return lacksMemory ? growth.refusal(name) : outcome;
+  }
+
+  /** Undefined below the limit, which one command may thus exceed. */
+  #growthCheck({ storesResult = false }: CommandInfo): GrowthCheck | undefined {
+    const { freed = 0 } = this.#run;
+    const used = memoryUsedBy(this) + freed;
+    const limit = this.#machine.memoryLimit;
+    return used < limit ? undefined : new GrowthCheck({ used, limit, freed, storesResult });
   }
 }
 

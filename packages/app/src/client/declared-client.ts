@@ -51,6 +51,8 @@ type Method<Input, Options, Result> = undefined extends Input
  *   have the same prefix.
  * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
  * - `IDEMPOTENCY_KEY_REUSED`: The idempotency key was used with another command or input.
+ * - `MEMORY_FULL`: The state has reached its memory limit, and the command would add to it. Delete data, or give all
+ *   nodes a larger heap. Then retry, also with the same idempotency key.
  * - `TOO_MANY_KEYS`: The results of idempotency keys have reached their limit. Retry when some have expired.
  * - `OTHER_SHARD`: On shards, the call has used a row outside of its shard key.
  * - `KEY_TOO_LARGE`: On shards, the rows or the timers and effects of one shard key would exceed their limit.

@@ -127,8 +127,12 @@ async function writeFitted(latest: DeclaredApp, stored: Stored, source: Source, 
   const unfit = [...tasks.values()].filter((task) => task.kind !== 'cron' && taskError(app, task) !== undefined);
   for (const { key, id } of unfit) tasks.delete(key, id);
   for (const { kind, key, id } of [...tasks.byId.values()]) if (kind === 'fragment') tasks.delete(key, id);
-  const { now, sequence, mayRaise, inputKeys } = meta;
-  await write({ meta: { manifest, now, sequence, mayRaise, inputKeys, ...migratedMeta(app, meta) }, tasks, ...fitted });
+  const { now, sequence, mayRaise, inputKeys, keyClock } = meta;
+  await write({
+    meta: { manifest, now, sequence, mayRaise, inputKeys, keyClock, ...migratedMeta(app, meta) },
+    tasks,
+    ...fitted,
+  });
   if (stored.edits.pending.length > 0) source.log(`${migrationsText(stored.edits.pending, 'is', 'are')} applied`);
   if (migrate !== undefined && app.version !== (meta.manifest ?? app).version)
     source.log(`migrate to version ${app.version} has not run, because the data is not that of a previous version`);

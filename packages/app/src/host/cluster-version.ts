@@ -1,8 +1,11 @@
 import type { AppHost } from '@lolraft/raft-core';
 import { errorMessage, versionPending } from '../errors.js';
-import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE, KEY_CLOCK_SINCE } from '../machine/messages.js';
 
 type RaiseOptions = Parameters<NonNullable<AppHost['raiseClusterVersion']>>[1];
+
+/** Milliseconds between two attempts of `prefer`. */
+const RETRY_DELAY = 5_000;
 
 /** Raises the cluster version when the app first needs it: to `DERIVED_IDS_SINCE`, unless another is named. */
 export class VersionRaise {
@@ -15,6 +18,8 @@ export class VersionRaise {
   onEnd: (() => void) | undefined;
   /** Each command asks, and a version never falls. */
   #known = 0;
+  /** Undefined until an attempt of `prefer` has ended. */
+  #retryAt: number | undefined;
 
   get isDone(): boolean {
     return this.has(DERIVED_IDS_SINCE);
@@ -38,14 +43,30 @@ export class VersionRaise {
    * @param what needs the version.
    * @throws {AppError} `VERSION_PENDING` until the version is raised. The caller retries.
    */
-  require(what: string, options?: RaiseOptions): void {
-    if (!this.isNeeded) return;
+  require(what: string, options?: RaiseOptions, version = DERIVED_IDS_SINCE): void {
+    if (!this.lacks(version)) return;
     const { error } = this;
-    void this.start(options);
+    void this.start(options, version);
     // The Raft client retries until the first attempt has ended, however little time the call has left.
-    throw versionPending(`${what} needs cluster version ${DERIVED_IDS_SINCE}: ${error ?? 'it is being raised'}`, {
+    throw versionPending(`${what} needs cluster version ${version}: ${error ?? 'it is being raised'}`, {
       retryable: error === undefined,
     });
+  }
+
+  /**
+   * Like `require`, for a call that also works below that version, as it must while a member has an older build.
+   * @param options only for the first attempt. Later ones wait for all members, because that member may be down.
+   * @throws {AppError} `VERSION_PENDING` until the first attempt has ended.
+   */
+  prefer(what: string, options: RaiseOptions, version: number): void {
+    if (this.host === undefined || !this.lacks(version)) return;
+    const { clock } = this.host;
+    if (this.attempt === undefined && clock.now() >= (this.#retryAt ?? -Infinity))
+      void this.start(this.#retryAt === undefined ? options : undefined, version).then(
+        () => (this.#retryAt = clock.now() + RETRY_DELAY),
+      );
+    if (this.#retryAt === undefined)
+      throw versionPending(`${what} waits for cluster version ${version}: it is being raised`, { retryable: true });
   }
 
   /** Joins the attempt in progress, if there is one. */
@@ -63,7 +84,8 @@ export class VersionRaise {
     } catch (error) {
       this.error = errorMessage(error);
       // A member with an older build may still support the lower version.
-      if (version === INPUT_KEYS_SINCE && this.isNeeded) await this.#raise(options, DERIVED_IDS_SINCE);
+      if ((version === INPUT_KEYS_SINCE || version === KEY_CLOCK_SINCE) && this.isNeeded)
+        await this.#raise(options, DERIVED_IDS_SINCE);
     }
   }
 }

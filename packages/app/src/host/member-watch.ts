@@ -75,6 +75,8 @@ export class MemberWatch {
   #poll: object | undefined;
   #failures = 0;
   #olderBuilds: readonly string[] = [];
+  /** By member: its last `Description.heapBytes`. One that is down must still fit the state when it returns. */
+  #heaps = new Map<string, number>();
   #loggedClock: ClockComparison['own'] = 'right';
   #loggedBuilds = '';
 
@@ -197,11 +199,11 @@ export class MemberWatch {
     if (this.#noticeJump()) return this.#pollMembers(host);
     this.#poll = undefined;
     this.descriptions = descriptions;
-    this.#olderBuilds = members
-      .map(({ id }) => hostOfReplica(id))
-      .filter((id) =>
-        descriptions.has(id) ? descriptions.get(id)?.date === undefined : this.#olderBuilds.includes(id),
-      );
+    const ids = members.map(({ id }) => hostOfReplica(id));
+    this.#heaps = new Map(ids.map((id) => [id, descriptions.get(id)?.heapBytes ?? this.#heaps.get(id) ?? Infinity]));
+    this.#olderBuilds = ids.filter((id) =>
+      descriptions.has(id) ? descriptions.get(id)?.date === undefined : this.#olderBuilds.includes(id),
+    );
     this.#warnOfBuilds();
     const comparison = compareClocks(offsets, voters) ?? (this.#hasTimedOut ? RIGHT_CLOCK : undefined);
     if (comparison !== undefined)
@@ -256,6 +258,11 @@ export class MemberWatch {
   /** Whether a member has last responded with a build from before the comparison of clocks. */
   get hasOlderBuild(): boolean {
     return this.#olderBuilds.length > 0;
+  }
+
+  /** In bytes. Infinity if no member has reported its heap. */
+  get smallestHeap(): number {
+    return Math.min(...this.#heaps.values());
   }
 
   /** By member: see `Engine.build`. */

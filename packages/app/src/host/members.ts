@@ -31,6 +31,8 @@ export interface Description extends Manifest {
   readonly date?: number | undefined;
   /** See `Offset.isConfirmed`. */
   readonly isDateConfirmed?: boolean | undefined;
+  /** See `oldSpaceBytes`. Older builds do not report it. */
+  readonly heapBytes?: number | undefined;
   /** Only with a log of changes. */
   readonly build?: BuildDescription | undefined;
 }

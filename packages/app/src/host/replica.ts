@@ -11,13 +11,15 @@ import { LiveQueries } from '../live/live-queries.js';
 import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { Machine } from '../machine/machine.js';
+import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
 import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
-import { type AppReport, sumTaskCounts } from '../status.js';
+import { type AppReport, type MemoryUse, sumTaskCounts } from '../status.js';
 import { CommandCounter } from './call-counts.js';
+import { oldSpaceBytes } from './heap-size.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { MemberWatch, type Sample } from './member-watch.js';
@@ -36,6 +38,8 @@ export interface ReplicaOptions extends EngineOptions {
   readonly guard?: Guard | undefined;
   /** The seed for the random numbers of commands. Random by default. */
   readonly seed?: string | undefined;
+  /** Default: `oldSpaceBytes`. */
+  readonly heapBytes?: number | undefined;
   /** On shards: a runner with more rules. It replaces `guard`. */
   readonly runner?: Runner | undefined;
   /** On shards: whether this group serves a key. */
@@ -67,6 +71,7 @@ export class Replica {
   readonly #commands: CommandCounter;
   /** Milliseconds since 1970. */
   readonly #startedAt: number;
+  readonly #heapBytes: number;
   #hasCheckedSource = false;
   #hasWarnedOfKeyOrder = false;
   readonly #upgrader = new Upgrader();
@@ -85,11 +90,14 @@ export class Replica {
     this.#clock = options.clock ?? systemAppClock();
     this.#startedAt = this.#clock.date();
     this.machine = new Machine(versionOf(declared), runner, options);
-    const members = new MemberWatch({
+    this.#heapBytes = options.heapBytes ?? oldSpaceBytes();
+    this.machine.memoryLimit = memoryLimitOf(this.#heapBytes);
+    const members: MemberWatch = new MemberWatch({
       clock: this.#clock,
       log: options.log,
       samples: options.samples,
       changed: () => {
+        this.machine.memoryLimit = memoryLimitOf(Math.min(this.#heapBytes, members.smallestHeap));
         this.scheduler?.wake();
         this.#deployIfNeeded()?.changed();
       },
@@ -119,6 +127,7 @@ export class Replica {
       ...this.requests.status(),
       tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
       idempotencyBytes: this.machine.tasks.results.bytes,
+      memory: this.#memoryUse(),
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
       ...(buildProblem !== undefined && { buildProblem }),
@@ -126,6 +135,14 @@ export class Replica {
       ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
       ...(waitingTasks.length > 0 && { waitingTasks }),
     };
+  }
+
+  /** With a log of calls, each node warns only of its own heap: the hosts of shards hold different data. */
+  #memoryUse(): MemoryUse {
+    const { replicatesChanges, memoryLimit } = this.machine;
+    const used = memoryUsedBy(this.machine);
+    const limit = replicatesChanges ? memoryLimit : memoryLimitOf(this.#heapBytes);
+    return { used, limit, isFull: replicatesChanges && used >= limit };
   }
 
   /** An engine divides a batch itself, and may wait for its disk. It also decides when a checkpoint is due. */
@@ -176,6 +193,7 @@ export class Replica {
           migratedFor: this.#upgrader.migratedFor,
           date: this.#clock.date(),
           isDateConfirmed: requests.members.isConfirmed,
+          heapBytes: this.#heapBytes,
           build: this.#deploy?.describe(),
         }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),

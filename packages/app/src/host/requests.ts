@@ -13,6 +13,7 @@ import {
   encodeMessage,
   type Idempotency,
   isMessage,
+  KEY_CLOCK_SINCE,
   type Operation,
   type Request,
   UNCHECKED,
@@ -124,8 +125,12 @@ export class Requests {
   #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
     if (idempotencyKey === undefined) return undefined;
     const { meta, latest } = this.#machine;
+    // A leader that has not applied its log yet cannot tell a new cluster from one that must keep its rollback.
+    if (meta.manifest === undefined && this.raise.lacks(KEY_CLOCK_SINCE))
+      throw versionPending('an idempotency key waits for the first entry of the app', { retryable: true });
     // All members of a cluster that began on this build have it, so one that is down need not refuse the first key.
-    const isNew = meta.manifest === undefined || meta.mayRaise === true;
+    if (meta.inputKeys !== undefined) this.raise.prefer('an idempotency key', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
+    const isNew = meta.mayRaise === true;
     this.raise.require('an idempotency key', isNew ? { ignoresAbsent: true } : undefined);
     try {
       return idempotencyOf(idempotencyKey, name, input, latest.app.idempotency);
@@ -249,11 +254,20 @@ export class Requests {
     const state = init && this.#initialState;
     const plansInputKeys = init && true;
     const ordering = operation.type === 'command' || operation.type === 'fire' ? this.#ordering : undefined;
+    // A test cluster has no log time for the app, so that its `advance` expires keys.
+    const logTime = this.#needsLogTime(operation) ? (this.host?.logTime?.() ?? now) : undefined;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(
-      Object.assign({}, operation, { now, seed: this.seed, init, state, plansInputKeys, ordering }),
+      Object.assign({}, operation, { now, seed: this.seed, init, state, plansInputKeys, ordering, logTime }),
       input,
     );
+  }
+
+  /** A restored cluster may be below the version, but only builds that know the clock can load its state. */
+  #needsLogTime(operation: Operation): boolean {
+    const { meta, tasks } = this.#machine;
+    const hasKeys = tasks.results.bytes > 0 || (operation.type === 'command' && operation.idempotency !== undefined);
+    return hasKeys && (meta.keyClock !== undefined || !this.raise.lacks(KEY_CLOCK_SINCE));
   }
 
   /** See `Stamp.ordering`. */

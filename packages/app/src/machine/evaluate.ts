@@ -6,6 +6,8 @@ import { VERSION_PENDING } from '../errors.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';
 import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
+import { keyClockAfter } from './key-clock.js';
+import { MEMORY_FULL } from './memory.js';
 import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
 import type { CommandResult } from './runner.js';
 import type { Contents, Meta } from './snapshot.js';
@@ -15,6 +17,8 @@ import { MAX_LAST_ERROR } from './tasks.js';
 
 /** Milliseconds after which a timer fires again if its command has to wait for the cluster version. */
 const RAISE_DELAY = 5_000;
+/** The same if it has to wait for memory. That takes an operator, and many timers may wait. */
+const MEMORY_DELAY = 60_000;
 
 export const NO_RESPONSE = new Uint8Array();
 
@@ -48,7 +52,9 @@ export function dateAfter({ now }: Meta, entry: Entry): number {
 /** Gives the state the date of an entry. @param maxExpired see `CommandInfo`. */
 export function beginEntry(target: Target, entry: Entry, index: number, maxExpired?: number): CommandInfo {
   const now = dateAfter(target.meta, entry);
-  if (now !== target.meta.now) target.meta = { ...target.meta, now };
+  const keyClock = keyClockAfter(target.meta, entry);
+  if (keyClock !== target.meta.keyClock) target.meta = { ...target.meta, now, keyClock };
+  else if (now !== target.meta.now) target.meta = { ...target.meta, now };
   const { seed, key, ordering } = entry;
   const storesResult = entry.type === 'command' && entry.idempotency !== undefined;
   return { index, now, seed, key, ordering, storesResult, maxExpired };
@@ -100,16 +106,21 @@ function call(
 ): string | AppError {
   const { name, version, idempotency, refusal } = entry;
   const withoutRun =
-    (idempotency && firstOutcome(target.tasks, idempotency, info)) ??
+    (idempotency && firstOutcome(target, idempotency, info)) ??
     (refusal && new AppError(refusal.appCode, refusal.message, { data: refusal.data })) ??
     commands.pendingError(version, name) ??
-    freeSpace(target.tasks, idempotency, info);
+    freeSpace(target, idempotency, info);
   if (withoutRun !== undefined) return withoutRun;
   const result = run(target, commands, name, input, info);
-  const isPending = result instanceof AppError && result.appCode === VERSION_PENDING;
-  if (idempotency !== undefined && !isPending) storeOutcome(target.tasks, idempotency, info, result);
+  const isPending = result instanceof AppError && (result.appCode === VERSION_PENDING || lacksMemory(target, result));
+  if (idempotency !== undefined && !isPending) storeOutcome(target, idempotency, info, result);
   target.onCommand?.('command', name, info, result instanceof AppError);
   return result;
+}
+
+/** In a log of calls, an error with this code is the app's own. */
+function lacksMemory({ meta }: Target, { appCode }: AppError): boolean {
+  return meta.base !== undefined && appCode === MEMORY_FULL;
 }
 
 function run(target: Target, commands: Commands, name: string, input: string, info: CommandInfo): string | AppError {
@@ -150,6 +161,10 @@ function fire(
   }
   target.onCommand?.('timer', task.name, info, result instanceof AppError);
   if (!(result instanceof AppError)) return result;
+  if (lacksMemory(target, result)) {
+    target.tasks.put({ ...task, due: info.now + MEMORY_DELAY, lastError: MEMORY_FULL });
+    return undefined;
+  }
   // Only the code of a command's error is compared, because the message may differ between Node versions.
   const lastError = entry.error === undefined ? result.message.slice(0, MAX_LAST_ERROR) : undefined;
   target.tasks.put({

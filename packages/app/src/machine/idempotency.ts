@@ -2,12 +2,14 @@
 import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
 import type { IdempotencyOptions } from '../declaration.js';
-import { invalidValue } from '../errors.js';
+import { invalidValue, isUnexpected } from '../errors.js';
 import { hashEncoded, hashText } from '../state/digest.js';
+import { jsonCopyOf } from '../state/json-copy.js';
 import type { CommandInfo } from './context.js';
+import { keyTime } from './key-clock.js';
 import type { Idempotency } from './messages.js';
 import { MAX_STORED_ERROR, type StoredResult } from './stored-results.js';
-import type { Tasks } from './tasks.js';
+import type { Contents } from './snapshot.js';
 
 const DEFAULT_TTL = 3_600_000;
 const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
@@ -27,18 +29,21 @@ const EXPIRED_PER_COMMAND = 64;
 export function idempotencyOf(key: string, name: string, input: string, options: IdempotencyOptions = {}): Idempotency {
   const { ttl = DEFAULT_TTL, maxBytes = DEFAULT_MAX_BYTES } = options;
   const id = `=${createHash('sha256').update(key, 'utf16le').digest().toString('base64url', 0, 16)}`;
-  return { id, call: hashEncoded(input, hashText(name)), ttl, maxBytes };
+  const json = jsonCopyOf(input);
+  const jsonCall = json === undefined ? undefined : hashEncoded(json, hashText(name));
+  return { id, call: hashEncoded(input, hashText(name)), jsonCall, ttl, maxBytes };
 }
 
 /** The encoded result or the error of the first command with this key. Undefined if the key is new or has expired. */
 export function firstOutcome(
-  tasks: Tasks,
-  { id, call }: Idempotency,
+  { meta, tasks }: Contents,
+  { id, call, jsonCall }: Idempotency,
   info: CommandInfo,
 ): string | AppError | undefined {
   const stored = tasks.record(info.key ?? '', id);
-  if (stored?.kind !== 'result' || stored.expires <= info.now) return undefined;
-  if (stored.call !== call)
+  if (stored?.kind !== 'result' || stored.expires <= keyTime(meta)) return undefined;
+  const isCopy = meta.keyClock !== undefined && stored.call === jsonCall;
+  if (stored.call !== call && !isCopy)
     return new AppError(
       'IDEMPOTENCY_KEY_REUSED',
       'this idempotency key was used with another command or input: give each action a key of its own',
@@ -49,14 +54,18 @@ export function firstOutcome(
 }
 
 /** Deletes expired results. Returns the error for a new key that does not fit: no result is deleted early. */
-export function freeSpace(tasks: Tasks, idempotency: Idempotency | undefined, info: CommandInfo): AppError | undefined {
+export function freeSpace(
+  { meta, tasks }: Contents,
+  idempotency: Idempotency | undefined,
+  info: CommandInfo,
+): AppError | undefined {
   const { results } = tasks;
   const isFull = (): boolean => results.bytes >= (idempotency?.maxBytes ?? Infinity);
   const isKeyFull = (): boolean =>
     idempotency !== undefined && info.key !== undefined && results.bytesOf(info.key) >= MAX_BYTES_OF_SHARD_KEY;
   for (let count = 0; count < EXPIRED_PER_COMMAND || isFull() || isKeyFull(); count++) {
     const { oldest } = results;
-    if (oldest === undefined || oldest.expires > info.now) break;
+    if (oldest === undefined || oldest.expires > keyTime(meta)) break;
     // The next commands delete the rest.
     if (count === info.maxExpired) return undefined;
     tasks.delete(oldest.key, oldest.id);
@@ -81,9 +90,17 @@ export function checkStorable(result: string, command: string): void {
     );
 }
 
-export function storeOutcome(tasks: Tasks, keyed: Idempotency, info: CommandInfo, outcome: string | AppError): void {
-  const { id, call, ttl } = keyed;
-  const head = { kind: 'result', id, key: info.key ?? '', call, expires: info.now + ttl } as const;
+/** An unexpected failure has changed nothing, so its retry may run once the bug is fixed. */
+export function storeOutcome(
+  { meta, tasks }: Contents,
+  keyed: Idempotency,
+  info: CommandInfo,
+  outcome: string | AppError,
+): void {
+  if (outcome instanceof AppError && meta.keyClock !== undefined && isUnexpected(outcome)) return;
+  const { id, ttl } = keyed;
+  const call = (meta.keyClock && keyed.jsonCall) ?? keyed.call;
+  const head = { kind: 'result', id, key: info.key ?? '', call, expires: keyTime(meta) + ttl } as const;
   tasks.put(typeof outcome === 'string' ? { ...head, text: outcome } : { ...head, ...errorFields(outcome) });
 }
 

@@ -33,6 +33,7 @@ export class Machine implements ReplicatedState, EngineMachine {
   tasks = new Tasks();
   rules: Version | undefined;
   wantsSnapshot = false;
+  memoryLimit = Infinity;
   onCommand: CommandListener | undefined;
 
   constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
@@ -118,8 +119,9 @@ export class Machine implements ReplicatedState, EngineMachine {
 
   /** The state for the comparison of replicas. Snapshots may differ between correct replicas, in the order of keys. */
   comparableState(): SnapshotSource {
-    const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = this.meta;
+    const { manifest, pausedFor, pause, upgradeFailure, now, sequence, keyClock } = this.meta;
     const shared = [manifest, pausedFor, pause, upgradeFailure, now, sequence, this.digest];
+    if (keyClock !== undefined) shared.push(keyClock.time);
     const own = Buffer.from(JSON.stringify(this.meta.base === undefined ? shared : [shared, changesMeta(this.meta)]));
     const rest = this.engineOf(this.rules?.app)?.view('comparison') ?? this.classApp?.comparison?.state?.();
     return {

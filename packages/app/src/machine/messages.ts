@@ -19,6 +19,8 @@ const EXTENDED_FORMAT = 2;
  * follows one more line: see `encodeChanges`.
  */
 const CHANGES_FORMAT = 3;
+/** The same layout, for a snapshot or piece with a `KeyClock`. Older builds would take its times for dates. */
+const KEY_CLOCK_FORMAT = 4;
 const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
@@ -35,6 +37,9 @@ export const INPUT_KEYS_SINCE = 8;
 
 /** The cluster version from which entries may hold changes. */
 export const CHANGES_SINCE = 9;
+
+/** The cluster version from which a state may have `Meta.keyClock`. */
+export const KEY_CLOCK_SINCE = 10;
 
 export interface Message<H> {
   readonly header: H;
@@ -91,6 +96,8 @@ export interface Idempotency {
   /** See `StoredResult`. */
   readonly id: string;
   readonly call: number;
+  /** The `call` of a JSON copy of the input, if that is encoded differently. It counts only with `Meta.keyClock`. */
+  readonly jsonCall?: number | undefined;
   /** See `IdempotencyOptions`. */
   readonly ttl: number;
   readonly maxBytes: number;
@@ -113,6 +120,8 @@ export interface Stamp {
    * the cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
    */
   readonly ordering?: boolean | undefined;
+  /** The leader's log time, if there are idempotency keys. The first such entry starts `Meta.keyClock`. */
+  readonly logTime?: number | undefined;
 }
 
 /** The result of one run of a handler. */
@@ -249,6 +258,11 @@ export function encodeChangesMessage(header: object, body = ''): Uint8Array {
   return frame(CHANGES_FORMAT, header, body);
 }
 
+/** See `KEY_CLOCK_FORMAT`. */
+export function encodeKeyClockMessage(header: object, body = ''): Uint8Array {
+  return frame(KEY_CLOCK_FORMAT, header, body);
+}
+
 function frame(format: number, header: object, body: string): Uint8Array {
   const bytes = Buffer.from(`...${header === last?.header ? last.text : JSON.stringify(header)}\n${body}`);
   bytes[0] = MARK[0];
@@ -262,7 +276,7 @@ let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
 export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
-  if (bytes[2] !== FORMAT && !isExtended(bytes) && !hasChanges(bytes))
+  if (bytes[2] !== FORMAT && !isExtended(bytes) && !hasChanges(bytes) && bytes[2] !== KEY_CLOCK_FORMAT)
     throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
   const message = textOf(bytes, HEAD_BYTES);
   const end = message.indexOf('\n');

@@ -10,6 +10,8 @@ export interface ReplicatedState extends Target {
   rules: Version | undefined;
   /** Set by a migration, so that the next start does not have to replay it. */
   wantsSnapshot: boolean;
+  /** See `memoryLimitOf`. It is not replicated: only the leader of a log of changes enforces it. */
+  readonly memoryLimit: number;
   /** Set if the state of the latest version is a database. While such a version is in force, `state` is empty. */
   readonly engine: Engine | undefined;
   readonly usesEngine: boolean;

@@ -4,9 +4,11 @@ import type { MigrationRecord } from '../state/database.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
 import { newRowTree, type RowTree, textsOf } from '../state/tree.js';
 import { cloneState, type StoredState } from '../state/stored-state.js';
+import type { KeyClock } from './key-clock.js';
 import {
   decodeMessage,
   encodeChangesMessage,
+  encodeKeyClockMessage,
   encodeMessage,
   isMessage,
   textOf,
@@ -41,12 +43,15 @@ export interface Meta {
    * `planned`: the cluster began on a build with `INPUT_KEYS_SINCE`, and goes to that version as by `mayRaise`.
    * `used`: it has had that version. A restored cluster and a new shard begin lower, and their timers wait for it.
    * Undefined: only the operator raises it, so a restore repeats the keys of the older version.
+   * If it is set, the first idempotency key raises the version to `KEY_CLOCK_SINCE`, which came in the same release.
    */
   readonly inputKeys?: 'planned' | 'used' | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
   /** The sequence number of the last task. */
   readonly sequence: number;
+  /** If set, idempotency keys expire by it, store no unexpected failure, and accept a JSON copy of their input. */
+  readonly keyClock?: KeyClock | undefined;
 
   // Only an app that replicates changes has the fields below.
 
@@ -104,7 +109,7 @@ export function writeSnapshot(
   classSnapshot?: SnapshotSource,
   database?: SnapshotSource,
 ): SnapshotSource {
-  const { manifest, pausedFor, pause, upgradeFailure, unused, mayRaise, inputKeys, now, sequence } = meta;
+  const { manifest, pausedFor, pause, upgradeFailure, unused, mayRaise, inputKeys, now, sequence, keyClock } = meta;
   const { fields, tables } = cloneState(state);
   const header: Header = {
     manifest,
@@ -116,6 +121,7 @@ export function writeSnapshot(
     inputKeys,
     now,
     sequence,
+    keyClock,
     ...changesMeta(meta),
     fields: fields.encoded,
     tables: [...tables.keys()],
@@ -124,7 +130,8 @@ export function writeSnapshot(
   const isExtended = fields.isSplit || tasks.results.bytes > 0;
   return {
     async *read() {
-      yield meta.base === undefined ? encodeMessage(header, '', isExtended) : encodeChangesMessage(header);
+      if (keyClock !== undefined) yield encodeKeyClockMessage(header);
+      else yield meta.base === undefined ? encodeMessage(header, '', isExtended) : encodeChangesMessage(header);
       for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, textsOf(tree));
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);

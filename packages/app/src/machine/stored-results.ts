@@ -11,7 +11,7 @@ export interface StoredResult {
   readonly key: string;
   /** A hash of the command's name and input. */
   readonly call: number;
-  /** Milliseconds since 1970. */
+  /** See `keyTime`. */
   readonly expires: number;
   /** The code of the error, if the command has failed. */
   readonly error?: string | undefined;

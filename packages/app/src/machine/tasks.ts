@@ -2,6 +2,7 @@ import { newTree, type Tree } from '../state/tree.js';
 import { invalidValue } from '../errors.js';
 import { encode } from '../state/codec.js';
 import { hashEncoded, hashText } from '../state/digest.js';
+import { heapBytesOfText } from '../state/heap-bytes.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 import { hashOfResult, ResultIndex, type StoredResult } from './stored-results.js';
 import { byDueDate, type TaskPosition } from './task-order.js';
@@ -111,6 +112,21 @@ function hashOf(task: TaskRecord): number {
   return hashEncoded(input, hashText(others.join()));
 }
 
+/** The object of a record, its short strings, and its share of the trees. */
+const RECORD_BYTES = 520;
+/** An ordering key may have a tree of its own. */
+const ORDERING_BYTES = 600;
+
+/** An estimate. Fragments do not count, because the limit leaves space for a migration. */
+export function heapBytesOfRecord(record: TaskRecord | Omit<Task, 'sequence'> | undefined): number {
+  if (record === undefined || record.kind === 'fragment') return 0;
+  const head = RECORD_BYTES + 2 * record.key.length;
+  if ('text' in record) return head + heapBytesOfText(record.text);
+  const { input, orderingKey, error = '', lastError = '' } = record;
+  const ordering = orderingKey === undefined ? 0 : ORDERING_BYTES + 2 * orderingKey.length;
+  return head + heapBytesOfText(input) + ordering + error.length + lastError.length;
+}
+
 /** The tasks of one queue that have the same kind and name. It is never empty. */
 export interface TaskList extends Pick<Task, 'kind' | 'name'> {
   readonly queue: string;
@@ -149,6 +165,8 @@ export class Tasks {
   changes = 0;
   /** Depends only on the current tasks, not on their history. */
   digest = 0;
+  /** An estimate. */
+  heapBytes: number;
   /** If set, it gets the former value of each task that changes, by its key in `byId`. */
   journal: Map<string, TaskRecord | undefined> | undefined;
   /** The latest `delayStart` of all tasks that this node has queued. */
@@ -162,6 +180,7 @@ export class Tasks {
   constructor(original?: Tasks) {
     this.byId = original?.byId.clone() ?? newTree(compareStrings);
     this.results = original?.results.clone() ?? new ResultIndex();
+    this.heapBytes = original?.heapBytes ?? 0;
     this.#isCopy = original !== undefined;
   }
 
@@ -187,6 +206,7 @@ export class Tasks {
     const encodedId = encodeKey([task.key, task.id]);
     this.#delete(encodedId);
     this.byId.set(encodedId, task);
+    this.heapBytes += heapBytesOfRecord(task);
     if (!this.#isCopy) this.digest = (this.digest + hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, isQueued);
     else if (task.kind === 'newer') this.newerKeys.set(task.key, task);
@@ -250,6 +270,7 @@ export class Tasks {
     if (this.journal?.has(encodedId) === false) this.journal.set(encodedId, task);
     if (task === undefined) return;
     this.byId.delete(encodedId);
+    this.heapBytes -= heapBytesOfRecord(task);
     if (!this.#isCopy) this.digest = (this.digest - hashOf(task)) | 0;
     if (isTask(task)) this.setQueued(task, false);
     else if (task.kind === 'newer') this.newerKeys.delete(task.key);

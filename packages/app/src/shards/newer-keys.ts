@@ -57,6 +57,15 @@ export function unpackKey({ version, text }: NewerKey, code: Version): Data {
   return { state, tasks: tasksWith(records) };
 }
 
+/** Adds milliseconds to the expiry of a stored result, or of those that a newer key has packed. */
+export function shiftExpiry(record: TaskRecord, shift: number): TaskRecord {
+  if (record.kind === 'result') return { ...record, expires: record.expires + shift };
+  if (record.kind !== 'newer' || shift === 0) return record;
+  const { rows, records } = JSON.parse(record.text) as Packed;
+  const packed: Packed = { rows, records: records.map((each) => shiftExpiry(each, shift)) };
+  return { ...record, text: JSON.stringify(packed) };
+}
+
 /** The keys whose version differs from that of the key before. */
 export function versionBoundaries(data: Data): string[] {
   const { newerKeys } = data.tasks;

@@ -1,5 +1,5 @@
 import { UnknownEntryError } from '@lolraft/raft-core';
-import { decodeMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
+import { decodeMessage, encodeKeyClockMessage, encodeMessage, isMessage, type Message } from '../machine/messages.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
 import type { StoredResult } from '../machine/stored-results.js';
 import { comparedFields, isTask, type NewerKey, type Task, type TaskRecord } from '../machine/tasks.js';
@@ -37,7 +37,7 @@ const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
 const CHARACTER_BYTES = 6;
 
-export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise' | 'inputKeys'> {
+export interface PieceHeader extends Pick<Meta, 'unused' | 'mayRaise' | 'inputKeys' | 'keyClock'> {
   /** The version in force at the source. Undefined if it had none yet; then the piece is empty. */
   readonly manifest?: Manifest | undefined;
   /** See `Meta`. Neither `now` nor `sequence` may decrease for a key that moves. */
@@ -86,7 +86,11 @@ export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input' | 'or
 
 /** Encodes the first shard keys of a range, until the piece has more than `maxBytes`. `next` is the first key left. */
 export function writePiece(
-  { meta: { manifest, unused, mayRaise, inputKeys, now, sequence }, state: { fields, tables }, tasks }: Contents,
+  {
+    meta: { manifest, unused, mayRaise, inputKeys, now, sequence, keyClock },
+    state: { fields, tables },
+    tasks,
+  }: Contents,
   range: ShardKeyRange,
   maxBytes: number,
 ): { readonly bytes: Uint8Array; readonly next?: string | undefined } {
@@ -97,6 +101,7 @@ export function writePiece(
     inputKeys,
     now,
     sequence,
+    keyClock,
     fields: fields.encoded,
     tables: [...tables.keys()],
     range,
@@ -104,7 +109,10 @@ export function writePiece(
   const trees = [...tables.values()];
   const texts: string[] = [];
   let hasResults = false;
-  const encoded = (): Uint8Array => encodeMessage(header, texts.join(''), hasResults);
+  const encoded = (): Uint8Array =>
+    keyClock === undefined
+      ? encodeMessage(header, texts.join(''), hasResults)
+      : encodeKeyClockMessage(header, texts.join(''));
   let bytes = 0;
   for (const key of shardKeysIn([...trees, tasks.byId], range)) {
     if (bytes > maxBytes) return { bytes: encoded(), next: key };

@@ -4,6 +4,7 @@ import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { versionPending, wrongCode } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
+import { type Clocks, keyClockAt } from '../machine/key-clock.js';
 import type { Machine } from '../machine/machine.js';
 import {
   decodeMessage,
@@ -11,6 +12,7 @@ import {
   type Entry,
   isExtended,
   isMessage,
+  KEY_CLOCK_SINCE,
   UNCHECKED,
   WRITES,
 } from '../machine/messages.js';
@@ -21,7 +23,7 @@ import { rulesFor } from '../calls/versions.js';
 import type { Manifest } from '../manifest.js';
 import { NO_STATE, type StoredState } from '../state/stored-state.js';
 import { ImportGate } from './import-gate.js';
-import { packKeys, tasksWith, versionBoundaries } from './newer-keys.js';
+import { packKeys, shiftExpiry, tasksWith, versionBoundaries } from './newer-keys.js';
 import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
 import { REPORTS, rangeOfReport, report } from './range-reports.js';
 import { checkShardKey, entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
@@ -41,6 +43,12 @@ export interface HeldShard {
   readonly isUnchanged: () => boolean;
   /** A view in memory, which can be read several times. It takes no time, and needs no release. */
   readonly snapshot: () => SnapshotSource;
+}
+
+/** The log times of a piece: at its target, and at its source. */
+interface ImportTimes {
+  readonly time: number;
+  readonly exportTime: number;
 }
 
 const UNSHARDED_DATA = 'the data was written without shards: restore a backup of it into new folders';
@@ -179,15 +187,17 @@ export class ShardReplica {
 
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
-    const { manifest, sequence } = readPieceHeader(bytes);
+    const { manifest, sequence, keyClock } = readPieceHeader(bytes);
     // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
+    if (keyClock !== undefined)
+      this.replica.requests.raise.require('a move with idempotency keys', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
     if (hasUsedOrdering(sequence) || isExtended(bytes))
       this.replica.requests.raise.require('a move with ordering keys or idempotency keys', { ignoresAbsent: true });
     if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 
   /** Replaces the rows and tasks of a range that the group does not serve, or deletes them. */
-  importKeys(range: ShardKeyRange, bytes: Uint8Array | undefined): void {
+  importKeys(range: ShardKeyRange, bytes: Uint8Array | undefined, times?: ImportTimes): void {
     const machine = this.#machine;
     const { tasks, state } = machine;
     const trees = [...state.tables.values()];
@@ -195,7 +205,7 @@ export class ShardReplica {
       for (const tree of trees) for (const [row] of entriesOf(tree, key)) tree.delete(row);
       for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);
     }
-    if (bytes !== undefined) this.#add(readPiece(bytes));
+    if (bytes !== undefined) this.#add(readPiece(bytes), times);
     // The rows whose migration has failed may have left, and the newer keys must not wait for the backoff.
     else if (tasks.newerKeys.size > 0)
       machine.meta = { ...machine.meta, upgradeFailure: undefined, pausedFor: undefined, pause: undefined };
@@ -227,7 +237,16 @@ export class ShardReplica {
     return versionBoundaries(this.#machine);
   }
 
-  #add(piece: Piece): void {
+  /** Returns by how much this group's key clock is ahead of the source's, so that keys keep their remaining time. */
+  #alignKeyClock(source: Clocks, times: ImportTimes | undefined): number {
+    const { meta } = this.#machine;
+    if (source.keyClock === undefined && meta.keyClock === undefined) return 0;
+    const keyClock = keyClockAt(meta, times?.time);
+    this.#machine.meta = { ...meta, keyClock };
+    return keyClock.time - keyClockAt(source, times?.exportTime).time;
+  }
+
+  #add(piece: Piece, times?: ImportTimes): void {
     const machine = this.#machine;
     const { manifest, unused, mayRaise, inputKeys, now, sequence } = piece.header;
     if (manifest === undefined) return;
@@ -239,8 +258,9 @@ export class ShardReplica {
     machine.calls.usedUntil.set(manifest.version, index);
     const { state, tasks } = this.#migrated(piece, false);
     for (const [name, tree] of state.tables) machine.state.tables.get(name)?.setPairs(tree.toArray());
+    const shift = this.#alignKeyClock(piece.header, times);
     for (const task of tasks.byId.values()) {
-      machine.tasks.put(task, false);
+      machine.tasks.put(shiftExpiry(task, shift), false);
       if (task.kind === 'timer') machine.calls.use(task.name);
     }
     const { meta } = machine;

@@ -2,6 +2,7 @@ import { interopDefault } from '@lolraft/raft-core/client/internal';
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import { hashEncoded, hashKeyOrder, hashText } from './digest.js';
+import { heapBytesOfRow } from './heap-bytes.js';
 import { compareStrings } from './keys.js';
 
 /**
@@ -54,6 +55,8 @@ export interface RowTree extends Tree<string, Row> {
   readonly digest: number;
   /** Like `digest`, but sensitive to the order of properties in a row. */
   readonly keyOrder: number;
+  /** An estimate. */
+  readonly heapBytes: number;
   clone(): RowTree;
   /** Hashes and sets a row. @param value what `text` was encoded from, if the caller has it. */
   put(key: string, text: string, value?: unknown): void;
@@ -70,6 +73,7 @@ export interface RowTree extends Tree<string, Row> {
 class DigestedTree extends interopDefault(btree)<string, Row> {
   digest = 0;
   keyOrder = 0;
+  heapBytes = 0;
 
   constructor() {
     super(undefined, compareStrings);
@@ -91,9 +95,11 @@ class DigestedTree extends interopDefault(btree)<string, Row> {
 
   /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
   #change(key: string, old: Row | undefined, row: Row | undefined): boolean {
+    const growth = heapBytesOfRow(key, row) - heapBytesOfRow(key, old);
     const result = row === undefined ? super.delete(key) : super.set(key, row);
     this.digest = (this.digest + (row?.digest ?? 0) - (old?.digest ?? 0)) | 0;
     this.keyOrder = (this.keyOrder + (row?.keyOrder ?? 0) - (old?.keyOrder ?? 0)) | 0;
+    this.heapBytes += growth;
     return result;
   }
 
@@ -109,7 +115,8 @@ class DigestedTree extends interopDefault(btree)<string, Row> {
   }
 
   override clone(): this {
-    return Object.assign(new DigestedTree(), super.clone(), { digest: this.digest, keyOrder: this.keyOrder });
+    const { digest, keyOrder, heapBytes } = this;
+    return Object.assign(new DigestedTree(), super.clone(), { digest, keyOrder, heapBytes });
   }
 }
 

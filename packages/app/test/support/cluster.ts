@@ -36,6 +36,8 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   readonly builds = new Map<string, VersionRange>();
   /** By node: its code, if that is not the cluster's first. */
   readonly code = new Map<string, DeclaredApp>();
+  /** By node: the bytes of its heap, from its next start. */
+  readonly heaps = new Map<string, number>();
   restore: RestoreSource | undefined;
   readonly lines: string[] = [];
   readonly client: DeclaredClient<A>;
@@ -115,6 +117,7 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     this.#register?.(workers, this, id);
     const replica = new Replica(app, {
       workers,
+      heapBytes: this.heaps.get(id),
       log: (line) => this.lines.push(`${id}: ${line}`),
       clock: {
         now: () => clock.now(),

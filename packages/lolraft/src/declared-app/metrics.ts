@@ -95,6 +95,18 @@ const METRICS: readonly AppMetric[] = [
     read: ({ report }) => report.idempotencyBytes ?? 0,
   },
   {
+    name: 'lol_app_memory_bytes',
+    help: 'An estimate of the heap that rows, fields, tasks and idempotency keys take on this node.',
+    unit: 'bytes',
+    read: ({ report }) => report.memory?.used ?? 0,
+  },
+  {
+    name: 'lol_app_memory_limit_bytes',
+    help: "What they can safely take. From there on, an app with replicate: 'changes' refuses to grow.",
+    unit: 'bytes',
+    read: ({ report }) => report.memory?.limit ?? [],
+  },
+  {
     name: 'lol_app_clock_wrong',
     help: '1 if the clock of this node disagrees with the majority, or if no majority of the clocks agrees.',
     read: ({ report }) => Number(report.clockProblem !== undefined),

@@ -1,4 +1,4 @@
-import type { AppReport } from '@lolraft/app/internal';
+import { type AppReport, memoryProblem } from '@lolraft/app/internal';
 import type { Check } from '@lolraft/node';
 import type { LocalApp } from './local-app.js';
 
@@ -11,6 +11,20 @@ export function buildCheck(local: LocalApp): Check {
     },
     severity: 'error',
     problem: () => local.localReport().buildProblem,
+  };
+}
+
+function memoryCheck(local: LocalApp): Check {
+  return {
+    name: 'memory',
+    kind: 'memory',
+    get severity() {
+      return local.localReport().memory?.isFull === true ? 'error' : 'warning';
+    },
+    problem: () => {
+      const { memory } = local.localReport();
+      return memory && memoryProblem(memory);
+    },
   };
 }
 
@@ -28,10 +42,11 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     waitingTasks &&
     `the leader's code lacks the name or refuses the input of due tasks (${waitingTasks.join(', ')}): ` +
       'deploy code that accepts them, or see "raftctl app tasks"';
-  return [
+  const warnings = [
     { name: 'migration', problem: () => (hasFailed(statusOf()) ? migration() : undefined) },
     { name: 'tasks', problem: () => waiting(statusOf()) ?? (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },
     { name: 'clock', problem: () => local.localReport().clockProblem },
   ].map((check) => ({ ...check, kind: check.name }));
+  return [...warnings, memoryCheck(local)];
 }

@@ -215,8 +215,9 @@ export class Nodes {
     return {
       ...app,
       // The entry that raises the cluster version would shift the indexes, and so the random numbers of a seed.
-      // The nodes share one clock, so they compare none.
-      attachToHost: (host) => app.attachToHost?.({ ...host, raiseClusterVersion: undefined, members: undefined }),
+      // The nodes share one clock, so they compare none. Idempotency keys expire by it too.
+      attachToHost: (host) =>
+        app.attachToHost?.({ ...host, raiseClusterVersion: undefined, members: undefined, logTime: undefined }),
       install: async (snapshot) => {
         await app.install(snapshot);
         this.#installed.add(instance);

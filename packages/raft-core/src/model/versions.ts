@@ -17,7 +17,7 @@ export interface PeerBuild extends VersionRange {
 export const CLUSTER_VERSION = 1;
 /** The cluster versions that this build supports. */
 export const CLUSTER_VERSION_MIN = 1;
-export const CLUSTER_VERSION_MAX = 9;
+export const CLUSTER_VERSION_MAX = 10;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
 
 /** The package version, for display. */

@@ -76,6 +76,9 @@ export interface AppHost {
    */
   logStatus?(): { readonly commitIndex: number; readonly clusterVersion: number; readonly replaysAfter: number };
 
+  /** @internal The log time that an entry would get now. If this node does not lead: that of its last entry. */
+  readonly logTime?: (() => number) | undefined;
+
   /**
    * @internal Reads the last `count` applied entries below the index `before`, which end at `lastIndex`. The batch may
    * end earlier: see `RaftStorage.read`. Undefined if the log has no such entry.

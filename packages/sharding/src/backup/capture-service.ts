@@ -144,7 +144,7 @@ class HostCapture {
     }
     if (!isUnchanged()) return undefined;
     const group = host.group(id);
-    // The position is committed, and not below the state's. A declared app has no use for log time.
+    // The position is committed, and not below the state's. A declared app needs no log time here.
     const { commitIndex: index, term, membership, divergence } = group.status();
     const header: ResourceHeader = {
       cluster: host.clusterId,

@@ -127,7 +127,7 @@ function createGroup(
     keysOfCommand: (payload) => shard.keysOfCommand(payload),
     keysOfQuery: (payload) => shard.keysOfQuery(payload),
     exportKeys: (range, maxBytes) => shard.exportKeys(range, maxBytes),
-    importKeys: (range, bytes) => shard.importKeys(range, bytes),
+    importKeys: (range, bytes, context) => shard.importKeys(range, bytes, context),
     joinKeys: (bytes) => shard.joinKeys(bytes),
     checkImport: (bytes) => shard.checkImport(bytes),
   };

@@ -127,12 +127,49 @@ describe('a group of a declared app', () => {
     deposit(target, 'pear', 5, 'c');
     const range = { from: '', to: 'm' };
     // Older builds refuse this format.
-    expect([source.piece(range)[2], source.piece({ from: 'q' })[2]]).to.deep.equal([2, 1]);
+    expect([source.piece(range)[2], source.piece({ from: 'q' })[2]]).to.deep.equal([4, 4]);
     target.shard.importKeys(range, source.piece(range));
     source.shard.importKeys(range, undefined);
     expect([deposit(target, 'fig', 1, 'a'), deposit(target, 'fig', 1, 'd')]).to.deep.equal([1, 2]);
     expect(() => deposit(target, 'fig', -2, 'b')).to.throw('fig has too little');
     expect(source.machine.tasks.results.bytesOf('fig')).to.equal(0);
+  });
+
+  it('keeps the remaining time of an idempotency key in a move and a join, whatever the log times', () => {
+    const MINUTE = 60_000;
+    const deposit = (group: Group, owner: string, minutes: number) => {
+      group.shard.replica.requests.host = { logTime: () => minutes * MINUTE } as AppHost;
+      return group.call('deposit', { owner, amount: 1 }, 'a');
+    };
+    const [source, target, joined] = [new Group(bank1), new Group(bank1), new Group(bank1)];
+    deposit(source, 'fig', 500);
+    deposit(target, 'pear', 0);
+    const range = { from: '', to: 'm' };
+    target.shard.importKeys(range, source.piece(range), { time: 200 * MINUTE, exportTime: 520 * MINUTE });
+    joined.shard.joinKeys(target.piece());
+    expect([239, 240].map((time) => deposit(target, 'fig', time))).to.deep.equal([1, 2]);
+    expect([900, 939, 940].map((time) => deposit(joined, 'fig', time))).to.deep.equal([1, 1, 2]);
+  });
+
+  it('moves keys between groups below and at cluster version 10', () => {
+    const [old, raised] = [new Group(bank1), new Group(bank1)];
+    const deposit = (group: Group, owner: string) => group.call('deposit', { owner, amount: 1 }, 'a');
+    old.operate({ type: 'init' });
+    old.machine.meta = { ...old.machine.meta, inputKeys: undefined };
+    const host: Partial<AppHost> = {
+      logStatus: () => ({ clusterVersion: 7, commitIndex: 0, replaysAfter: 0 }),
+      raiseClusterVersion: () => Promise.reject(new Error('a member is too old')),
+    };
+    old.shard.replica.requests.raise.host = host as AppHost;
+    deposit(old, 'fig');
+    deposit(raised, 'pear');
+    const range = { from: '', to: 'm' };
+    expect([old.piece(range)[2], old.piece({ from: 'q' })[2]]).to.deep.equal([2, 1]);
+    expect(() => old.shard.checkImport(raised.piece())).to.throw('needs cluster version 10');
+    raised.shard.importKeys(range, old.piece(range));
+    expect(deposit(raised, 'fig')).to.equal(1);
+    raised.shard.replica.requests.host = { logTime: () => Date.now() + 3_600_000 } as AppHost;
+    expect(deposit(raised, 'fig')).to.equal(2);
   });
 
   it('keeps the idempotency keys of a shard key small enough to move, apart from its timers', () => {

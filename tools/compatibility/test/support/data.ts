@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Cluster } from '../../src/cluster.js';
-import { recordings, releases, ROOT, VERSION_9 } from '../../src/fixtures.js';
+import { recordings, releases, ROOT, UNRELEASED } from '../../src/fixtures.js';
 import { type Service, serviceNamed } from '../../src/services.js';
 
 type Tier = 'system' | 'release';
@@ -27,7 +27,7 @@ const outcome = (service: Service): string =>
   `with all its data, ${service.finish === undefined ? '' : 'runs its pending work, '}and takes a write`;
 
 export function describeData(tier: Tier): void {
-  for (const release of [...releases('data'), VERSION_9])
+  for (const release of [...releases('data'), ...UNRELEASED])
     describe(`data directories of ${release}`, () => {
       for (const { name, file } of recordings(release, 'data')) {
         if (tierOf(file) !== tier) continue;
@@ -41,7 +41,7 @@ export function describeData(tier: Tier): void {
       }
     });
 
-  for (const release of [...releases('backups'), VERSION_9])
+  for (const release of [...releases('backups'), ...UNRELEASED])
     describe(`backups of ${release}`, () => {
       for (const { name, file } of recordings(release, 'backups')) {
         if (tierOf(file) !== tier) continue;

@@ -77,11 +77,11 @@ async function repeatKey(production: Production): Promise<void> {
   await production.read();
 }
 
-export function deploysOf(bank: Bank, checksKeyTtl: boolean): Record<string, Action> {
+export function deploysOf(bank: Bank): Record<string, Action> {
   return {
     deploy: deploy.bind(undefined, bank),
     ...(!bank.inSqlite && { failedMigration: failedMigration.bind(undefined, bank) }),
     ...(!bank.hasShards && { hotFix: hotFix.bind(undefined, bank), auction: auction.bind(undefined, bank) }),
-    ...(checksKeyTtl && { repeatKey }),
+    repeatKey,
   };
 }

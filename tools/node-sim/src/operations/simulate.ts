@@ -15,7 +15,7 @@ function actionsOf({ service, world }: Production): Record<string, Action> {
     ...DISASTERS,
     roll: (production) => production.roll(),
     ...(service.hasShards ? SHARD_ACTIONS : { ...LOG_FAULTS, rejoin }),
-    ...(service instanceof Bank && deploysOf(service, world.options.checksKeyTtl)),
+    ...(service instanceof Bank && deploysOf(service)),
   };
 }
 

@@ -14,8 +14,6 @@ export interface SeedOptions {
   readonly seed: number;
   /** By name: what the command line has fixed, of the things that a seed chooses. */
   readonly choices: Readonly<Record<string, string | undefined>>;
-  /** Whether a key must last for its `ttl` of true time, although one clock is wrong. */
-  readonly checksKeyTtl: boolean;
   /** Of all seeds of a run. */
   readonly counts: Map<string, number>;
   readonly print: ((line: string) => void) | undefined;

@@ -11,15 +11,15 @@ interface Patch {
 const CORE = '/raft-core/';
 
 /**
- * The next build knows cluster version 10, which has a new entry kind: each new leader begins its term with such an
- * entry. Before the raise it writes the same as this build. It also treats guarded changes as commands of version 10.
+ * The next build knows cluster version 11, which has a new entry kind: each new leader begins its term with such an
+ * entry. Before the raise it writes the same as this build. It also treats guarded changes as commands of version 11.
  */
 const PATCHES: readonly Patch[] = [
   {
     folder: CORE,
     file: '/model/versions.js',
-    from: 'export const CLUSTER_VERSION_MAX = 9;',
-    to: 'export const CLUSTER_VERSION_MAX = 10;',
+    from: 'export const CLUSTER_VERSION_MAX = 10;',
+    to: 'export const CLUSTER_VERSION_MAX = 11;',
   },
   { folder: CORE, file: '/model/versions.js', from: "export const BUILD = '", to: "export const BUILD = 'next-" },
   {
@@ -28,14 +28,14 @@ const PATCHES: readonly Patch[] = [
     from: 'export function isEntryKind(kind) {',
     to: 'export function isEntryKind(kind) { if (kind === 77) return true;',
   },
-  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 10,' },
+  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 11,' },
   {
     folder: CORE,
     file: '/consensus/election/first-entries.js',
     from: 'record === undefined ? [NOOP] :',
-    to: 'record === undefined ? [s.configuration.clusterVersion >= 10 ? { ...NOOP, kind: 77 } : NOOP] :',
+    to: 'record === undefined ? [s.configuration.clusterVersion >= 11 ? { ...NOOP, kind: 77 } : NOOP] :',
   },
-  { folder: '/kvs/', file: '/machine/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 10' },
+  { folder: '/kvs/', file: '/machine/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 11' },
 ];
 
 let built: Promise<string> | undefined;

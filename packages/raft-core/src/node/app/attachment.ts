@@ -1,4 +1,5 @@
 import type { Consensus } from '../../consensus/consensus.js';
+import { unstoredTime } from '../../consensus/log/log-time.js';
 import { isVoter } from '../../consensus/quorum.js';
 import { linkSignal } from '../../internal/abort.js';
 import { membersOf } from '../../model/configuration.js';
@@ -89,6 +90,11 @@ export class Attachment {
       },
       maxPayloadBytes: () => maxPayloadBytes(host),
       avoidLeading: (avoids) => this.avoidLeading('app', avoids),
+      logTime: () => {
+        const { state } = consensus;
+        const unstored = state.leadership && unstoredTime(state, state.leadership, host.clock.now());
+        return state.log.lastTime + Math.floor(unstored ?? 0);
+      },
       logStatus: () => {
         const { commitIndex, configurations, exported, log, snapshot } = consensus.state;
         const replaysAfter = log.baseIndex === 0 ? 0 : Math.min(snapshot.index, exported?.index ?? Infinity);

@@ -11,6 +11,7 @@ const ORDER = 'effects with one ordering key start in order';
 const DIGEST = 'a response has the digest of the state';
 const MOVES = 'a move keeps the data of its keys, and no other';
 const KEYS = 'a shard key stays apart, and small enough to move';
+const MEMORY = 'a full state refuses to grow, and can shrink';
 const ONCE = 'a command with an idempotency key runs once, and keys are bounded';
 
 /** Faults of declared apps. */
@@ -271,8 +272,8 @@ export const DECLARED: readonly Mutant[] = [
     'key-is-deleted-early',
     ONCE,
     'machine/idempotency',
-    'oldest.expires > info.now',
-    'oldest.expires > info.now + 1',
+    'oldest.expires > keyTime(meta)',
+    'oldest.expires > keyTime(meta) + 1',
   ),
   app('keys-are-unbounded', ONCE, 'machine/idempotency', 'if (isFull()) return', 'if (isKeyFull()) return'),
   app(
@@ -282,6 +283,69 @@ export const DECLARED: readonly Mutant[] = [
     'hashEncoded(text, head) : head',
     'hashEncoded(text, head) : hashText(text)',
   ),
+  app(
+    'key-stores-a-bug',
+    ONCE,
+    'machine/idempotency',
+    '&& isUnexpected(outcome)',
+    '&& isUnexpected(outcome) && info.index < 0',
+  ),
+  app(
+    'key-of-an-old-log-forgets-a-bug',
+    ONCE,
+    'machine/idempotency',
+    'meta.keyClock !== undefined && isUnexpected',
+    'isUnexpected',
+  ),
+  app(
+    'key-of-an-old-log-accepts-a-copy',
+    ONCE,
+    'machine/idempotency',
+    'isCopy = meta.keyClock !== undefined && ',
+    'isCopy = ',
+  ),
+  app('key-expires-by-the-date', ONCE, 'host/requests', 'this.host?.logTime?.() ?? now', 'now'),
+  app(
+    'key-clock-counts-time-twice',
+    ONCE,
+    'machine/key-clock',
+    '-elapsed <= MAX_CLOCK_SKEW',
+    'elapsed > MAX_CLOCK_SKEW',
+  ),
+  app('key-counts-time-before-it', ONCE, 'machine/key-clock', 'keyClockAt(clocks, undefined)', 'clocks.keyClock'),
+  app(
+    'key-loses-time-in-a-move',
+    ONCE,
+    'shards/shard-replica',
+    'shiftExpiry(task, shift)',
+    'shiftExpiry(task, 0 * shift)',
+  ),
+  app(
+    'key-clock-moves-to-an-older-group',
+    ONCE,
+    'shards/shard-replica',
+    'if (keyClock !== undefined)',
+    'if (keyClock?.time === -1)',
+  ),
+  app('key-ends-a-rollback', ONCE, 'host/requests', 'if (meta.inputKeys !== undefined)', 'if (meta.now > 0)'),
+  app(
+    'key-confuses-sets',
+    ONCE,
+    'state/json-copy',
+    'Object.getPrototypeOf(value) !== null',
+    'Object.getPrototypeOf(value) === undefined',
+  ),
+  app('memory-grows-beyond-its-limit', MEMORY, 'changes/working-state', 'used < limit ?', 'used < 9 * limit ?'),
+  app('memory-refusal-is-stored', MEMORY, 'machine/evaluate', ' || lacksMemory(target, result)', ''),
+  app(
+    'memory-refusal-fails-a-timer',
+    MEMORY,
+    'machine/evaluate',
+    'if (lacksMemory(target, result))',
+    'if (lacksMemory(target, result) && info.index < 0)',
+  ),
+  app('memory-refuses-a-delete', MEMORY, 'changes/growth', 'return growth < 0 || ', 'return '),
+  app('memory-forgets-a-member-that-is-down', MEMORY, 'host/member-watch', ' ?? this.#heaps.get(id)', ''),
   app('key-reaches-an-older-leader', ONCE, 'client/caller', '      idempotencyKey !== undefined,\n', ''),
   app('key-ignores-an-older-member', ONCE, 'host/requests', 'meta.mayRaise === true', 'meta.now > 0'),
 ];

@@ -1,0 +1,39 @@
+// The clock by which idempotency keys expire from `KEY_CLOCK_SINCE` on. It advances with log time, which no wrong date
+// affects. Log time itself would not do: older keys have dates, each shard has its own, and a restore may reset it.
+import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
+
+export interface KeyClock {
+  /** Milliseconds. It begins at the date of the state, so the keys from before keep their remaining time. */
+  readonly time: number;
+  /** The log time at which it had that value. If that is unknown, the clock stands until the next one. */
+  readonly logTime?: number | undefined;
+}
+
+/** The clocks of a state, or of a piece of it. */
+export interface Clocks {
+  readonly now: number;
+  readonly keyClock?: KeyClock | undefined;
+}
+
+/** The time with which `StoredResult.expires` is compared. */
+export function keyTime({ keyClock, now }: Clocks): number {
+  return keyClock?.time ?? now;
+}
+
+/** Starts the clock, or advances it. */
+export function keyClockAt(clocks: Clocks, logTime: number | undefined): KeyClock {
+  const { keyClock } = clocks;
+  if (keyClock?.logTime === undefined || logTime === undefined) return { time: keyTime(clocks), logTime };
+  const elapsed = logTime - keyClock.logTime;
+  if (elapsed > 0) return { time: keyClock.time + elapsed, logTime };
+  // An entry is stamped a little before it is appended. A longer step back is the log of a restored cluster.
+  return -elapsed <= MAX_CLOCK_SKEW ? keyClock : { time: keyClock.time, logTime };
+}
+
+/** @param clocks those before the entry, whose own date may be wrong. */
+export function keyClockAfter(clocks: Clocks, entry: Entry): KeyClock | undefined {
+  if (entry.logTime !== undefined) return keyClockAt(clocks, entry.logTime);
+  // A leader that has not applied its log yet may not know of the clock. Earlier time must not count for its key.
+  const hasKey = entry.type === 'command' && entry.idempotency !== undefined;
+  return hasKey && clocks.keyClock !== undefined ? keyClockAt(clocks, undefined) : clocks.keyClock;
+}

@@ -1,0 +1,26 @@
+import { defineApp, Table } from '../../../src/index.js';
+
+const name = 'growing';
+const state = () => ({ rows: new Table<number, { text: string }>() });
+type State = ReturnType<typeof state>;
+const commands = {
+  add({ rows }: State, { count, text }: { count: number; text: string }) {
+    for (let i = 0; i < count; i++) rows.set(rows.size, { text });
+    return rows.size;
+  },
+  clear: ({ rows }: State) => rows.clear(),
+};
+const queries = { size: ({ rows }: State) => rows.size };
+
+export const BUILDS = {
+  calls: defineApp({ name, state, commands, queries }),
+  changes: defineApp({ name, state, commands, queries, replicate: 'changes' }),
+  migrated: defineApp({
+    name,
+    state,
+    commands,
+    queries,
+    replicate: 'changes',
+    migrations: { mark: { rows: { rows: ({ text }) => ({ text: `${text}!` }) } } },
+  }),
+};
