@@ -13,6 +13,5 @@ COPY --from=build /app/node_modules node_modules
 COPY --from=build /app/dist dist
 COPY --from=build /app/drizzle drizzle
 USER node
-# The chart needs this command.
-RUN raftctl --version
-CMD ["node", "dist/server.js"]
+RUN raftctl --version # The chart needs this command.
+CMD ["node", "--enable-source-maps", "dist/server.js"]

@@ -1,2 +1,3 @@
 // The build of the server. Each module stays a file, so that a script, such as a drill, can import dist/app.js.
-export default { build: { ssr: 'src/server.ts', rolldownOptions: { output: { preserveModules: true } } } };
+const rolldownOptions = { output: { preserveModules: true } };
+export default { build: { ssr: 'src/server.ts', sourcemap: true, rolldownOptions } };

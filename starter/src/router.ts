@@ -4,9 +4,9 @@ import { AppError, RaftError } from 'lolraft';
 import { z } from 'zod';
 import { node } from './node.ts';
 
-/** Whether the error is meant for the user. Other errors, such as `COMMAND_FAILED`, go to the server's log. */
-export const isRefusal = (cause: unknown): cause is AppError =>
-  cause instanceof AppError && !cause.appCode.endsWith('_FAILED');
+/** The errors meant for the user: add each new code. All others, also those of lol, go to the server's log. */
+const SHOWN = new Set(['NO_MONEY', 'NO_SEAT', 'TAKEN', 'NOT_YOURS', 'LOGGED_OUT']);
+export const isRefusal = (error: unknown): error is AppError => error instanceof AppError && SHOWN.has(error.appCode);
 const isTemporary = (error: AppError) => error.retryable || error.appCode === 'VERSION_PENDING';
 
 const { router, procedure } = initTRPC.context<{ user: string }>().create({

@@ -16,11 +16,13 @@ import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClock
 import { isSchema } from './schema.js';
 import { hasDatabase, type SqlStep } from './state/database.js';
 import { storeState } from './state/stored-state.js';
+import { Tracing, type TracingOptions } from './tracing.js';
 
 /** One version of an app, with the link to the version before it. */
 export interface Version {
   readonly app: DeclaredApp;
   readonly manifest: Manifest;
+  readonly tracing?: Tracing | undefined;
   readonly readsClockOrRandom: boolean;
   /** Queries that read the clock themselves. A watch treats them like those that use `now`. */
   readonly timedQueries: readonly string[];
@@ -34,16 +36,8 @@ export interface Version {
   readonly waitsForVersion: boolean;
 }
 
-type Definition = AppDefinition<
-  object,
-  DeclaredApp['commands'],
-  DeclaredApp['queries'],
-  Schemas,
-  Schemas,
-  never,
-  never,
-  never
-> &
+type Definition = TracingOptions &
+  AppDefinition<object, DeclaredApp['commands'], DeclaredApp['queries'], Schemas, Schemas, never, never, never> &
   ReplicationOptions<object, unknown>;
 
 const PARTS: OptionNames<Definition> = {
@@ -55,6 +49,7 @@ const PARTS: OptionNames<Definition> = {
   commands: REQUIRED,
   queries: true,
   idempotency: true,
+  tracer: true,
   previous: true,
   migrateRows: true,
   migrate: true,
@@ -104,6 +99,7 @@ export function defineApp<
   Mode extends 'calls' | 'changes' = 'calls',
 >(
   definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped> &
+    TracingOptions &
     NoInfer<CompleteMigration<Old, S, Mapped>> &
     ReplicationOptions<NoInfer<S>, Mode>,
 ): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> & ReplicationOf<Mode> {
@@ -138,7 +134,10 @@ function declare(definition: Definition): DeclaredApp {
   if (waitForVersion) Object.assign(app, { waitForVersion });
   if (replicate !== 'calls' && replicate !== 'changes')
     throw new InvalidArgumentError(`replicate of ${name} must be 'changes' or 'calls'`);
-  versions.set(app, (replicate === 'changes' ? withChanges : withCalls)(app, definition));
+  const { tracer } = definition;
+  const tracing = tracer === undefined ? undefined : new Tracing(tracer);
+  if (tracer !== undefined) Object.assign(app, { tracer });
+  versions.set(app, { ...(replicate === 'changes' ? withChanges : withCalls)(app, definition), tracing });
   return Object.freeze(app);
 }
 

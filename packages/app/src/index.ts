@@ -15,6 +15,7 @@ export type {
   QueryContext,
   StateOf,
 } from './declaration.js';
+export type { Tracer } from './tracing.js';
 export type { Range } from './state/cursor.js';
 export { Table } from './state/table.js';
 export type { Key } from './state/keys.js';

@@ -84,6 +84,7 @@ export {
   type GroupReport,
   INSPECT_SERVICE,
   type InspectMethods,
+  type LogPage,
   type LogQuery,
   type LogRecord,
 } from './inspect/protocol.js';

@@ -1,5 +1,7 @@
 import { expect } from 'chai';
-import { defineApp } from '../src/index.js';
+import { ErrorCounts } from '../src/host/error-counts.js';
+import { FailedEntries } from '../src/inspect/failed-entries.js';
+import { AppError, defineApp } from '../src/index.js';
 import { TestLog, thrown } from './support/log.js';
 
 const app = defineApp({
@@ -28,5 +30,21 @@ describe('the counts of calls', () => {
     await log.replica.app.install(undefined);
     await log.replica.app.apply(log.entries);
     expect(countsOf(log)).to.deep.equal(['add 1', 'count 0']);
+  });
+});
+
+describe('the failures that a node remembers', () => {
+  it('are the latest codes', () => {
+    const errors = new ErrorCounts();
+    for (let i = 0; i < 300; i++)
+      for (const code of [`RARE_${i}`, 'COMMON']) errors.add('command', 'add', new AppError(code, ''), i);
+    expect(errors.list()).to.have.length(200);
+    expect(errors.list()[0]).to.include({ code: 'COMMON', count: 300, date: 299 });
+  });
+
+  it('are the latest entries, and earlier ones count as unknown', () => {
+    const failures = new FailedEntries();
+    for (let index = 1; index <= 10_001; index++) failures.add(index, 'NO');
+    expect([1, 2].map((index) => failures.knows(index) && failures.codeOf(index))).to.deep.equal([false, 'NO']);
   });
 });

@@ -29,6 +29,7 @@ export type {
   StateOf,
   TaskFilter,
   TaskInfo,
+  Tracer,
 } from '@lolraft/app';
 export { defineApp, effect, Table } from '@lolraft/app/client/internal';
 

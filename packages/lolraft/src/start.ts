@@ -1,6 +1,7 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { checkRuntime, isDeclaredApp } from '@lolraft/app/internal';
 import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
+import { detached } from '@lolraft/raft-core/internal';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
@@ -50,7 +51,12 @@ export function start<A, Dev = never>(
     ? StartOptions<App>
     : { readonly app: A; readonly dev?: Dev } & NoInfer<OptionsInput<OptionsFor<A, Dev>>>,
 ): Promise<NodeFor<A>>;
-export async function start(options: {
+export function start(options: { readonly app: unknown }): ReturnType<typeof startAnyApp> {
+  // A request may start the node, and its servers and threads would keep that context.
+  return detached(() => startAnyApp(options));
+}
+
+async function startAnyApp(options: {
   readonly app: unknown;
 }): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | RaftAppNode<unknown, unknown> | AppNode<App>> {
   const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };

@@ -14,6 +14,7 @@ export * from './diagnosis/local-problems.js';
 export type {
   AppOverview,
   CallRow,
+  ErrorRow,
   ClusterReport,
   MemberRow,
   MoveRow,

@@ -90,6 +90,7 @@ export const REFERENCE: Parts = {
     'docs/reference/calls.md': 'The log of calls',
     'docs/reference/sqlite.md': 'SQLite',
     'docs/reference/start.md': 'start and connect',
+    'docs/reference/tracing.md': 'Traces and async context',
     'docs/reference/sharding.md': 'Shards',
     'docs/reference/class-apps.md': 'Class apps and keyedApp',
     'examples/README.md': 'Examples',

@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -128,12 +129,28 @@ describe('raftctl app', function () {
 
     await Promise.all([...cluster.nodes.keys()].map((id) => cluster.stop(id)));
     const dump = ['log', 'dump', 'n1', '--payload'];
-    expect(await ok(...dump)).to.include(lines[1]!.replace(/^\d+ +/, ''));
+    expect(await ok(...dump)).to.include(lines[1]!.replace(/^\d+ +(.*) \(failed: SOLD_OUT\)$/, '$1'));
     const entries = (await ok(...dump, '--json')).trimEnd().split('\n');
     const entry = JSON.parse(entries.find((line) => line.includes('"put"'))!) as { app: object; payload: object };
     expect(entry.app).to.deep.equal({ date: commands[0]?.date, name: 'put', input: commands[0]?.input });
     expect(entry.payload).to.have.keys('base64');
   });
+
+  for (const replicate of ['calls', 'changes'] as const)
+    it(`lists only the failures in a log of ${replicate}, and says which it cannot know`, async () => {
+      await listen(1);
+      const options = { ...cluster.options('n1'), app: defineApp({ ...shop, replicate }) };
+      for (const user of ['ann', 'bob']) {
+        await cluster.stop('n1');
+        const { commands } = cluster.adopt(await start(options));
+        await rejects(commands.refuse(user));
+        await commands.put({ user, item: 1 });
+      }
+      const { out, err } = await raftctl(['app', 'log', '--failed']);
+      const known = replicate === 'calls' ? ['bob'] : ['ann', 'bob'];
+      expect(out.match(/(?<=Z {2}).*/g)).to.deep.equal(known.map((user) => `refuse  "${user}" (failed: SOLD_OUT)`));
+      expect(err).to.match(replicate === 'calls' ? /does not know which commands up to index \d+/ : /^$/);
+    });
 
   it('lists, retries and drops tasks on shards, and merges the logs of all groups', async () => {
     await listen(1);

@@ -18,6 +18,7 @@ import { GRPC } from './lists/adapters/grpc.js';
 import { LISTENERS } from './lists/adapters/listeners.js';
 import { CLIENT, WIRE, WS } from './lists/adapters/network.js';
 import { LIVE_QUERIES } from './lists/apps/live-queries.js';
+import { TRACING } from './lists/apps/tracing.js';
 import { LOCK } from './lists/apps/lock.js';
 import { ETCD } from './lists/apps/etcd.js';
 import { BOOTSTRAP } from './lists/consensus/bootstrap.js';
@@ -121,6 +122,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...CHANGES,
   ...RESTORED_APPS,
   ...LIVE_QUERIES,
+  ...TRACING,
   ...SQLITE,
   ...START,
 ];

@@ -119,7 +119,12 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/snapshot-fs': [{ project: 'packages/snapshot-fs', only: /^archive\b/ }],
   'packages/snapshot-s3': [{ project: 'packages/snapshot-s3', only: /^archive\b/ }],
   'packages/data-directory': [{ project: 'packages/data-directory' }],
-  'packages/transport-kit': [KIT, { project: 'tools/integration', only: /^security\./, sources: /\/gate\.ts$/ }, WS],
+  'packages/transport-kit': [
+    { project: 'packages/lolraft', only: /^declared\/async-context\b/, sources: /\/local-channel/ },
+    KIT,
+    { project: 'tools/integration', only: /^security\./, sources: /\/gate\.ts$/ },
+    WS,
+  ],
   'packages/transport-ws': [WS],
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],

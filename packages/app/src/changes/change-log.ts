@@ -73,11 +73,12 @@ export class ChangeLog {
     storeTasks(machine.tasks, changes.tasks);
     // A spread of the previous copy takes a twentieth of a follower's time.
     machine.meta = Object.assign({}, meta, { now, sequence, base, keyClock: keyClockAfter(meta, entry) });
+    const appError = error && new AppError(error[0], error[1], { data: error[2] });
     if (name !== undefined && changes.hasNotRun !== true)
-      machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, error !== undefined);
+      machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, appError);
     // All replicas have the same result, so only the digest of the state is compared: see `digestIn`.
     if (result !== undefined) return Buffer.from(`${result}\n${machine.digest}`);
-    return responseWithoutResult(entry, error && new AppError(error[0], error[1], { data: error[2] }));
+    return responseWithoutResult(entry, appError);
   }
 
   /** A deferred foreign key fails only at the commit. Timers and idempotency keys then get that error as usual. */

@@ -95,6 +95,16 @@ export class WorkingState implements Target, Commands {
   }
 
   run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
+    const { tracing } = this.#code;
+    if (info.trace === undefined || tracing === undefined) return this.#runCommand(name, input, info);
+    return tracing.span(info.isTimer === true ? 'timer' : 'command', name, info.trace, (end) => {
+      const result = this.#runCommand(name, input, { ...info, trace: tracing.current() ?? info.trace });
+      end(result instanceof AppError ? result : undefined);
+      return result;
+    });
+  }
+
+  #runCommand(name: string, input: string, info: CommandInfo): CommandResult | AppError {
     const { app, manifest } = this.#code;
     const growth = this.#growthCheck(info);
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
@@ -137,7 +147,7 @@ function checkSize(name: string, state: string, results: string[], { changes }: 
   let length = state.length;
   for (const result of results) length += result.length;
   for (const task of changes?.values() ?? [])
-    length += 512 + (task?.input.length ?? 0) + (task?.build?.join().length ?? 0);
+    length += 512 + (task?.input.length ?? 0) + (task?.trace?.length ?? 0) + (task?.build?.join().length ?? 0);
   // JSON takes at most six bytes for a character.
   if (6 * length <= maxBytes) return;
   const tasks = Array.from(changes ?? [], ([id, task]) => task ?? id);

@@ -26,6 +26,7 @@ import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
 import type { Positioned } from './own-writes.js';
 import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
+import { type Trace, traceOf } from '../tracing.js';
 
 /** Sends a client's requests to its cluster. `key` is the shard key, or undefined without shards. */
 export interface Route<K extends string | undefined> {
@@ -53,6 +54,8 @@ export interface CommandOptions {
   readonly idempotencyKey?: string | undefined;
 }
 
+type CommandCallOptions = CallerOptions & CommandOptions;
+
 /** The initial and maximum retry delay of a call that waits for a deploy. */
 const BACKOFF = { min: 25, max: 400 };
 const clock = systemClock();
@@ -74,19 +77,24 @@ export class Caller<K extends string | undefined> {
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
-    const { manifest, migrations, waitsForVersion } = versionOf(app);
+    const { manifest, migrations, waitsForVersion, tracing } = versionOf(app);
     const { name, version } = manifest;
     this.#schemas = migrations === undefined ? {} : app.input;
     this.#route = route;
     this.#waits = waitsForVersion;
     this.#names = { app: name, cluster: options.cluster ?? name, version, migrations: migrations && idsOf(migrations) };
     this.#timeout = options.timeout ?? 10_000;
-    this.commands = methods(app.commands, COMMAND_OPTIONS, async (each, input, callOptions: CommandOptions = {}) => {
-      const { idempotencyKey, ...others } = callOptions;
-      checkIdempotencyKey(idempotencyKey);
-      const key = route.keyOf(each, input);
-      return this.#write(this.request('call', each, input, key, idempotencyKey), key, others, each);
-    });
+    this.commands = methods(
+      app.commands,
+      COMMAND_OPTIONS,
+      async (each, input, callOptions: CommandCallOptions = {}) => {
+        const { idempotencyKey, ...others } = callOptions;
+        checkIdempotencyKey(idempotencyKey);
+        const key = route.keyOf(each, input);
+        const trace = traceOf(others) ?? tracing?.current();
+        return this.#write(this.request('call', each, input, key, idempotencyKey, trace), key, others, each);
+      },
+    );
     this.queries = methods(app.queries, CALL_OPTIONS, async (each, input, callOptions) =>
       this.read('query', each, input, route.keyOf(each, input), callOptions),
     );
@@ -96,14 +104,21 @@ export class Caller<K extends string | undefined> {
   }
 
   /** @throws {AppError} `INVALID_VALUE` */
-  request(type: Request['type'], name: string, input: unknown, key?: string, idempotencyKey?: string): Uint8Array {
+  request(
+    type: Request['type'],
+    name: string,
+    input: unknown,
+    key?: string,
+    idempotencyKey?: string,
+    trace?: Trace,
+  ): Uint8Array {
     const { app, cluster, version, migrations } = this.#names;
     const text = encode(input, () => `the input of ${name}`);
     // Any node may serve a query or a watch, so no response of the leader can ask for them.
     const drops =
       type === 'query' && Object.hasOwn(this.#schemas, name) ? droppedBySchema(this.#schemas, name, text) : undefined;
     const data = type === 'call' || undefined;
-    const header = { type, app, cluster, version, name, key, data, idempotencyKey, drops, migrations };
+    const header = { type, app, cluster, version, name, key, data, idempotencyKey, drops, migrations, trace };
     const waits = this.#waits && (type === 'call' || type === 'query');
     return encodeMessage(
       waits ? { ...header, name: name + WAIT_SUFFIX, waits } : header,

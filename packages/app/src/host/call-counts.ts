@@ -1,6 +1,7 @@
+import type { ErrorRow } from '@lolraft/raft-client/internal';
 import type { DeclaredApp } from '../declaration.js';
-import type { CommandListener } from '../machine/evaluate.js';
 import type { AppReport } from '../status.js';
+import { ErrorCounts } from './error-counts.js';
 
 /** A `timer` is a command that a timer has run. For `effect` and `cron`, each attempt is a call. */
 export type CallKind = 'command' | 'query' | 'timer' | 'effect' | 'cron';
@@ -16,6 +17,7 @@ export interface CallCount {
 /** What one node knows of its app, with or without shards. */
 export interface LocalReport extends AppReport {
   readonly calls: readonly CallCount[];
+  readonly errors: readonly ErrorRow[];
 }
 
 /**
@@ -23,6 +25,8 @@ export interface LocalReport extends AppReport {
  * written its entry, so a replay counts nothing, and the counts of all nodes add up.
  */
 export class CallCounts {
+  /** These include the commands of other leaders. */
+  readonly errors = new ErrorCounts();
   readonly #byKind: Readonly<Record<CallKind, Map<string, CallCount>>> = {
     command: new Map(),
     query: new Map(),
@@ -52,49 +56,25 @@ export class CallCounts {
     if (hasFailed) count.failures++;
   }
 
-  /** Runs and counts a query. */
-  query<T>(name: string, run: () => T): T {
+  /** Runs and counts a query. The runs of a watch are no calls. @param date milliseconds since 1970. */
+  query<T>(name: string, run: () => T, date: number, isWatch: boolean): T {
     const count = this.#of('query', name);
-    count.calls++;
+    if (!isWatch) count.calls++;
+    const failed = (error: unknown): void => {
+      if (!isWatch) count.failures++;
+      this.errors.add('query', name, error, date);
+    };
     try {
       const result = run();
-      if (result instanceof Promise) result.catch(() => count.failures++);
+      if (result instanceof Promise) result.catch(failed);
       return result;
     } catch (error) {
-      count.failures++;
+      failed(error);
       throw error;
     }
   }
 
   list(): CallCount[] {
     return Object.values(this.#byKind).flatMap((counts) => Array.from(counts.values(), (count) => ({ ...count })));
-  }
-}
-
-/** Counts the commands of one group at the end of each batch, because a database may apply an entry several times. */
-export class CommandCounter {
-  readonly #calls: CallCounts;
-  readonly #seed: string;
-  /** By index. */
-  readonly #batch = new Map<number, Parameters<CallCounts['add']>>();
-  /** A repair replays the log without a restart. */
-  #countedIndex = 0;
-
-  /** @param seed that of the entries which this node has written since its start. */
-  constructor(calls: CallCounts, seed: string) {
-    this.#calls = calls;
-    this.#seed = seed;
-  }
-
-  readonly ran: CommandListener = (kind, name, { index, seed }, hasFailed) => {
-    if (seed === this.#seed && index > this.#countedIndex) this.#batch.set(index, [kind, name, hasFailed]);
-  };
-
-  endBatch(): void {
-    for (const [index, call] of this.#batch) {
-      this.#calls.add(...call);
-      this.#countedIndex = index;
-    }
-    this.#batch.clear();
   }
 }

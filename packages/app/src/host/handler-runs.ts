@@ -121,7 +121,7 @@ export class HandlerRuns {
     if (leader.isDraining() || this.#isObsolete(task)) return;
     const failure = crashesLeaders
       ? { error: new PermanentError('leader after leader has stopped while it ran: its handler may end the process') }
-      : await this.#attempt(task, handler);
+      : await this.#tracedAttempt(task, handler);
     // A backup that lacks what the handler has done must still have its task.
     await this.#holds;
     const isInterrupted = this.#isObsolete(task);
@@ -143,6 +143,7 @@ export class HandlerRuns {
     const { clock } = this.#leader;
     const log = (line: string): void => this.#logFailure(queueOf(task), line);
     const attempt = task.attempts + 1;
+    this.#leader.workers.calls.errors.add(task.kind, task.name, error, clock.date());
     // The message of a failed `fetch` says nothing without its cause.
     const cause = error instanceof Error && error.cause !== undefined ? errorMessage(error.cause) : undefined;
     const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
@@ -158,6 +159,16 @@ export class HandlerRuns {
       ? retryDelay(attempt, () => clock.random())
       : Math.min(Math.max(named, 1), MAX_NAMED_DELAY);
     return { error: errorMessage(error), cause, retryAt: clock.date() + delay };
+  }
+
+  #tracedAttempt(task: Task, handler: Handler): Promise<{ readonly error: unknown } | undefined> {
+    const { tracing } = this.#leader.machine.latest;
+    if (task.trace === undefined || tracing === undefined) return this.#attempt(task, handler);
+    return tracing.span('effect', task.name, task.trace, async (end) => {
+      const failure = await this.#attempt(task, handler);
+      end(failure && (failure.error instanceof Error ? failure.error : new Error(errorMessage(failure.error))));
+      return failure;
+    });
   }
 
   /** Resolves with the error of the handler, if any. Its timeout and the end of the term also end the wait for it. */

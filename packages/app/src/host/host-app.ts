@@ -64,7 +64,7 @@ export function hostedApp<A extends DeclaredApp>(
   const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),
-    localReport: () => ({ ...replica.report(), calls: workers.calls.list() }),
+    localReport: () => ({ ...replica.report(), calls: workers.calls.list(), errors: workers.calls.errors.list() }),
     restorePlan: () => restorePlan(replica.machine),
     replicatesChanges: () => replica.machine.replicatesChanges,
     pauseWork: () => void (workers.isPaused = true),

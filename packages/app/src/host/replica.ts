@@ -18,7 +18,7 @@ import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
 import { type AppReport, type MemoryUse, sumTaskCounts } from '../status.js';
-import { CommandCounter } from './call-counts.js';
+import { CommandReporter } from './command-reporter.js';
 import { oldSpaceBytes } from './heap-size.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
@@ -61,6 +61,7 @@ const warned = new WeakSet<Workers>();
 export class Replica {
   readonly machine: Machine;
   readonly requests: Requests;
+  readonly commands: CommandReporter;
   readonly watches: LiveQueries;
   /** The app that the node runs. */
   readonly app: CodedApp<Uint8Array, Uint8Array>;
@@ -68,7 +69,6 @@ export class Replica {
   scheduler: Scheduler | undefined;
   readonly #options: ReplicaOptions;
   readonly #clock: AppClock;
-  readonly #commands: CommandCounter;
   /** Milliseconds since 1970. */
   readonly #startedAt: number;
   readonly #heapBytes: number;
@@ -104,8 +104,8 @@ export class Replica {
     });
     const { calls } = options.workers;
     this.requests = new Requests(this.machine, runner, members, calls, () => this.#clock.date(), options.seed);
-    this.#commands = new CommandCounter(calls, this.requests.seed);
-    this.machine.onCommand = this.#commands.ran;
+    this.commands = new CommandReporter(calls, this.requests.seed, this.machine.latest.tracing);
+    this.machine.onCommand = this.commands.ran;
     this.requests.raise.onEnd = () => this.scheduler?.wake();
     this.requests.classError = () => this.#upgrader.classError;
     const { engine, latest } = this.machine;
@@ -175,6 +175,7 @@ export class Replica {
       install: async (snapshot) => {
         this.#evaluator?.drop();
         await machine.install(snapshot);
+        this.commands.failures.clear();
         watches.changed(true);
       },
       snapshot: () => {
@@ -247,7 +248,7 @@ export class Replica {
         this.scheduler?.wake();
       if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
       if (meta.manifest !== manifest) this.#deployIfNeeded()?.changed();
-      this.#commands.endBatch();
+      this.commands.endBatch();
       this.watches.changed();
       this.#warnOfOtherSource();
       return responses;

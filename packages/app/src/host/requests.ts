@@ -32,6 +32,7 @@ import type { MemberWatch } from './member-watch.js';
 import type { CallCounts } from './call-counts.js';
 import { oldestVersionNeeded } from '../calls/needed-versions.js';
 import { countTasks, listFailures, listTasks } from './task-reports.js';
+import { validTrace } from '../tracing.js';
 
 /** Turns client writes into log entries, and runs client queries. */
 export class Requests {
@@ -100,6 +101,7 @@ export class Requests {
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
     const idempotency = this.#idempotency(request, input);
     const data = request.data === true || undefined;
+    const trace = latest.tracing && validTrace(request.trace);
     let refusal: Extract<Operation, { type: 'command' }>['refusal'];
     try {
       const lacking = replicatesChanges ? this.build.lacks(request, 'command') : undefined;
@@ -107,7 +109,7 @@ export class Requests {
       this.#checkCallerVersion(request, app);
       if ((replicatesChanges || manifest.commands.includes(name)) && Object.hasOwn(app.commands, name))
         return this.#stamp(
-          { type: 'command', name, version: app.version, key, data, idempotency },
+          { type: 'command', name, version: app.version, key, data, idempotency, trace },
           this.#checkedInput(app, request, input),
         );
       if (replicatesChanges || request.version < app.version) throw this.#unknownFunction('command', request, app);
@@ -151,8 +153,10 @@ export class Requests {
         lacking = this.build.lacksFields(request, droppedBySchema(app.input, name, text));
       if (lacking === undefined) return encode(output, () => `the input of ${name}`);
     } catch (error) {
+      const refusal = callerError(error, 'COMMAND_FAILED');
       this.#calls.add('command', name, true);
-      throw callerError(error, 'COMMAND_FAILED');
+      this.#calls.errors.add('command', name, refusal, this.#date());
+      throw refusal;
     }
     throw versionPending(lacking);
   }
@@ -214,8 +218,7 @@ export class Requests {
     if (reads !== undefined && rules?.timedQueries.includes(name) === true) reads.now();
     const run = (): MaybePromise<string> =>
       this.#runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
-    // The runs of a watch are no calls.
-    const result = reads === undefined ? this.#calls.query(name, run) : run();
+    const result = this.#calls.query(name, run, now, reads !== undefined);
     return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }
 

@@ -1,6 +1,6 @@
 import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { toMilliseconds } from '@lolraft/raft-core/internal';
+import { detached, toMilliseconds } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
@@ -187,7 +187,7 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   lead(work: (lead: Lead) => unknown): void {
     checkFunction('the work of lead', work);
     this.leads.push(work);
-    for (const listener of this.listeners) listener();
+    for (const listener of this.listeners) detached(listener);
   }
 
   #add(kind: 'effect' | 'cron', input: Omit<Handler, TimeOption> & Record<TimeOption, number | string>): void {
@@ -208,7 +208,7 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
     const queue = queueOf({ kind, name });
     if (this.handlers.has(queue)) throw new InvalidArgumentError(`the ${kind} ${name} has a handler already`);
     this.handlers.set(queue, handler);
-    for (const listener of this.listeners) listener();
+    for (const listener of this.listeners) detached(listener);
   }
 }
 

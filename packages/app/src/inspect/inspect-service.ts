@@ -19,6 +19,7 @@ import { hasDatabase } from '../state/database.js';
 import type { AppReport } from '../status.js';
 import { type AppDescription, type GroupReport, INSPECT_SERVICE, type InspectMethods } from './protocol.js';
 import { recentCommands } from './recent-commands.js';
+import type { FailedEntries } from './failed-entries.js';
 
 /** Only operators call the service. This bounds the memory of the log reads in flight. */
 const MAX_CALLS = 64;
@@ -29,6 +30,7 @@ const DEFAULT_TIMEOUT = 10_000;
 interface Replica {
   readonly machine: Machine;
   readonly requests: Requests;
+  readonly commands: { readonly failures: FailedEntries };
   report(): AppReport;
 }
 
@@ -54,14 +56,16 @@ export function inspectService(deps: InspectDeps): MountedService {
     }),
     // The log has the inputs of all callers, also those that no query reveals.
     Log: method('admin', async (request, context) => {
-      const { limit, name, before, base } = request;
+      const { limit, name, failed, before, base } = request;
       const query = {
         limit: positive(limit),
+        failed: failed === true,
         name: name === undefined ? undefined : text(name),
         before: before === undefined ? undefined : positive(before),
       };
       const { host, replica } = await upToDate(deps, request, context);
-      return recentCommands(host, { ...query, base: base === undefined ? replica.machine.meta.base : text(base) });
+      const lastBase = base === undefined ? replica.machine.meta.base : text(base);
+      return recentCommands(host, { ...query, base: lastBase }, replica.commands.failures);
     }),
   };
   return { name: INSPECT_SERVICE, methods, maxCalls: MAX_CALLS };

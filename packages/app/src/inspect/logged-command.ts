@@ -15,7 +15,7 @@ export interface LoggedCommand {
   /** The key of the timer that has run the command. */
   readonly timer?: string | undefined;
   readonly shardKey?: string | undefined;
-  /** Only in a log of changes: the code of the command's error. */
+  /** The code of the command's error. With a log of calls, only a node that has run the command knows it. */
   readonly error?: string | undefined;
   /** Set if this is no command, but the entry that applies these migrations, or with `error` gives them up. */
   readonly migrations?: readonly string[] | undefined;

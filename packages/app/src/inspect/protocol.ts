@@ -28,6 +28,8 @@ export interface LogQuery {
   readonly limit: number;
   /** Only the commands with this name. */
   readonly name?: string | undefined;
+  /** Only failures. Older builds ignore it. */
+  readonly failed?: boolean | undefined;
   /** Only the entries below this index. */
   readonly before?: number | undefined;
   /** With a log of changes: `Meta.base` of the state before that index. */
@@ -45,6 +47,8 @@ export interface LogRecord extends LoggedCommand {
 export interface LogPage {
   /** The newest first. */
   readonly records: readonly LogRecord[];
+  /** With a log of calls: the highest searched index of a command of which the node does not know the outcome. */
+  readonly unknownUpTo?: number | undefined;
   /** The `before` of the next page. Undefined at the start of the log. */
   readonly next?: number | undefined;
   /** The `base` of the next page. */

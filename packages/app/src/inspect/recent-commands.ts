@@ -2,6 +2,7 @@ import { type AppHost, type Entry, EntryKind } from '@lolraft/raft-core';
 import { outcomeBy } from './entry-outcomes.js';
 import { listedAs, type LoggedCommand, readEntry } from './logged-command.js';
 import type { LogPage, LogQuery, LogRecord } from './protocol.js';
+import type { FailedEntries } from './failed-entries.js';
 
 /** @limit Characters of an input that `raftctl app log` shows. `raftctl log dump` also shows longer ones. */
 const MAX_LOGGED_INPUT = 64 * 1024;
@@ -15,14 +16,15 @@ const READ_BYTES = 1024 * 1024;
 type Log = Pick<AppHost, 'readLog' | 'clock'>;
 
 /** Searches the applied entries from the end. A page may be empty although another one follows. */
-export async function recentCommands(log: Log, query: LogQuery): Promise<LogPage> {
-  const { limit, name, before = Infinity } = query;
+export async function recentCommands(log: Log, query: LogQuery, failures?: FailedEntries): Promise<LogPage> {
+  const { limit, name, failed = false, before = Infinity } = query;
   let { base } = query;
+  let unknownUpTo: number | undefined;
   const records: LogRecord[] = [];
   let [length, scanned, count] = [0, 0, READ_ENTRIES];
   for (let next = before; ; ) {
     const read = await log.readLog?.(next, count, READ_BYTES);
-    if (read === undefined) return { records };
+    if (read === undefined) return { records, unknownUpTo };
     const { batch, lastIndex } = read;
     scanned += batch.byteLength;
     await new Promise<void>((resolve) => log.clock.defer(resolve));
@@ -38,12 +40,16 @@ export async function recentCommands(log: Log, query: LogQuery): Promise<LogPage
       if (outcome !== 'stale') base = entry?.changes?.base ?? base;
       const command = entry && listedAs(entry, outcome);
       if (command === undefined || (name !== undefined && command.name !== name)) continue;
-      const record = recordOf(stored, command);
+      const hasOutcome = entry?.changes !== undefined || command.migrations !== undefined;
+      if (!hasOutcome && failures?.knows(next) !== true) unknownUpTo ??= next;
+      const error = command.error ?? failures?.codeOf(next);
+      if (failed && error === undefined) continue;
+      const record = recordOf(stored, { ...command, error });
       records.push(record);
       length += JSON.stringify(record).length;
-      if (records.length >= limit || length >= PAGE_LENGTH) return { records, next, base };
+      if (records.length >= limit || length >= PAGE_LENGTH) return { records, next, base, unknownUpTo };
     }
-    if (scanned >= SCAN_BYTES) return { records, next, base };
+    if (scanned >= SCAN_BYTES) return { records, next, base, unknownUpTo };
     count = Math.min(2 * count, READ_ENTRIES);
   }
 }

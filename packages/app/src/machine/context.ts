@@ -4,6 +4,7 @@ import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
+import type { Trace } from '../tracing.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
 const MAX_DATE = 8.64e15;
@@ -22,6 +23,9 @@ export interface CommandInfo {
   readonly key: string | undefined;
   /** The id of the timer that has fired, if the ids of new tasks derive from it. */
   readonly timer?: string | undefined;
+  readonly isTimer?: true | undefined;
+  /** For its span and its tasks. The command must not get it, because replicas may differ in it. */
+  readonly trace?: Trace | undefined;
   /** With `timer`: see `INPUT_KEYS_SINCE`. */
   readonly hasInputKeys?: boolean | undefined;
   /** Whether the result is stored for an idempotency key. */
@@ -170,7 +174,10 @@ export class CommandScope {
   #add(task: NewTask): string {
     const { kind, name, input, due, since, orderingKey } = task;
     const id = this.#newId(task);
-    this.#change(id, { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0, since, orderingKey });
+    // A timer that renews itself would continue one trace for ever.
+    const trace = kind === 'timer' && this.#info.isTimer === true ? undefined : this.#info.trace;
+    const added = { id, key: this.#info.key ?? '', kind, name, input, due, attempts: 0, since, orderingKey };
+    this.#change(id, trace === undefined ? added : { ...added, trace });
     return id;
   }
 

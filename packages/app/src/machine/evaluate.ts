@@ -23,7 +23,7 @@ const MEMORY_DELAY = 60_000;
 export const NO_RESPONSE = new Uint8Array();
 
 /** Gets each command of the app that has run, or whose timer had an invalid input. */
-export type CommandListener = (kind: 'command' | 'timer', name: string, info: CommandInfo, hasFailed: boolean) => void;
+export type CommandListener = (kind: 'command' | 'timer', name: string, info: CommandInfo, error?: AppError) => void;
 
 /** The encoded result of a command, or an error. Other entries have no result. */
 export type Outcome = string | AppError | undefined;
@@ -57,7 +57,8 @@ export function beginEntry(target: Target, entry: Entry, index: number, maxExpir
   else if (now !== target.meta.now) target.meta = { ...target.meta, now };
   const { seed, key, ordering } = entry;
   const storesResult = entry.type === 'command' && entry.idempotency !== undefined;
-  return { index, now, seed, key, ordering, storesResult, maxExpired };
+  const trace = entry.type === 'command' ? entry.trace : undefined;
+  return { index, now, seed, key, trace, ordering, storesResult, maxExpired };
 }
 
 /** The response for an outcome that is no result. */
@@ -114,7 +115,7 @@ function call(
   const result = run(target, commands, name, input, info);
   const isPending = result instanceof AppError && (result.appCode === VERSION_PENDING || lacksMemory(target, result));
   if (idempotency !== undefined && !isPending) storeOutcome(target, idempotency, info, result);
-  target.onCommand?.('command', name, info, result instanceof AppError);
+  target.onCommand?.('command', name, info, result instanceof AppError ? result : undefined);
   return result;
 }
 
@@ -146,10 +147,11 @@ function fire(
   if (task?.kind !== 'timer' || task.error !== undefined) return undefined;
   if (commands.pendingError(entry.version) !== undefined) return undefined;
   target.tasks.delete(task.key, task.id);
+  const timerInfo: CommandInfo = { ...info, isTimer: true, trace: task.trace };
   const result =
     entry.error === undefined
       ? run(target, commands, task.name, entry.hasInput === true ? input : task.input, {
-          ...info,
+          ...timerInfo,
           now: Math.max(info.now, task.due),
           timer: entry.derivesIds && task.id,
           hasInputKeys: entry.hasInputKeys,
@@ -159,7 +161,7 @@ function fire(
     target.tasks.put({ ...task, due: info.now + RAISE_DELAY, lastError: result.message });
     return undefined;
   }
-  target.onCommand?.('timer', task.name, info, result instanceof AppError);
+  target.onCommand?.('timer', task.name, timerInfo, result instanceof AppError ? result : undefined);
   if (!(result instanceof AppError)) return result;
   if (lacksMemory(target, result)) {
     target.tasks.put({ ...task, due: info.now + MEMORY_DELAY, lastError: MEMORY_FULL });

@@ -2,6 +2,7 @@ import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core/clie
 import type { Manifest } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import type { InitialState } from '../calls/initial-state.js';
+import type { Trace } from '../tracing.js';
 
 /**
  * Requests and log entries of a declared app have one layout: the bytes 0xFF 0x4C, the format, a header as JSON, a line
@@ -66,6 +67,8 @@ export interface Request {
   /** Whether the client can read the data of an error in the response to a command. Older builds cannot. */
   readonly data?: true | undefined;
   readonly idempotencyKey?: string | undefined;
+  /** Only for a command. The app does not see the `traceparent` of the call that carries the request. */
+  readonly trace?: Trace | undefined;
   /** Only from an app that replicates changes: the caller's migrations, as `idsOf` gives them. */
   readonly migrations?: string | undefined;
   /** The paths of the input that the caller's own schema drops too: see `droppedBySchema`. */
@@ -182,6 +185,8 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly type: 'command';
       readonly name: string /** The version whose schemas validated the input. */;
       readonly version: number;
+      /** Older builds ignore it, so it must affect no result. */
+      readonly trace?: Trace | undefined;
       /** See `Request.data`. */
       readonly data?: true | undefined;
       readonly idempotency?: Idempotency | undefined;

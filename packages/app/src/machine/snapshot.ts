@@ -168,8 +168,8 @@ function* taskTexts(tasks: Iterable<TaskRecord>): Generator<[string]> {
 }
 
 function storedFields(task: Task): Task {
-  const { since, lastError, reached, build } = task;
-  return Object.assign(comparedFields(task), { since, lastError, reached, build });
+  const { since, lastError, reached, build, trace } = task;
+  return Object.assign(comparedFields(task), { since, lastError, reached, build, trace });
 }
 
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

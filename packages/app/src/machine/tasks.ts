@@ -6,6 +6,7 @@ import { heapBytesOfText } from '../state/heap-bytes.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
 import { hashOfResult, ResultIndex, type StoredResult } from './stored-results.js';
 import { byDueDate, type TaskPosition } from './task-order.js';
+import type { Trace } from '../tracing.js';
 
 /** A timer, an effect or a cron job that is pending or has failed. It is never changed in place. */
 export interface Task {
@@ -36,6 +37,8 @@ export interface Task {
 
   /** The date at which the delay until `due` began. Undefined if `due` is a fixed date, or has no delay. */
   readonly since?: number | undefined;
+  /** The parent of its spans. */
+  readonly trace?: Trace | undefined;
   /** What is known of the last failed attempt, beyond `error`. */
   readonly lastError?: string | undefined;
   /** For a cron job whose schedule has gone back with the clock: the date that it had reached. */

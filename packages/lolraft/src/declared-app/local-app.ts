@@ -8,13 +8,14 @@ export interface LocalApp {
 
 /** For the status page, which omits the functions that nothing has called. */
 export function appOverview(local: LocalApp): AppOverview {
-  const { name, version, migrations, members, calls, tasks } = local.localReport();
+  const { name, version, migrations, members, calls, errors, tasks } = local.localReport();
   return {
     name,
     version,
     migrations,
     members: migrations === undefined ? members : {},
     calls: calls.filter((count) => count.calls > 0),
+    errors,
     tasks,
   };
 }

@@ -58,7 +58,7 @@ const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 /** A linearizable read reaches the app only after the node has caught up. It does not matter what the app says. */
 const barrier: Barrier = async (group, options) => {
   try {
-    await group.read(PROBE_QUERY, options);
+    await group.probe(PROBE_QUERY, options);
   } catch (error) {
     if (!(error instanceof RaftError && FROM_THE_APP.has(error.code)) || group.failure !== undefined) throw error;
   }

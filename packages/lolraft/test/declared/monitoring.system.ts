@@ -52,6 +52,35 @@ async function expectErrorData(client: Pick<DeclaredClient<typeof app>, 'command
   await rejects(client.commands.book('long'), { data: { issues: [{ path: [], message: 'too long' }] } });
 }
 
+async function showsFailures(url: string | undefined, ...rows: string[]): Promise<void> {
+  let text = '';
+  const hasRows = async (): Promise<boolean> => {
+    text = (await (await fetch(`${url}/status`)).text()).replaceAll(/(<[^>]*>)+/g, ' ');
+    return rows.every((row) => text.includes(row));
+  };
+  await until(hasRows, () => text);
+  expect(text).not.to.include('all is well');
+}
+
+describe('the status page of each node', () => {
+  for (const replicate of ['calls', 'changes'] as const)
+    it(`names the failed commands of a log of ${replicate}, and counts no check of readiness`, async () => {
+      await using nodes = new LocalCluster();
+      nodes.members = await freeMembers(['n1', 'n2']);
+      const options = { app: defineApp({ ...app, replicate }), http: 0, statusPage: true };
+      const failedReads: string[] = [];
+      const run = async (id: string) => {
+        const node = nodes.adopt(await start({ ...nodes.options(id), ...options }));
+        node.raft.events.on('readFailed', ({ code }) => failedReads.push(code));
+        await until(() => node.health().ready, `${id} is ready`);
+        await rejects(node.commands.crash(FORGED));
+        await showsFailures(node.httpUrl, 'crash command COMMAND_FAILED 2');
+      };
+      await Promise.all(['n1', 'n2'].map(run));
+      expect(failedReads).to.deep.equal([]);
+    });
+});
+
 describe('the data of an AppError', () => {
   it('reaches a client through a follower', async () => {
     await using service = await Service.of(app, 2);
@@ -115,6 +144,7 @@ for (const kind of [app, sharded])
         const page = await (await fetch(`${node.httpUrl}/status`)).text();
         return ['<dd>theater</dd>', 'App version', '<b>book</b>', '<b>print</b>'].every((text) => page.includes(text));
       }, 'the page shows the app');
+      await showsFailures(node.httpUrl, 'book command INVALID_INPUT 1', 'free query SOLD_OUT', 'mail effect – 1');
 
       const logged = nodes.lines.filter((line) => line.includes('all is well'));
       expect(logged).to.have.length(2);

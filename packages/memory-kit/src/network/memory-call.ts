@@ -12,6 +12,7 @@ import {
   type Outcome,
 } from '@lolraft/raft-core';
 import type { Endpoint } from './exchange.js';
+import { detachedClock } from '@lolraft/raft-core/internal';
 
 /**
  * A client's call or stream, which is also the node's `CallContext`. It ends with the response, or as soon as it is
@@ -39,7 +40,7 @@ export class MemoryCall implements CallContext {
     this.tracestate = tracestate;
     this.credential = credential;
     this.forwarded = forwarded;
-    this.#clock = clock;
+    this.#clock = detachedClock(clock);
     this.#onFailure = onFailure;
     this.#deadline = timeout === undefined ? Infinity : clock.now() + timeout;
     const onAbort = (): void => this.fail(new AbortedError(this.#outcome, signal?.reason));

@@ -1,4 +1,4 @@
-import type { Clock, RaftHost } from '@lolraft/raft-core';
+import { AppError, type Clock, type RaftError, type RaftHost } from '@lolraft/raft-core';
 
 /** A chart has this many points, each for an interval of this many milliseconds. */
 export const POINTS = 60;
@@ -11,11 +11,20 @@ export interface Chart {
   readonly lines: readonly { readonly name: string; readonly values: readonly (number | undefined)[] }[];
 }
 
-type Kind = 'entries' | 'writes' | 'reads' | 'failed' | 'disk';
+type Kind = 'entries' | 'writes' | 'reads' | 'retryable' | 'failed' | 'disk';
 
 interface Total {
   count: number;
   milliseconds: number;
+}
+
+/** Undefined for a redirect, and for a call that its caller has cancelled. */
+function kindOf(error: RaftError): Kind | undefined {
+  const appCode = error instanceof AppError ? error.appCode : undefined;
+  if (error.code === 'NOT_LEADER' || error.code === 'ABORTED' || appCode === 'SHARD_NOT_HERE') return undefined;
+  if (error.code === 'DEADLINE_EXCEEDED') return 'failed';
+  // Clients send these calls again, so their callers see nothing during a handover or a deploy.
+  return error.retryable || appCode === 'VERSION_PENDING' ? 'retryable' : 'failed';
 }
 
 /** The recent rates and latencies of a host. It needs no timer, and its size does not depend on the groups. */
@@ -35,9 +44,10 @@ export class Activity implements Disposable {
         times.length,
         times.reduce((sum, time) => sum + time, 0),
       );
-    // A redirect to the leader is no failure for the client.
-    const onFailure = ({ code }: { readonly code: string }): void =>
-      this.#add('failed', code === 'NOT_LEADER' ? 0 : 1, 0);
+    const onFailure = ({ error }: { readonly error?: RaftError }): void => {
+      const kind = error && kindOf(error);
+      if (kind !== undefined) this.#add(kind, 1, 0);
+    };
     this.#unsubscribers = [
       events.on('batchApplied', ({ entries }) => this.#add('entries', entries, 0)),
       events.on('writesDone', ({ milliseconds }) => onCalls('writes', milliseconds)),
@@ -76,7 +86,11 @@ export class Activity implements Disposable {
       total === undefined || total.count === 0 ? undefined : total.milliseconds / total.count;
     return [
       { title: 'Applied entries', unit: '/s', lines: [line('entries', rate)] },
-      { title: 'Calls', unit: '/s', lines: [line('writes', rate), line('reads', rate), line('failed', rate)] },
+      {
+        title: 'Calls',
+        unit: '/s',
+        lines: [line('writes', rate), line('reads', rate), line('retryable', rate), line('failed', rate)],
+      },
       { title: 'Mean call latency', unit: 'ms', lines: [line('writes', mean), line('reads', mean)] },
       { title: 'Mean disk latency', unit: 'ms', lines: [line('disk', mean)] },
     ];

@@ -30,6 +30,7 @@ export interface AppOverview {
   /** The version of each member's code, by its id. */
   readonly members: Readonly<Record<string, number>>;
   readonly calls: readonly CallRow[];
+  readonly errors?: readonly ErrorRow[];
   readonly tasks: readonly TaskRow[];
 }
 
@@ -39,6 +40,17 @@ export interface CallRow {
   readonly name: string;
   readonly calls: number;
   readonly failures: number;
+}
+
+/** The failures of one function with one code. */
+export interface ErrorRow {
+  readonly kind: string;
+  readonly name: string;
+  /** Undefined if a handler has thrown no `AppError`. */
+  readonly code: string | undefined;
+  readonly count: number;
+  /** Of the last one, in milliseconds since 1970. */
+  readonly date: number;
 }
 
 /** The timers, effects or cron runs of one name. */

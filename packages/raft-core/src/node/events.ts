@@ -106,14 +106,26 @@ export interface HostEvents {
   /** Writes have succeeded. Has the latency of each. */
   writesDone: { readonly group: GroupId; readonly milliseconds: readonly number[] };
   /** A write has failed: it was refused, or its outcome is unknown. */
-  writeFailed: { readonly group: GroupId; readonly code: ErrorCode; readonly outcome: Outcome };
+  writeFailed: {
+    readonly group: GroupId;
+    readonly code: ErrorCode;
+    readonly outcome: Outcome;
+    /** @internal */
+    readonly error?: RaftError;
+  };
   /** Reads of one level have succeeded. Has the latency of each. */
   readsDone: {
     readonly group: GroupId;
     readonly level: ReadLevel['type'];
     readonly milliseconds: readonly number[];
   };
-  readFailed: { readonly group: GroupId; readonly level: ReadLevel['type']; readonly code: ErrorCode };
+  readFailed: {
+    readonly group: GroupId;
+    readonly level: ReadLevel['type'];
+    readonly code: ErrorCode;
+    /** @internal */
+    readonly error?: RaftError;
+  };
   /** One write of the storage, over `groups` groups, is durable; housekeeping alone has no entries. */
   diskWritten: {
     readonly milliseconds: number;

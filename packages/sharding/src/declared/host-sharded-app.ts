@@ -78,6 +78,7 @@ export function hostShardedApp<A extends DeclaredApp>(
         ...[...running.values()].map(({ replica }) => replica.report()),
       ]),
       calls: workers.calls.list(),
+      errors: workers.calls.errors.list(),
     }),
     pauseWork: () => void (workers.isPaused = true),
     failedMigrations: () =>

@@ -1,11 +1,16 @@
+import { detached } from '@lolraft/raft-core/internal';
 import type { Channel, ChannelEvents } from './channel.js';
 
 /** WebSocket's code for a connection that has ended without a closing handshake. */
 const BROKEN = 1006;
 
+function defer(callback: () => void): void {
+  setImmediate(detached, callback);
+}
+
 /**
  * One end of a channel within the process. Frames arrive through `setImmediate`, so a loop of calls cannot starve
- * timers and sockets.
+ * timers and sockets. As from a socket, they arrive without the async context of their sender.
  */
 export class LocalChannel implements Channel {
   readonly remote = 'this process';
@@ -58,7 +63,7 @@ export class LocalChannel implements Channel {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    setImmediate(() => {
+    defer(() => {
       this.#isScheduled = false;
       this.#deliver();
       if (this.isOpen && this.unsent === 0) this.#events?.onDrain();
@@ -82,7 +87,7 @@ export class LocalChannel implements Channel {
     if (!this.isOpen) return;
     const ends = [this, this.other];
     for (const end of ends) end.isOpen = false;
-    setImmediate(() => {
+    defer(() => {
       for (const end of ends) end.#deliver();
       this.#discard();
       for (const end of ends) {

@@ -32,6 +32,16 @@ describe('the files of the starter', () => {
     for (const { file, text } of excerpts) expect(joined(read(`starter/${file}`))).to.include(joined(text));
   });
 
+  it('start the image as "npm start" does', () => {
+    const command = JSON.parse(/^CMD (.*)$/m.exec(read('starter/Dockerfile'))![1]!) as string[];
+    expect(command.join(' ')).to.equal(JSON.parse(read('starter/package.json')).scripts.start);
+  });
+
+  it('show each of their own errors to the user', () => {
+    const codes = (read('starter/src/app.ts') + read('starter/src/server.ts')).match(/(?<=new AppError\()'\w+'/g);
+    expect(read('starter/src/router.ts')).to.include(`new Set([${codes?.join(', ')}])`);
+  });
+
   it("have values that fit the chart's schema", () => {
     const schema = JSON.parse(read('deploy/helm/lol/values.schema.json')) as AnySchema;
     const validate = new Ajv({ strict: false }).compile(schema);

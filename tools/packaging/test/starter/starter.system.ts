@@ -58,7 +58,7 @@ describe('the starter', function () {
         redirect: 'manual',
       });
 
-    function cookieOf(user: string, seconds = 600, secret = SECRET): string {
+    function cookieOf(user: unknown, seconds = 600, secret = SECRET): string {
       const parts = [{ alg: 'HS256' }, { user, id: 'x', exp: Math.ceil(Date.now() / 1000) + seconds }];
       const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
       return `login=${text}.${createHmac('sha256', secret).update(text).digest('base64url')}`;
@@ -68,8 +68,8 @@ describe('the starter', function () {
       await once(socket, 'open');
       return socket;
     }
-    async function call(socket: WebSocket, path: string, input: object): Promise<string> {
-      socket.send(JSON.stringify({ id: 1, method: 'mutation', params: { path, input } }));
+    async function call(socket: WebSocket, path: string, input: object, method = 'mutation'): Promise<string> {
+      socket.send(JSON.stringify({ id: 1, method, params: { path, input } }));
       return String(
         await ends(
           once(socket, 'message').then(([message]) => message),
@@ -121,6 +121,29 @@ describe('the starter', function () {
       }
       socket.close();
       nodes.check();
+    });
+
+    it('shows no internal error of a call or watch, and logs the line of the source', async () => {
+      const hidden = { code: -32603, message: 'Something went wrong.', data: { retry: false } };
+      const logs = (pattern: RegExp) => until(() => IDS.some((id) => pattern.test(nodes.log(id))), String(pattern));
+      // This user has no row, so the command throws a TypeError.
+      const ghost = await open(cookieOf('ghost'));
+      expect(JSON.parse(await call(ghost, 'topUp', { key: '1' })).error).to.deep.equal(hidden);
+      const source = readFileSync(project.path('src/app.ts'), 'utf8').split('\n');
+      await logs(new RegExp(`src/app\\.ts:${source.findIndex((line) => line.includes('row.balance')) + 1}:`));
+      expect(await call(ghost, 'book', { key: '2', seat: 'Z9' })).to.include('There is no such seat.');
+      expect(JSON.parse(await call(ghost, 'book', { key: '2', seat: 'Z8' })).error).to.deep.equal(hidden);
+      await logs(/IDEMPOTENCY_KEY_REUSED/);
+
+      // Neither the schema nor SQLite accepts this name.
+      const invalid = await open(cookieOf({ name: 'ghost' }));
+      expect(JSON.parse(await call(invalid, 'topUp', { key: '1' })).error).to.deep.equal(hidden);
+      const errors: unknown[] = [];
+      invalid.on('message', (message: Buffer) => errors.push(JSON.parse(String(message)).error));
+      await call(invalid, 'view', {}, 'subscription');
+      expect(await until(() => errors.find(Boolean), 'the watch fails')).to.deep.equal(hidden);
+      expect((await fetch(`${origin()}/app.js.map`)).status).to.equal(404);
+      for (const socket of [ghost, invalid]) socket.close();
     });
 
     it('runs only the listed commands, as the user of the login, with keys for each user', async () => {

@@ -44,13 +44,15 @@ Examples:
 `;
 
 const LOG_HELP = `
-The newest command comes last. The log reaches back to its last compaction. It also has commands that have failed.
+The newest command comes last. The log reaches back to its last compaction. A failed command has its code.
+With a log of calls, the leader knows only the failures that it has applied since its start.
 It has the input of a timer only if the command has a schema.
-With replicate: 'changes', it marks failures, omits long inputs, and lists migrations under the name "(migration)".
+With replicate: 'changes', it omits long inputs, and lists migrations under the name "(migration)".
 On shards, the commands of all groups are merged by date, unless --group names one.
 
 Examples:
   raftctl app log
+  raftctl app log --failed
   raftctl app log --name cancel --limit 100 --json
 `;
 
@@ -150,6 +152,7 @@ export function appCommand(calls: Calls): Command {
       .description('show the recent commands with their inputs; needs the role admin')
       .option('--limit <count>', 'how many', '20')
       .option('--name <name>', 'only calls of this command')
+      .option('--failed', 'only commands that have failed')
       .addHelpText('after', LOG_HELP)
       .action(action(async () => (await import('./log.js')).log)),
     exportCommand(calls),

@@ -1,4 +1,4 @@
-import type { LogQuery, LogRecord } from '@lolraft/app/internal';
+import type { LogPage, LogQuery, LogRecord } from '@lolraft/app/internal';
 import { EXIT, table } from '@lolraft/cli';
 import { entryCells, shownCommand } from '../../app-entries.js';
 import type { Call } from '../../command.js';
@@ -6,15 +6,21 @@ import { parseLimit } from './limit.js';
 import type { RemoteApp } from './remote-app.js';
 
 type Found = LogRecord & { readonly group: string };
+type Search = Pick<LogPage, 'unknownUpTo'> & { readonly found: Found[] };
 
 export async function log(
   app: RemoteApp,
-  call: Call<{ readonly limit: string; readonly name?: string }>,
+  call: Call<{ readonly limit: string; readonly name?: string; readonly failed?: boolean }>,
 ): Promise<number> {
-  const query = { limit: parseLimit(call.options.limit), name: call.options.name };
+  const { limit, name, failed = false } = call.options;
+  const query = { limit: parseLimit(limit), name, failed };
   let newest: Found[] = [];
-  for (const group of call.namedGroup === undefined ? await app.groups() : [call.namedGroup])
-    newest = mergeByDate(newest, await newestOf(app, group, query), query.limit);
+  for (const group of call.namedGroup === undefined ? await app.groups() : [call.namedGroup]) {
+    const { found, unknownUpTo } = await newestOf(app, group, query);
+    newest = mergeByDate(newest, found, query.limit);
+    if (failed && unknownUpTo !== undefined)
+      call.terminal.note(`the leader of ${group} does not know which commands up to index ${unknownUpTo} have failed`);
+  }
   const commands = newest.reverse().map((each) => ({ group: each.group, index: each.index, ...shownCommand(each) }));
   const rows = [
     ['GROUP', 'INDEX', 'DATE', 'NAME', 'INPUT'],
@@ -23,7 +29,7 @@ export async function log(
   call.show(
     () =>
       commands.length === 0
-        ? 'no commands since the last compaction of the log'
+        ? `no ${failed ? 'known failures' : 'commands'} since the last compaction of the log`
         : table(rows.map((row) => (app.description.isSharded ? row : row.slice(1)))),
     () => ({ commands }),
   );
@@ -31,16 +37,19 @@ export async function log(
 }
 
 /** The newest first. Of the entries of one call, it keeps the earliest, which is the one that has run. */
-async function newestOf(app: RemoteApp, group: string, { limit, name }: LogQuery): Promise<Found[]> {
+async function newestOf(app: RemoteApp, group: string, { limit, name, failed }: LogQuery): Promise<Search> {
   const found = new Map<string | number, Found>();
   let before: number | undefined;
   let base: string | undefined;
+  let unknownUpTo: number | undefined;
   do {
-    const page = await app.inGroup('Log', { group, name, before, base, limit: limit - found.size });
-    for (const record of page.records) found.set(record.call ?? record.index, { ...record, group });
+    const page = await app.inGroup('Log', { group, name, failed, before, base, limit: limit - found.size });
+    for (const record of page.records)
+      if (failed !== true || record.error !== undefined) found.set(record.call ?? record.index, { ...record, group });
+    unknownUpTo ??= page.unknownUpTo;
     ({ next: before, base } = page);
   } while (before !== undefined && found.size < limit);
-  return [...found.values()].sort((a, b) => b.index - a.index);
+  return { found: [...found.values()].sort((a, b) => b.index - a.index), unknownUpTo };
 }
 
 /** Both lists have the newest first. Unlike a sort, this keeps the order of a group whose clock was set back. */

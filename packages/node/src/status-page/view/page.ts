@@ -13,7 +13,7 @@ import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
 import { refresh } from './refresh.js';
 import { STYLE } from './style.js';
-import { callTable, memberTable, moveTable, shardTable, taskTable } from './tables.js';
+import { callTable, errorTable, memberTable, moveTable, shardTable, taskTable, utcText } from './tables.js';
 
 export interface PageContent {
   readonly node: string;
@@ -53,11 +53,11 @@ export function pageHeaders(): Record<string, string> {
 /** The page names no path, so it works under any prefix. `main` always has the same children, as `refresh` needs. */
 export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
   const { summary, members, shards = [], moves = [], notes = [], app } = report;
-  const { calls = [], tasks = [] } = app ?? {};
+  const { calls = [], errors = [], tasks = [] } = app ?? {};
   const merged = mergeProblems(report.problems);
   const problems = WORST_FIRST.flatMap((level) => merged.filter(({ severity }) => severity === level));
   const headline = headlineOf(problems);
-  const pages = Math.max(...[members, shards, moves, calls, tasks].map(pageCount));
+  const pages = Math.max(...[members, shards, moves, calls, errors, tasks].map(pageCount));
   const page = Math.min(wanted, pages);
   const counted = `at ${node} since its start; only a leader counts commands and tasks`;
   const ofApp = app === undefined ? [] : appFacts(app);
@@ -80,7 +80,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 <main id="lol-status">
   <header>
     <span><b>lol</b> cluster <code>${cluster?.slice(0, 8)}</code> as seen by <b>${node}</b></span>
-    <small>updated ${time.toISOString().slice(0, 19).replace('T', ' ')} UTC</small>
+    <small>updated ${utcText(time)}</small>
   </header>
   <div id="lost" class="banner error" role="alert">
     <h1>No connection to ${node}</h1>
@@ -93,6 +93,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   <section id="summary">${overview}</section>
   <section id="members">${memberTable(rowsOf(members, page), node, app)}</section>
   <section id="tasks">${taskTable(rowsOf(tasks, page), report.shards && `of the shards on ${node}`)}</section>
+  <section id="failures">${errorTable(rowsOf(errors, page), node)}</section>
   <section id="calls">${callTable(rowsOf(calls, page), counted)}</section>
   <section id="charts">${chartList(charts, node)}</section>
   <section id="moves">${moveTable(rowsOf(moves, page))}</section>

@@ -27,7 +27,7 @@ nav { display: flex; justify-content: center; gap: 24px; }
 .note { margin-top: 8px; }
 
 .ok { --tone: var(--ok); }
-.warning { --tone: var(--warning); }
+.warning, .retryable { --tone: var(--warning); }
 .error, .failed { --tone: var(--error); }
 .unknown { --tone: var(--muted); }
 .entries, .writes, .disk { --tone: var(--first); }

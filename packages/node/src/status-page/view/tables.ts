@@ -1,5 +1,13 @@
 import { durationText } from '@lolraft/raft-core/internal';
-import type { AppOverview, CallRow, MemberRow, MoveRow, ShardRow, TaskRow } from '@lolraft/raft-client/internal';
+import type {
+  AppOverview,
+  CallRow,
+  ErrorRow,
+  MemberRow,
+  MoveRow,
+  ShardRow,
+  TaskRow,
+} from '@lolraft/raft-client/internal';
 import { type Content, type Html, html } from './html.js';
 
 type State = MemberRow['state'] | ShardRow['state'];
@@ -25,6 +33,8 @@ const badge = ({ state }: { readonly state: State }): Html => html`<span class="
 const count = (value: number): string => value.toLocaleString('en-US');
 const failures = (value: number): Content => (value === 0 ? 0 : html`<b class="failed">${count(value)}</b>`);
 const code = (text: string | undefined): Content => text && html`<code>${text}</code>`;
+
+export const utcText = (date: Date): string => `${date.toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /** Omits the columns that are undefined in all rows. */
 function table<Row>(title: string, rows: readonly Row[], all: readonly Column<Row>[], remark?: string): Content {
@@ -97,4 +107,15 @@ export function taskTable(rows: readonly TaskRow[], remark: string | undefined):
     ['Oldest due for', ({ lag }) => (lag > 0 ? durationText(lag) : '–'), 'number'],
   ];
   return table('Tasks', rows, columns, remark);
+}
+
+export function errorTable(rows: readonly ErrorRow[], node: string): Content {
+  const columns: Column<ErrorRow>[] = [
+    ['Name', ({ name }) => html`<b>${name}</b>`],
+    ['Kind', ({ kind }) => kind],
+    ['Code', (row) => code(row.code), 'wide'],
+    ['Count', (row) => failures(row.count), 'number'],
+    ['Last', ({ date }) => utcText(new Date(date)), 'wide'],
+  ];
+  return table('Failures', rows, columns, `that ${node} has run or applied since its start`);
 }

@@ -74,9 +74,9 @@ export class GroupReads {
     const { host, applier } = this.#deps;
     const level = levelOf(options);
     const refusal = this.#refuse(level, options, failure);
-    const meter = this.#meter(level.type);
+    const meter = caller.isProbe === true ? undefined : this.#meter(level.type);
     if (refusal !== undefined) {
-      meter.failed(refusal);
+      meter?.failed(refusal);
       caller.reject(refusal);
       return;
     }
@@ -86,7 +86,7 @@ export class GroupReads {
       caller,
       isLocal: level.type === 'local' && caller.readState === undefined,
       // No timer here: the queue tracks the deadlines of all reads.
-      settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
+      settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter?.begin(caller) ?? caller),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
       signal: options.signal,
       position: 0,
@@ -95,7 +95,7 @@ export class GroupReads {
       this.#queue.queue(read, level.type);
       this.#deps.wake();
     } else if (level.minIndex <= applier.applied && this.#mayQuery) {
-      meter.flushSoon();
+      meter?.flushSoon();
       this.#queryOrDefer(read);
     } else {
       this.#queue.wait(read, level.minIndex);
@@ -112,8 +112,8 @@ export class GroupReads {
         onDone: (milliseconds) => {
           host.events.emit('readsDone', { group, level, milliseconds });
         },
-        onFailed: ({ code }) => {
-          host.events.emit('readFailed', { group, level, code });
+        onFailed: (error) => {
+          host.events.emit('readFailed', { group, level, code: error.code, error });
         },
       });
       this.#meters.set(level, meter);

@@ -97,8 +97,8 @@ export class GroupWrites {
       onDone: (milliseconds) => {
         host.events.emit('writesDone', { group, milliseconds });
       },
-      onFailed: ({ code, outcome }) => {
-        host.events.emit('writeFailed', { group, code, outcome });
+      onFailed: (error) => {
+        host.events.emit('writeFailed', { group, code: error.code, outcome: error.outcome, error });
       },
     });
     this.sessionRoom = new SessionCapacity(host.clock, () => {

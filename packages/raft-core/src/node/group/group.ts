@@ -130,6 +130,12 @@ export class RaftGroup {
     return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
   }
 
+  /** @internal A read for the node's own checks. The app may refuse it, so it does not count as a call. */
+  probe(payload: Uint8Array, options: CallerOptions): Promise<ReadResult> {
+    const { reads, failure } = this.#driver;
+    return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, isProbe: true }));
+  }
+
   /**
    * Takes a snapshot of this node's applied state, and waits until `readSnapshot` can read it.
    * @throws {RaftError} if it cannot be stored, or the host has no snapshot store.

@@ -9,6 +9,8 @@ export interface ReadResult<T = Uint8Array> {
 
 /** Receives the result of a read. */
 export interface ReadCaller extends Settle<ReadResult> {
+  /** See `RaftGroup.probe`. */
+  readonly isProbe?: true;
   /** Fires if a remote caller cancels or disconnects. Its first use allocates it, so only slow queries use it. */
   readonly signal?: AbortSignal;
   /** See `AppHost.readState`. */

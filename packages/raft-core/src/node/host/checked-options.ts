@@ -23,6 +23,7 @@ import type { Mounting } from '../../ports/mounted-service.js';
 import type { GroupOptions, HostOptions, NewGroupOptions } from './host-options.js';
 import { HOST_RULES, restoreRule } from './host-rules.js';
 import type { OptionsInput } from '../../input/options-input.js';
+import { detachedClock } from '../../internal/detached.js';
 
 export interface CheckedHostOptions {
   readonly id: NodeId;
@@ -120,7 +121,7 @@ export function checkedOptions(input: HostOptions): CheckedHostOptions {
     problems: options.problems ?? [],
     services: options.services ?? [],
     autoRenew: options.autoRenew,
-    clock: options.clock ?? systemClock(),
+    clock: detachedClock(options.clock ?? systemClock()),
     consensus: consensusOptions({
       ...options.consensus,
       maxAppendBytes:

@@ -55,6 +55,7 @@ import { Scheduler } from './scheduler.js';
 import { waitFor } from '../wait-for.js';
 import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 import { dateOf } from '../system-clock.js';
+import { detached } from '../../internal/detached.js';
 
 /** The restore sources of the groups that are not in the storage yet. */
 function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
@@ -239,7 +240,12 @@ export class RaftHost {
    * @param build the cluster versions that this node supports, for tests of mixed-version clusters.
    * @throws {RaftError} that says what to do. The transport and the stores are closed then.
    */
-  static async start(input: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
+  static start(input: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
+    // A request may start the host, and its sockets would keep that context.
+    return detached(() => RaftHost.#open(input, build));
+  }
+
+  static async #open(input: MountingHostOptions, build: VersionRange): Promise<RaftHost> {
     let host: RaftHost | undefined;
     try {
       const options = checkedOptions(input);
