@@ -125,9 +125,9 @@ export function heapBytesOfRecord(record: TaskRecord | Omit<Task, 'sequence'> | 
   if (record === undefined || record.kind === 'fragment') return 0;
   const head = RECORD_BYTES + 2 * record.key.length;
   if ('text' in record) return head + heapBytesOfText(record.text);
-  const { input, orderingKey, error = '', lastError = '' } = record;
+  const { input, orderingKey, error = '', lastError = '', trace = '' } = record;
   const ordering = orderingKey === undefined ? 0 : ORDERING_BYTES + 2 * orderingKey.length;
-  return head + heapBytesOfText(input) + ordering + error.length + lastError.length;
+  return head + heapBytesOfText(input) + ordering + error.length + lastError.length + trace.length;
 }
 
 /** The tasks of one queue that have the same kind and name. It is never empty. */

@@ -17,7 +17,7 @@ import {
   type WriteOptions,
 } from '@lolraft/raft-client';
 import { AppError, MethodNotFoundError, unwrapResponse } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { detached, onAbort } from '@lolraft/raft-core/internal';
 import type { Cluster } from './cluster.js';
 
 /** A real client whose calls also drive the test cluster. */
@@ -86,7 +86,7 @@ export class ClusterClient extends RaftClient {
     let wake = (): void => undefined;
     const onChange = (): void => wake();
     const check = this.#cluster.watchCheck(this.#withKey(query));
-    check();
+    detached(check);
     listeners.add(check).add(onChange);
     const stopListening = onAbort(signal, onChange);
     try {

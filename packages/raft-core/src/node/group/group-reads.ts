@@ -74,7 +74,8 @@ export class GroupReads {
     const { host, applier } = this.#deps;
     const level = levelOf(options);
     const refusal = this.#refuse(level, options, failure);
-    const meter = caller.isProbe === true ? undefined : this.#meter(level.type);
+    // The node's own reads are no calls.
+    const meter = caller.isProbe === true || caller.readState !== undefined ? undefined : this.#meter(level.type);
     if (refusal !== undefined) {
       meter?.failed(refusal);
       caller.reject(refusal);
