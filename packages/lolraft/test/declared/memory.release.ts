@@ -1,8 +1,8 @@
-import { ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from '../../src/index.js';
 import { BUILDS } from './support/growing.js';
-import { launch, untilRefused } from './support/small-heaps.js';
+import { launch, newCluster, untilRefused } from './support/small-heaps.js';
 
 const TIMEOUT = 120_000;
 const HEAP = 192;
@@ -15,7 +15,7 @@ const ROWS = {
 describe('a state at its memory limit', () => {
   for (const [kind, input] of Object.entries(ROWS))
     it(`fits a snapshot install, a restart and a migration, with ${kind}`, async () => {
-      await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
+      await using cluster = await newCluster('n1', 'n2', 'n3');
       const launchAll = (build: keyof typeof BUILDS) =>
         Promise.all(cluster.nodes.map(({ id }) => launch(cluster, id, build, HEAP)));
       await launchAll('changes');
@@ -38,12 +38,12 @@ describe('a state at its memory limit', () => {
       await cluster.terminate('n3');
       for (let i = 0; i < 10; i++) await app.commands.add({ count: 0, text: '' });
       for (const address of cluster.addresses.slice(0, 2)) await app.client.takeSnapshot(address);
-      await cluster.launch('n3');
-      await until(
-        () => cluster.log('n3').includes('installed'),
-        () => `n3 installs a snapshot: ${cluster.log('n3')}`,
-      );
+      await cluster.start('n3');
       await allApply();
+      const metrics = cluster.nodes.map(async ({ httpPort }) =>
+        (await fetch(`http://127.0.0.1:${httpPort}/metrics`)).text(),
+      );
+      expect((await Promise.all(metrics)).join()).to.match(/^lol_raft_snapshot_served_bytes_total\S*"n3"\S* [1-9]/m);
 
       for (const { id } of cluster.nodes) await cluster.kill(id);
       await launchAll('migrated');

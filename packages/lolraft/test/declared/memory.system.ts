@@ -1,13 +1,13 @@
-import { ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from '../../src/index.js';
 import { BUILDS } from './support/growing.js';
-import { launch, untilRefused } from './support/small-heaps.js';
+import { launch, newCluster, untilRefused } from './support/small-heaps.js';
 
 describe('an app that outgrows a small heap', () => {
   for (const mode of ['calls', 'changes'] as const)
     it(`shows it in the log, the status and the metrics, and can delete, with a log of ${mode}`, async () => {
-      await using cluster = await new ProcessCluster().add('n1');
+      await using cluster = await newCluster('n1');
       await launch(cluster, 'n1', mode, 96);
       await using app = connect(BUILDS[mode], cluster.addresses, { timeout: 60_000 });
       const add = () => app.commands.add({ count: 10, text: 'x'.repeat(100_000) });

@@ -5,3 +5,4 @@ import { BUILDS } from './growing.js';
 const [build, options = ''] = process.argv.slice(2);
 const node = await start({ ...JSON.parse(options), app: BUILDS[build as keyof typeof BUILDS] });
 await node.raft.tune({ 'compaction.trailingEntries': 0 });
+console.log('has started');

@@ -167,13 +167,19 @@ export const DECLARED: readonly Mutant[] = [
     'for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);',
     '',
   ),
-  app('shard-import-loses-tasks', MOVES, 'shards/shard-replica', 'machine.tasks.put(task, false);', ''),
+  app(
+    'shard-import-loses-tasks',
+    MOVES,
+    'shards/shard-replica',
+    'machine.tasks.put(shiftExpiry(task, shift), false);',
+    '',
+  ),
   app(
     'shard-import-queues-tasks-before-it-serves',
     TASKS,
     'shards/shard-replica',
-    'machine.tasks.put(task, false)',
-    'machine.tasks.put(task, true)',
+    'machine.tasks.put(shiftExpiry(task, shift), false)',
+    'machine.tasks.put(shiftExpiry(task, shift), true)',
   ),
   app(
     'shard-tasks-stay-queued-after-their-key-left',
