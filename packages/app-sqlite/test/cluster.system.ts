@@ -306,7 +306,7 @@ describe('nodes with SQLite', function () {
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);
     const endless = failure(client.commands.sql(`${numbers(1e18)} INSERT INTO t (v) SELECT count(*) FROM n`));
-    const blocked = /the entry at index (\d+) has blocked/;
+    const blocked = /the command sql at index (\d+) has blocked/;
     await cluster.logged(blocked);
     await cluster.stop('n1');
     await client.close();

@@ -205,6 +205,19 @@ export type Migration<S> =
   | WithDefaultParameters<[state: S & Record<string, unknown>, context: MigrationContext]>
   | { readonly rows: RowMigrations<S> };
 
+/**
+ * Milliseconds of processor time after which a call fails with `TIME_LIMIT_EXCEEDED`, or `Infinity`. The defaults are
+ * for `replicate: 'changes'`. A log of calls has none.
+ */
+export interface TimeLimits {
+  /** Only with `replicate: 'changes'`. Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
+  readonly command?: number | undefined;
+  /** Also for each run of a watch. Default: 1,000. */
+  readonly query?: number | undefined;
+  /** The elapsed time of a query's statements with `allInWorker`. Default: 60,000. */
+  readonly worker?: number | undefined;
+}
+
 /** The parts of the argument of `defineApp` that decide what the log holds, and how deploys work. */
 export interface ReplicationOptions<S, Mode> {
   /**
@@ -222,6 +235,8 @@ export interface ReplicationOptions<S, Mode> {
    * could drop a new field of their input. At their timeout, they fail with `VERSION_PENDING`. Default: false.
    */
   readonly waitForVersion?: boolean | undefined;
+  /** A change needs no new version. */
+  readonly timeLimits?: TimeLimits | undefined;
 }
 
 /** What the result of `defineApp` has beyond `DeclaredApp`. */

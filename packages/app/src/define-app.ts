@@ -17,6 +17,7 @@ import { isSchema } from './schema.js';
 import { hasDatabase, type SqlStep } from './state/database.js';
 import { storeState } from './state/stored-state.js';
 import { Tracing, type TracingOptions } from './tracing.js';
+import { type CheckedTimeLimits, readTimeLimits } from './guard/time-limits.js';
 
 /** One version of an app, with the link to the version before it. */
 export interface Version {
@@ -34,6 +35,7 @@ export interface Version {
   /** Undefined for an app that logs calls. */
   readonly migrations: readonly NamedMigration[] | undefined;
   readonly waitsForVersion: boolean;
+  readonly timeLimits: CheckedTimeLimits;
 }
 
 type Definition = TracingOptions &
@@ -56,6 +58,7 @@ const PARTS: OptionNames<Definition> = {
   replicate: true,
   migrations: true,
   waitForVersion: true,
+  timeLimits: true,
 };
 
 export const NAME = /^[\w-]{1,63}$/;
@@ -130,7 +133,8 @@ function declare(definition: Definition): DeclaredApp {
   const { replicate = 'calls', waitForVersion = false } = definition;
   if (typeof waitForVersion !== 'boolean')
     throw new InvalidArgumentError(`waitForVersion of ${name} must be true or false`);
-  // The next version gets it by a spread.
+  // The next version gets these by a spread.
+  if (definition.timeLimits !== undefined) Object.assign(app, { timeLimits: definition.timeLimits });
   if (waitForVersion) Object.assign(app, { waitForVersion });
   if (replicate !== 'calls' && replicate !== 'changes')
     throw new InvalidArgumentError(`replicate of ${name} must be 'changes' or 'calls'`);
@@ -167,6 +171,7 @@ function withChanges(app: DeclaredApp, definition: Definition): Version {
     migrateRows: {},
     migrations,
     readsClockOrRandom: false,
+    timeLimits: readTimeLimits('changes', definition.timeLimits),
     waitsForVersion: definition.waitForVersion === true,
     timedQueries: withClockOrRandom(app.queries),
   };
@@ -188,6 +193,7 @@ function withCalls(app: DeclaredApp, definition: Definition): Version {
     migrateRows,
     migrations: undefined,
     readsClockOrRandom: readsClockOrRandom(app),
+    timeLimits: readTimeLimits('calls', definition.timeLimits),
     waitsForVersion: definition.waitForVersion === true,
     timedQueries: withClockOrRandom(app.queries),
   };

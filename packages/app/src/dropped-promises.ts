@@ -4,12 +4,14 @@
 // creates later, so `warnIfUnhandled` covers lol's own errors in those.
 import { promiseHooks } from 'node:v8';
 import { printable, RaftError } from '@lolraft/raft-core/client/internal';
-import { errorMessage } from './errors.js';
+import { errorMessage, errorStack } from './errors.js';
 
 export const PROMISE_ADVICE = 'use no promise, and end a statement of Drizzle with run(), not execute() or then()';
 
 /** Receives the new promises while a function of the app runs. */
 let created: Promise<unknown>[] | undefined;
+/** Gets the rejections of those promises. */
+let handler: ((error: unknown) => void) | undefined;
 let isHooked = false;
 
 /** Switching the hook is slow, so all calls of a synchronous batch share it. */
@@ -40,14 +42,24 @@ export function handlePromises<T>(
 ): T {
   if (!isHooked) hookUntilNextMicrotask();
   const outer = created;
+  const outerHandler = handler;
   created = promises;
+  handler = onRejected;
   try {
     return run();
   } finally {
+    forgetRunningCall();
     created = outer;
-    // Unlike `catch`, this cannot throw for a subclass of Promise.
-    for (const promise of promises) Promise.resolve(promise).catch(onRejected);
+    handler = outerHandler;
   }
+}
+
+/** Ends `handlePromises`. An interrupted call does not get that far by itself. */
+export function forgetRunningCall(): void {
+  const promises = created ?? [];
+  created = undefined;
+  // Unlike `catch`, this cannot throw for a subclass of Promise.
+  for (const promise of promises) Promise.resolve(promise).catch(handler);
 }
 
 /** A test cluster replaces the global function during a command, to forbid it to the app. */
@@ -56,8 +68,8 @@ const marked = new WeakSet<Error>();
 let isListening = false;
 
 /**
- * Reports an error for the app as a warning, if it becomes an unhandled rejection in this turn of the event loop. A
- * command or query can use its state in a promise that it drops, also one created later. That would end the process.
+ * Reports an error for the app as a warning, if nothing handles it in this turn of the event loop. A command or query
+ * can use its state in a timeout, or in a promise that it drops, also one created later. That would end the process.
  * @returns the error.
  */
 export function warnIfUnhandled<E>(error: E): E {
@@ -67,13 +79,13 @@ export function warnIfUnhandled<E>(error: E): E {
 }
 
 function isMarked(error: unknown): boolean {
-  return error instanceof Error && marked.has(error);
+  return error instanceof Error && (marked.has(error) || marked.has(error.cause as Error));
 }
 
 function listen(): void {
   const others: Error[] = [];
   const onUnhandled = (reason: unknown): void => {
-    if (isMarked(reason) || (reason instanceof Error && isMarked(reason.cause)))
+    if (isMarked(reason))
       process.emitWarning(
         `a promise of the app has failed, and no caller got its error (${printable(errorMessage(reason))}): ` +
           'use the state only synchronously, and end a statement of Drizzle with run(), get() or all()',
@@ -81,12 +93,25 @@ function listen(): void {
       );
     else if (process.listenerCount('unhandledRejection') === 1) others.push(reason as Error);
   };
+  // Node looks for a listener right after this event, so all other exceptions end the process as usual.
+  const onUncaught = (error: unknown): void => {
+    if (isMarked(error)) process.once('uncaughtException', warnOfCallback);
+  };
   isListening = true;
+  process.on('uncaughtExceptionMonitor', onUncaught);
   process.on('unhandledRejection', onUnhandled);
   inNextTurn(() => {
     isListening = false;
+    process.off('uncaughtExceptionMonitor', onUncaught);
     process.off('unhandledRejection', onUnhandled);
     // Node handles all other rejections as its flags say.
     for (const reason of others) void Promise.reject(reason);
+  });
+}
+
+function warnOfCallback(error: Error): void {
+  const advice = 'use the state only synchronously, and after() of the context for later work';
+  process.emitWarning(`a callback of the app has failed: ${advice}. ${printable(errorStack(error))}`, {
+    code: 'LATE_CALLBACK',
   });
 }

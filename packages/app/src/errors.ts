@@ -50,9 +50,18 @@ export function errorMessage(error: unknown): string {
   }
 }
 
-/** The stack of an error for the log, or its message. */
+/** The stack of an error for the log, or its message. Never throws. */
 export function errorStack(error: unknown): string {
-  return error instanceof Error && error.stack !== undefined ? error.stack : errorMessage(error);
+  try {
+    return error instanceof Error && typeof error.stack === 'string' ? error.stack : errorMessage(error);
+  } catch {
+    return errorMessage(error);
+  }
+}
+
+/** The lines of a stack after its message, each with a line feed before it. */
+export function stackFrames(error: unknown): string {
+  return /\n +at .*/s.exec(errorStack(error))?.[0] ?? '';
 }
 
 /**

@@ -44,3 +44,5 @@ export type { WatchOptions } from './client/watch.js';
 
 // An app's type refers to this one, so programs that emit declarations must be able to import it.
 export type { StandardSchemaV1 } from '@standard-schema/spec';
+export type { TimeLimits } from './declaration.js';
+export type { ErrorHookOptions, FailedCall } from './guard/error-hook.js';

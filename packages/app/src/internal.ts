@@ -93,3 +93,5 @@ export { MAX_PAGE } from './task-list.js';
 export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
 export { bugError } from './errors.js';
+export { errorHook } from './guard/error-hook.js';
+export { Incidents } from './guard/incidents.js';

@@ -69,13 +69,11 @@ export class Evaluation implements DatabaseEvaluation {
     const { index = 0 } = environment;
     const transaction = store.writer.record(app, environment, index > this.#savepointsUntil);
     const startedAt = slowCalls.begin();
-    store.file?.applying.fill(-index);
     return {
       state: transaction.state,
       recorded: () => transaction.recorded(),
       commit: () => transaction.commit(),
       end: () => {
-        store.file?.applying.fill(0);
         try {
           transaction.end();
         } catch (error) {

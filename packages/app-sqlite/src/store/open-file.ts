@@ -19,8 +19,6 @@ export const OPEN_RETRY_INTERVAL = 200;
 export class OpenFile {
   readonly connection: Connection;
   readonly reads: WorkerReads;
-  /** See `ThreadData.applying`. */
-  readonly applying = new Float64Array(new SharedArrayBuffer(8));
   /** A file that may be damaged gets no optional writes. */
   hasFailed = false;
   readonly #module: string;
@@ -60,7 +58,7 @@ export class OpenFile {
       this.connection.close();
       throw error;
     }
-    this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+    this.#copier = new Thread({ module, file, access: 'write' });
     this.#wal = new WalBound(file, limits, {
       views: this.#views,
       copyPages: () =>
@@ -135,9 +133,6 @@ export class OpenFile {
   /** Begins a transaction. @throws {StorageFailedError} if another program holds the write lock for 5 seconds. */
   begin(): void {
     this.#writes++;
-    // The entry is not the cause of this wait, so it must not be reported as endless.
-    const index = this.applying[0] ?? 0;
-    this.applying[0] = 0;
     try {
       this.connection.run('BEGIN IMMEDIATE');
     } catch (error) {
@@ -148,7 +143,6 @@ export class OpenFile {
         error,
       );
     }
-    this.applying[0] = index;
   }
 
   /** Pauses the upkeep of the file while another thread writes it. Emptying the WAL could block this one for long. */

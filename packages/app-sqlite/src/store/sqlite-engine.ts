@@ -248,15 +248,12 @@ export class SqliteEngine implements Engine {
         const isMigration = machine.migrationIn(command) !== undefined;
         if (isMigration && commands.length > 0) break;
         commands.push(command);
-        store.file?.applying.fill(command.index);
         this.#changes.set(command.index, 0);
         this.#mayRepeat = !isAlone && commands.length > 1 && command.index > this.#savepointsUntil;
         responses.push(machine.apply(command));
         // A migration may follow a pause, and must begin its own transaction.
         if (isAlone || isMigration || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
       }
-      // A slow disk is no reason to skip an entry.
-      store.file?.applying.fill(0);
       if (machine.usesEngine) this.#commit(commands, responses, journal.keys());
       batch.responses.push(...responses);
       batch.openDeadline = undefined;
@@ -281,7 +278,6 @@ export class SqliteEngine implements Engine {
       if (commands.length === 1) this.#knownFailure = cause.response;
     } finally {
       tasks.journal = undefined;
-      store.file?.applying.fill(0);
     }
     return true;
   }

@@ -1,5 +1,4 @@
 // The program of a `Thread`. Only a trial imports other packages: Node 20 opens all their modules at the same time.
-import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from '../sql/functions.js';
@@ -8,10 +7,7 @@ import type { MigrationRequest, ThreadData, ThreadError, ThreadRequest, ThreadRe
 import type { SqlValue } from '../database.js';
 import { replayMigrations } from '../sql/replay.js';
 
-/** Milliseconds between two checks of the main thread. */
-const WATCH_INTERVAL = 2_000;
-
-const { module, file, access, applying, aborted } = workerData as ThreadData;
+const { module, file, access, aborted } = workerData as ThreadData;
 
 function refused(what: string, reason: string): Error {
   return Object.assign(new Error(reason), { refused: what });
@@ -81,19 +77,3 @@ async function respond(request: ThreadRequest | MigrationRequest): Promise<Threa
 parentPort?.on('message', (request: ThreadRequest | MigrationRequest) => {
   void respond(request).then((response) => parentPort?.postMessage(response));
 });
-
-// A blocked main thread cannot log, and an operator needs the index to skip the entry.
-let seen = 0;
-let reported = 0;
-setInterval(() => {
-  const index = applying?.[0] ?? 0;
-  if (index !== 0 && index === seen && index !== reported) {
-    reported = index;
-    const [what, advice] =
-      index > 0
-        ? [`the entry at index ${index}`, 'skip it with "raftctl log skip": see docs/sqlite.md']
-        : ['a command that is not in the log yet', 'correct the command, and restart this node'];
-    writeSync(2, `${file}: ${what} has blocked this node for over ${WATCH_INTERVAL} ms. If it never ends, ${advice}\n`);
-  }
-  seen = index;
-}, WATCH_INTERVAL);

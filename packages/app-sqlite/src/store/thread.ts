@@ -14,8 +14,6 @@ export interface ThreadData {
   readonly module: string;
   readonly file: string;
   readonly access: 'read' | 'write';
-  /** Shared memory with the index of the entry that the main thread applies, or 0. An evaluation negates it. */
-  readonly applying?: Float64Array;
   /** Shared memory. A migration ends before its next statement unless this is 0. */
   readonly aborted?: Int32Array;
 }

@@ -104,8 +104,9 @@ export class WorkerReads {
   async #runQuery({ query, call }: Read): Promise<void> {
     const warning =
       `the query ${query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
-      'a shutdown wait for it. If it never ends, kill this node';
+      'a shutdown wait for it. If it never ends, see docs/bugs.md';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
+    const endLimit = query.limitThread?.();
     try {
       const thread = (this.#thread ??= new Thread(this.#data));
       const isMixed = call?.hasRead === true;
@@ -127,6 +128,7 @@ export class WorkerReads {
       this.#thread = undefined;
     } finally {
       clearTimeout(timer);
+      endLimit?.();
     }
   }
 

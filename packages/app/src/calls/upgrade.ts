@@ -296,6 +296,7 @@ function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError
     return undefined;
   } catch (error) {
     const { name, version } = latest.manifest;
+    machine.runner.bugs?.ofWork('migration', `version ${version}`, error);
     log(`${name} cannot migrate to version ${version}, so the old version stays in force: ${errorStack(error)}`);
     return { message: errorMessage(error), isOfTasks };
   }

@@ -9,6 +9,7 @@ import { storeChanges } from '../state/stored-state.js';
 import { baseAfter, type Changes, decodeChanges, type Evaluated, storeTasks } from './entry.js';
 import { MigrationLog } from './migration-log.js';
 import { decodeState } from './state-codec.js';
+import type { Runner } from '../machine/runner.js';
 
 /** An entry of this leader in decoded form. The committed state then shares its rows with the working state. */
 export interface OwnEntry {
@@ -28,8 +29,10 @@ export class ChangeLog {
   /** By `baseAfter`: those that are in flight. `LeaderEvaluator` adds and deletes them. */
   readonly ownEntries = new Map<string, OwnEntry>();
   readonly #machine: ReplicatedState;
+  readonly #runner: Pick<Runner, 'bugs'>;
 
-  constructor(machine: ReplicatedState) {
+  constructor(machine: ReplicatedState, runner: Pick<Runner, 'bugs'>) {
+    this.#runner = runner;
     this.#machine = machine;
     this.migrations = new MigrationLog(machine);
   }
@@ -67,6 +70,7 @@ export class ChangeLog {
       if (stateChanges !== undefined) machine.state = storeChanges(machine.state, stateChanges);
     } else if (state !== undefined) {
       const failure = engine.applyRecorded(state, name ?? '', info);
+      if (failure !== undefined) this.#runner.bugs?.ofEntry(name ?? '', failure, info);
       if (failure !== undefined) return this.#fail(entry, failure, index, base);
     }
     this.migrations.discardFragments();

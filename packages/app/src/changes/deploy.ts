@@ -224,6 +224,7 @@ export class Deploy implements SuccessorPolicy {
     } catch (error) {
       const retryAt = host.clock.now() + backoff(FAILURE_BACKOFF, ++this.#failures);
       const stack = error instanceof Error && error.cause !== undefined ? ` ${errorStack(error.cause)}` : '';
+      this.#deps.runner.bugs?.ofWork('migration', requests.build.plan.pending.map(({ name }) => name).join(), error);
       this.#fail(errorMessage(error), retryAt, stack);
     }
     this.notified();

@@ -37,8 +37,10 @@ type Method<Input, Options, Result> = undefined extends Input
  * Each command or query is a method. If the app refuses the call, it rejects with an `AppError`, and nothing has
  * changed. Its `appCode` is your own, or one of these.
  *
- * - `COMMAND_FAILED`, `QUERY_FAILED`: The function has thrown something other than an `AppError`. The nodes log the
- *   stack of a `TypeError` and the like.
+ * - `COMMAND_FAILED`, `QUERY_FAILED`: The function has thrown something other than an `AppError`. One node logs its
+ *   stack.
+ * - `TIME_LIMIT_EXCEEDED`: The call has run for too long or has nearly filled the heap, now or a short while ago.
+ *   Correct it, or raise `timeLimits` of the app.
  * - `INVALID_INPUT`: The schema has refused the input, has thrown, or is asynchronous.
  * - `INVALID_VALUE`, `INVALID_KEY`: A value or the key of a row cannot be stored. The message says which.
  * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a

@@ -20,11 +20,12 @@ import { migrationsText } from '../changes/plan.js';
 import type { Meta } from '../machine/snapshot.js';
 import { type Edits, editsOf, runMigrations } from './named-migrations.js';
 import { readEntry } from '../inspect/logged-command.js';
+import type { ErrorHookOptions } from '../guard/error-hook.js';
 
 const STATE_FILE = 'state.jsonl';
 const DATABASE_FILE = 'app.db';
 
-type Options = HostAppOptions & SqliteOptions & { readonly folder: string };
+type Options = HostAppOptions & SqliteOptions & ErrorHookOptions & { readonly folder: string };
 /** `scratch` is a folder for temporary files, and `next` is the `folder` of the node that starts. */
 type Source = Options & { readonly scratch: string; readonly next: string; readonly log: (line: string) => void };
 type Write = (contents: Omit<BackupContents, 'index' | 'term'>) => Promise<void>;

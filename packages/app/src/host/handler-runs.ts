@@ -1,6 +1,6 @@
 import type { Timer } from '@lolraft/raft-core';
 import { backoff, onAbort, waitAtMost } from '@lolraft/raft-core/internal';
-import { errorMessage, errorStack } from '../errors.js';
+import { errorMessage, errorStack, stackFrames } from '../errors.js';
 import { PermanentError, RetryAfterError } from '../handler-errors.js';
 import type { Settlement } from '../machine/messages.js';
 import { runKey } from '../machine/task-entries.js';
@@ -140,10 +140,12 @@ export class HandlerRuns {
 
   /** Logs a failed attempt, and decides on the next. */
   #failed(task: Task, handler: Handler, error: unknown): Pick<Settlement, 'error' | 'cause' | 'retryAt'> {
-    const { clock } = this.#leader;
+    const { clock, machine } = this.#leader;
     const log = (line: string): void => this.#logFailure(queueOf(task), line);
     const attempt = task.attempts + 1;
     this.#leader.workers.calls.errors.add(task.kind, task.name, error, clock.date());
+    if (!(error instanceof RetryAfterError))
+      machine.runner.bugs?.ofWork(task.kind === 'cron' ? 'cron' : 'effect', task.name, error);
     // The message of a failed `fetch` says nothing without its cause.
     const cause = error instanceof Error && error.cause !== undefined ? errorMessage(error.cause) : undefined;
     const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
@@ -152,7 +154,8 @@ export class HandlerRuns {
       log(`${what} has failed for good, and is listed by tasks(): ${errorStack(error)}${because}`);
       return { error: errorMessage(error), cause };
     }
-    if (attempt === 1) log(`${what} has failed, and is tried again: ${errorMessage(error)}${because}`);
+    if (attempt === 1)
+      log(`${what} has failed, and is tried again: ${errorMessage(error)}${because}${stackFrames(error)}`);
     const named = error instanceof RetryAfterError ? Math.ceil(error.delay) : NaN;
     // A result counts once only because it changes the date, so no delay is zero.
     const delay = Number.isNaN(named)

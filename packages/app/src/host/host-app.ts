@@ -8,6 +8,8 @@ import type { LocalReport } from './call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
 import { type RestorePlan, restorePlan } from '../inspect/restore-plan.js';
+import { errorHook, type ErrorHookOptions } from '../guard/error-hook.js';
+import { Incidents } from '../guard/incidents.js';
 
 /** A declared app as the `app` of one `RaftNode`. */
 export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, Uint8Array>, Background<A> {
@@ -34,7 +36,10 @@ export interface HostAppOptions {
 export interface SqliteOptions {
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
-  /** For an app in SQLite: the folder of its files, `state/GROUP` in the node's data directory. */
+  /**
+   * The folder of the app's files, `state/GROUP` in the node's data directory. SQLite needs it. Without it, a node
+   * does not remember the call that has ended its process.
+   */
   readonly folder?: string | undefined;
 }
 
@@ -44,23 +49,24 @@ export interface SqliteOptions {
  */
 export function hostApp<A extends DeclaredApp>(
   app: A,
-  options: OptionsInput<HostAppOptions> & SqliteOptions = {},
+  options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions = {},
 ): HostedApp<A> {
-  checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
+  checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true, onError: true }, { only: true });
   return hostedApp(app, options).hosted;
 }
 
 /** The result of `hostApp`, with its state machine. */
 export function hostedApp<A extends DeclaredApp>(
   app: A,
-  options: OptionsInput<HostAppOptions> & SqliteOptions,
+  options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions,
 ): { readonly hosted: HostedApp<A>; readonly machine: Replica['machine'] } {
   const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
   const { sqlite, folder } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
-  const replica = new Replica(app, { log, workers, sqlite, folder });
+  const [onError, incidents] = [errorHook(options.onError, log), new Incidents(folder)];
+  const replica = new Replica(app, { onError, incidents, log, workers, sqlite, folder });
   const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),

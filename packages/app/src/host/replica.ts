@@ -31,11 +31,19 @@ import { Scheduler } from './scheduler.js';
 import { countByList } from './task-reports.js';
 import { Upgrader, warnOfOtherMigration } from '../calls/upgrade.js';
 import type { Workers } from './workers.js';
+import { BugReports } from '../guard/bug-reports.js';
+import { CallLimits } from '../guard/call-limits.js';
+import type { ErrorHook } from '../guard/error-hook.js';
+import type { Incidents } from '../guard/incidents.js';
+import { hasLimits } from '../guard/time-limits.js';
 
 export interface ReplicaOptions extends EngineOptions {
   readonly workers: Workers;
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
+  readonly onError?: ErrorHook | undefined;
+  /** Those of the node. Without them, calls have no limits, as a virtual clock needs it. */
+  readonly incidents?: Incidents | undefined;
   /** The seed for the random numbers of commands. Random by default. */
   readonly seed?: string | undefined;
   /** Default: `oldSpaceBytes`. */
@@ -106,6 +114,13 @@ export class Replica {
     this.requests = new Requests(this.machine, runner, members, calls, () => this.#clock.date(), options.seed);
     this.commands = new CommandReporter(calls, this.requests.seed, this.machine.latest.tracing);
     this.machine.onCommand = this.commands.ran;
+    const appliedIndex = (): number | undefined => this.machine.lastIndex;
+    runner.bugs = new BugReports({
+      log: options.log,
+      onError: options.onError,
+      seed: this.requests.seed,
+      appliedIndex,
+    });
     this.requests.raise.onEnd = () => this.scheduler?.wake();
     this.requests.classError = () => this.#upgrader.classError;
     const { engine, latest } = this.machine;
@@ -188,6 +203,7 @@ export class Replica {
       },
       prepareEntry: (payload) => requests.prepare(payload),
       ...(this.#evaluator && { entryEvaluator: this.#evaluator }),
+      ...(hasLimits(machine.latest.timeLimits) && { runCalls: (loop) => requests.runCalls(loop) }),
       describeCode: () =>
         description({
           oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,
@@ -291,6 +307,7 @@ export class Replica {
     if (!warned.has(workers)) for (const line of sourceWarnings(machine.latest)) log(line);
     warned.add(workers);
     requests.host = requests.raise.host = host;
+    this.#limitCalls(host);
     requests.members.attach(host);
     this.watches.attach(host);
     machine.attach(host);
@@ -300,6 +317,20 @@ export class Replica {
     host.onLeadership((term, signal) =>
       this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal, isDraining }, term),
     );
+  }
+
+  #limitCalls(host: AppHost): void {
+    const { incidents, log } = this.#options;
+    const { latest, engine } = this.machine;
+    if (incidents === undefined) return;
+    const last = incidents.load(log);
+    if (last !== undefined) this.#runner.bugs?.ofIncident(last);
+    this.#runner.limits = new CallLimits({
+      host,
+      incidents,
+      limits: latest.timeLimits,
+      hasDatabase: engine !== undefined,
+    });
   }
 
   readonly #isDraining = (): boolean => this.#handovers > 0;
@@ -345,7 +376,7 @@ export class Replica {
       // The work may register more work.
       for (let work = workers.leads[started]; work !== undefined; work = workers.leads[started]) {
         started++;
-        void runLead(leader, term, work);
+        void runLead(leader, term, work, this.#runner.bugs);
       }
     };
     workers.listeners.add(startNewWork);

@@ -148,7 +148,7 @@ export class Requests {
     try {
       const input = decode(text);
       if (!Object.hasOwn(app.input, name)) return text;
-      const output = checkInput(app.input, name, input);
+      const output = this.#runner.checkInput(app, name, input, text);
       if (!this.build.isOlder(request) && missingPaths(input, output).length > 0)
         lacking = this.build.lacksFields(request, droppedBySchema(app.input, name, text));
       if (lacking === undefined) return encode(output, () => `the input of ${name}`);
@@ -192,6 +192,11 @@ export class Requests {
   #afterRaise(operation: Operation): Operation {
     this.raise.require('a change of a pending task');
     return operation;
+  }
+
+  /** See `RaftApp.runCalls`. */
+  runCalls(loop: () => void): void {
+    this.#runner.runCalls(loop);
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */

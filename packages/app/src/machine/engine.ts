@@ -66,6 +66,8 @@ export interface RunningQuery {
   abort(error: RaftError): void;
   /** Ends this run of the app's function, and runs it again on the present state. The caller gets that result. */
   repeat?(): void;
+  /** Starts its time limit for the worker thread. Returns the function to call when that thread is free again. */
+  readonly limitThread?: (() => (() => void) | undefined) | undefined;
 }
 
 export interface MigrationStep {

@@ -27,7 +27,7 @@ export class Machine implements ReplicatedState, EngineMachine {
   readonly engine: Engine | undefined;
   readonly latest: Version;
   readonly calls: CallLog;
-  readonly changes: ChangeLog = new ChangeLog(this);
+  readonly changes: ChangeLog;
   meta = NO_META;
   state = NO_STATE;
   tasks = new Tasks();
@@ -35,9 +35,14 @@ export class Machine implements ReplicatedState, EngineMachine {
   wantsSnapshot = false;
   memoryLimit = Infinity;
   onCommand: CommandListener | undefined;
+  readonly runner: Runner;
+  /** That of the last entry which this process has applied, for messages. */
+  lastIndex: number | undefined;
 
   constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
     this.latest = latest;
+    this.runner = runner;
+    this.changes = new ChangeLog(this, runner);
     this.calls = new CallLog(this, runner);
     if (hasDatabase(latest.app))
       this.engine = (latest.app.state.database as DatabaseDeclaration).createEngine(this, options);
@@ -141,8 +146,11 @@ export class Machine implements ReplicatedState, EngineMachine {
    * @throws {AppFailedError} if this code cannot apply the entry. An error thrown by a command becomes its response.
    */
   apply(command: AppliedCommand): Uint8Array {
+    this.lastIndex = command.index;
     try {
-      return (this.changes.applies(command) ? this.changes : this.calls).apply(command);
+      const log = this.changes.applies(command) ? this.changes : this.calls;
+      if (log === this.changes && this.engine === undefined) return log.apply(command);
+      return this.runner.limited({ kind: 'other', name: 'the entry', index: command.index }, () => log.apply(command));
     } catch (error) {
       throw error instanceof AppFailedError ? error : new AppFailedError(command.index, error);
     }

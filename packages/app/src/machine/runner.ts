@@ -3,7 +3,7 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
-import { bugError, callerError, errorMessage, errorStack, isBug, synchronous, versionPending } from '../errors.js';
+import { bugError, callerError, errorMessage, synchronous, versionPending } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -17,6 +17,8 @@ import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
 import type { TaskDraft } from './task-draft.js';
 import { migrate } from '../calls/versions.js';
+import type { BugReports } from '../guard/bug-reports.js';
+import type { CallLimits, LimitedCall } from '../guard/call-limits.js';
 
 /** A command decodes and encodes each field that it uses, which is slow above this many bytes. */
 const LARGE_FIELDS = 64 * 1024;
@@ -64,6 +66,10 @@ export class Runner {
   readonly guard: Guard;
   /** Whether a command has given an ordering key before the cluster version allowed that. */
   wantsOrdering = false;
+  bugs: BugReports | undefined;
+  /** Only a running node has them. */
+  limits: CallLimits | undefined;
+  onInterruptedCommand: (() => void) | undefined;
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
   readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
@@ -86,11 +92,25 @@ export class Runner {
     const transaction: StateTransaction =
       call.engine?.begin(app, 'write', name, { now, seed, index, savepoint: () => scope.savepoint() }) ??
       new Transaction(stored, call.commit === undefined ? 'write' : 'evaluate', info.key);
+    const end = (): void => {
+      scope.end();
+      transaction.end();
+    };
+    const onInterrupted = (error: AppError): void => {
+      this.bugs?.ofCall('command', name, error, index);
+      this.#endInterrupted(end);
+      this.onInterruptedCommand?.();
+    };
+    const kind = call.commit === undefined ? 'loggedCommand' : 'command';
+    const limited: LimitedCall = { kind, name, code: run, index, input: info.timer ?? call.input, onInterrupted };
     let done: CommandResult;
     try {
       const input = decode(call.input);
       const result = this.#handlePromises(
-        () => this.guard(() => run(transaction.state as never, input as never, scope.context as never)),
+        () =>
+          this.limited(limited, () =>
+            this.guard(() => run(transaction.state as never, input as never, scope.context as never)),
+          ),
         (error) => this.#logRejection(`the command ${name}`, error),
       );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
@@ -98,12 +118,13 @@ export class Runner {
       if (scope.lacksOrdering) this.#withoutOrdering(name, info);
       const state = call.commit?.(transaction, scope, response) ?? this.commit(transaction, contents, scope, info.key);
       done = { state, response, scope };
-    } catch (error) {
-      this.#logBug(name, `the command ${name} at index ${info.index}`, error);
-      return callerError(call.engine === undefined ? error : statementError(error), 'COMMAND_FAILED');
+    } catch (thrown) {
+      const error = call.engine === undefined ? thrown : statementError(thrown);
+      if (kind === 'command') this.bugs?.ofCall(kind, name, error, index);
+      else this.bugs?.ofEntry(name, error, info);
+      return callerError(error, 'COMMAND_FAILED');
     } finally {
-      scope.end();
-      transaction.end();
+      end();
     }
     // Outside the `try`: the command is already applied, so a logger error must not be reported as its failure.
     this.#warnIfLarge(done.state);
@@ -137,15 +158,27 @@ export class Runner {
     const transaction: StateTransaction =
       engine?.begin(app, 'read', name, { now, query }) ?? new Transaction(stored, 'read', key, reads);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
-    const fail = (error: unknown): never => {
-      this.#logBug(name, `the query ${name}`, error);
-      throw callerError(engine === undefined ? error : statementError(error), 'QUERY_FAILED');
+    const fail = (thrown: unknown): never => {
+      const error = engine === undefined ? thrown : statementError(thrown);
+      this.bugs?.ofCall('query', name, error);
+      throw callerError(error, 'QUERY_FAILED');
     };
+    const end = (): void => {
+      query.returned();
+      transaction.end();
+    };
+    const onInterrupted = (error: AppError): void => {
+      this.bugs?.ofCall('query', name, error);
+      this.#endInterrupted(end);
+    };
+    const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input, onInterrupted };
+    if (engine !== undefined) query.limitThread = () => this.#limitThread(limited, query);
     let result: unknown;
     try {
-      const input = checkInput(app.input, name, decode(call.input));
+      const input = decode(call.input);
+      const context = queryContext(new Date(now), reads);
       result = this.#handlePromises(
-        () => run(transaction.state, input, queryContext(new Date(now), reads)),
+        () => this.limited(limited, () => run(transaction.state, checkInput(app.input, name, input), context)),
         (error) => {
           // A query that returns a promise may await the others, and its caller then gets their errors.
           if (!(result instanceof Promise)) this.#logRejection(`the query ${name}`, error);
@@ -158,8 +191,44 @@ export class Runner {
     } catch (error) {
       return fail(error);
     } finally {
-      query.returned();
-      transaction.end();
+      end();
+    }
+  }
+
+  #limitThread(call: LimitedCall, query: PendingQuery): (() => void) | undefined {
+    return this.limits?.limitThread(call, (error) => {
+      this.bugs?.ofCall('query', call.name, error);
+      query.abort(error);
+    });
+  }
+
+  /** Like the function `checkInput`, for a command. @param text the encoded input. */
+  checkInput(app: DeclaredApp, name: string, input: unknown, text: string): unknown {
+    try {
+      return this.limited({ kind: 'schema', name, input: text }, () => checkInput(app.input, name, input));
+    } catch (error) {
+      this.bugs?.ofCall('command', name, error);
+      throw error;
+    }
+  }
+
+  /** See `CallLimits.run`. */
+  limited<T>(call: LimitedCall, work: () => T): T {
+    return this.limits === undefined ? work() : this.limits.run(call, work);
+  }
+
+  /** See `RaftApp.runCalls`. */
+  runCalls(loop: () => void): void {
+    if (this.limits === undefined) loop();
+    else this.limits.runCalls(loop);
+  }
+
+  /** The call fails anyway, and an engine stops its group by itself if it must. */
+  #endInterrupted(end: () => void): void {
+    try {
+      end();
+    } catch (error) {
+      this.log(`the database has failed during an interrupted call: ${errorMessage(error)}`);
     }
   }
 
@@ -174,7 +243,11 @@ export class Runner {
    */
   withoutPromises<T>(isTrial: boolean, run: () => T): T {
     const promises: Promise<unknown>[] = [];
-    const result = handlePromises(run, (error) => this.#logRejection('migrate', error), promises);
+    const result = handlePromises(
+      () => this.limited({ kind: 'other', name: 'a migration' }, run),
+      (error) => this.#logRejection('migrate', error),
+      promises,
+    );
     if (isTrial && promises.length > 0)
       throw bugError('ASYNC_FUNCTION', `migrate created a promise: ${PROMISE_ADVICE}`);
     return result;
@@ -182,11 +255,6 @@ export class Runner {
 
   #logRejection(what: string, error: unknown): void {
     if (this.#mayLog(what)) this.log(`a promise of ${what} has failed (${errorMessage(error)}): ${PROMISE_ADVICE}`);
-  }
-
-  #logBug(name: string, what: string, error: unknown): void {
-    if (isBug(error) && this.#mayLog(name))
-      this.log(`${what} has failed, and has changed nothing: ${errorStack(error)}`);
   }
 
   #mayLog(name: string): boolean {

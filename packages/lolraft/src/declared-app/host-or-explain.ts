@@ -13,11 +13,11 @@ import type { CheckedOptions } from '../node/options.js';
  * also lists all problems of the file, so that one correction is enough.
  */
 export async function hostOrExplain<A extends DeclaredApp>(
-  { app, log, sqlite, restore: file }: CheckedOptions & { readonly app: A },
+  { app, log, sqlite, onError, restore: file }: CheckedOptions & { readonly app: A },
   folder: string,
 ): Promise<HostedApp<A>> {
   try {
-    return hostApp(app, { log, sqlite, folder });
+    return hostApp(app, { log, sqlite, folder, onError });
   } catch (error) {
     if (!(error instanceof InvalidArgumentError) || !hasDatabase(app)) throw error;
     if (typeof file !== 'string' || !existsSync(file) || !(await isSqliteFile(file))) throw error;

@@ -42,7 +42,12 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
       aside = undefined;
     };
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
-    const hosted = hostDevelopmentApp(app, { log, sqlite, folder: stateFolder(folder, run) }, onChange, renameSync);
+    const hosted = hostDevelopmentApp(
+      app,
+      { log, sqlite, onError: options.onError, folder: stateFolder(folder, run) },
+      onChange,
+      renameSync,
+    );
     const scratch = path.join(runFolder(folder, run), 'scratch');
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
     if (!isNew) aside = await writeBackup(options, last, run, scratch);

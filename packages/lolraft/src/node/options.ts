@@ -12,6 +12,7 @@ import type { BackupOptions, RestoreOptions } from '@lolraft/node';
 import { type CheckedBackup, initializesItself } from '@lolraft/node/internal';
 import type { LineLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
+import type { ErrorHookOptions } from '@lolraft/app';
 
 /** The options of `start` that are common to all kinds of app. */
 export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'settings'> {
@@ -77,6 +78,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * all members. A restart without it resumes them. Default: false.
    */
   readonly drill?: boolean | undefined;
+  /** For a declared app: gets each unexpected error of its code, as an error tracker needs it. Default: none. */
+  readonly onError?: ErrorHookOptions['onError'];
   /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
   /**

@@ -128,6 +128,7 @@ const RULES: Rules = {
   ),
   backup: (value, _, warn) => readBackup(value, warn),
   drill: aBoolean,
+  onError: rule('a function', (value) => typeof value === 'function'),
   // The sharded app checks the contents.
   shards: rule('an object, such as { replicas: 3 }', (value) => typeof value === 'object'),
   sqlite: lenient(rule("the name of a module, such as 'node:sqlite'", (value) => typeof value === 'string')),

@@ -21,6 +21,7 @@ import { type AppKind, startHost } from '../node/start-host.js';
 import { DIRECTORY } from '../node/stored-shards.js';
 import { type ConnectableApp, noSqlite } from './sharded-app.js';
 import { readStartOptions } from '../node/read-options.js';
+import { AppFolders } from '../node/app-folders.js';
 
 /** See `NodeParts` of `@lolraft/sharding`. */
 interface NodeParts extends LocalApp {
@@ -43,7 +44,7 @@ interface NodeParts extends LocalApp {
 
 /** What `start` needs of the result of `shardApp`. */
 export interface StartableApp extends ConnectableApp<{ close(): Promise<void> }> {
-  createNodeParts(options: object | undefined, log: (line: string) => void): NodeParts;
+  createNodeParts(options: object | undefined, log: (line: string) => void, others?: object): NodeParts;
 }
 
 /** `S` is the type of the result of `shardApp`. */
@@ -73,7 +74,8 @@ export async function startShardedApp(input: ShardedStartOptions<StartableApp>):
   const options = readStartOptions({ ...input, cluster: input.cluster ?? app.app.name });
   const services = (options.services ?? []) as Mounting<RaftHost>;
   checkForShards(options);
-  const parts = app.createNodeParts(shards, options.log);
+  const folder = options.storage === 'memory' ? undefined : new AppFolders(options).state;
+  const parts = app.createNodeParts(shards, options.log, { folder, onError: options.onError });
   if (options.drill === true) parts.pauseWork();
   // Shards can be numerous and mostly idle, so they may become quiescent.
   const consensus = { ...options.consensus, rest: options.consensus?.rest ?? true };

@@ -1,10 +1,12 @@
-import type { AppStatus, Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
+import type { AppStatus, Background, DeclaredApp, ErrorHookOptions, SqliteOptions, HostAppOptions } from '@lolraft/app';
 import {
   type LocalReport,
   assignShardKeys,
   combineReports,
   combineStatus,
+  errorHook,
   hasEffects,
+  Incidents,
   inspectService,
   type ReplicaOptions,
   ShardReplica,
@@ -42,16 +44,22 @@ export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => Sharda
  */
 export function hostShardedApp<A extends DeclaredApp>(
   sharded: AppWithKeys<A>,
-  options: HostAppOptions = {},
+  options: HostAppOptions & ErrorHookOptions & Pick<SqliteOptions, 'folder'> = {},
 ): HostedShardedApp<A> {
-  checkOptionNames('hostShardedApp', options, { log: true }, { only: true });
+  checkOptionNames('hostShardedApp', options, { log: true, folder: true, onError: true }, { only: true });
   const { app, keys } = checkSharded(sharded);
   const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
   const samples: ReplicaOptions['samples'] = new Map();
+  const shared = {
+    workers,
+    samples,
+    onError: errorHook(options.onError, log),
+    incidents: new Incidents(options.folder),
+  };
   const appOf = (group: string): ShardableApp => {
-    const { shard, shardable } = createGroup(app, { workers, samples, log: (line) => log(`group ${group}: ${line}`) });
+    const { shard, shardable } = createGroup(app, { ...shared, log: (line) => log(`group ${group}: ${line}`) });
     return {
       ...shardable,
       attachToHost: (host) => {

@@ -47,10 +47,11 @@ export function nodeParts<A extends DeclaredApp>(
   sharded: AppWithKeys<A>,
   options: ShardOptions,
   log: (line: string) => void,
+  others?: Parameters<typeof hostShardedApp>[1],
 ): NodeParts<A> {
   const { replicas, zone, policy } = readShardOptions(options, log);
   const splitAt = [...(options.splitAt ?? [])];
-  const app = hostShardedApp(sharded, { log });
+  const app = hostShardedApp(sharded, { ...others, log });
   const failures = new FailureReporter(log);
   let composed: ShardRuntime | undefined;
   return {

@@ -12,7 +12,7 @@ export interface ShardedApp<A extends DeclaredApp> extends AppWithKeys<A> {
   /** @internal Use `connect`. */
   createClient(options: ShardedAppClientOptions): ShardedAppClient<A>;
   /** @internal Use `start`. */
-  createNodeParts(options: ShardOptions | undefined, log: (line: string) => void): NodeParts<A>;
+  createNodeParts(options: ShardOptions | undefined, log: (line: string) => void, others?: object): NodeParts<A>;
 }
 
 /**
@@ -30,8 +30,8 @@ export function shardApp<A extends DeclaredApp>(
     createClient(options) {
       return new ShardedAppClient(this, options);
     },
-    createNodeParts(options, log) {
-      return nodeParts(this, options ?? {}, log);
+    createNodeParts(options, log, others) {
+      return nodeParts(this, options ?? {}, log, others);
     },
   };
   return Object.freeze(sharded);

@@ -91,6 +91,7 @@ export class ShardApp implements RaftApp {
       comparison: (comparison) => shardComparison(comparison, () => this.#ownership.freeze()),
       // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.
       durableState: (durable) => (durable.applied === undefined ? this.#withOwnership(durable) : undefined),
+      runCalls: 'forward',
       prepareHandover: 'forward',
       attachToHost: 'forward',
       commandAfterRestore: 'forward',

@@ -65,6 +65,7 @@ export const TYPED_APP_RULES = {
   queryWithDeadline: 'unsupported',
   beforeLocalRead: 'unsupported',
   prepareEntry: 'unsupported',
+  runCalls: 'unsupported',
   entryEvaluator: 'unsupported',
   commandAfterRestore: 'unsupported',
   attachToHost: 'unsupported',

@@ -6,12 +6,15 @@ import type { HostServices } from '../host/host-services.js';
 import { maxPayloadBytes } from '../message-size.js';
 import type { Applier } from './applier.js';
 import type { PendingProposal, Proposals } from './proposals.js';
+import type { RaftApp } from '../../ports/app.js';
+import { runCalls } from '../app/run-calls.js';
 
 /** Longer than a slice of the applier, because each one costs a round of replication, for which a database waits. */
 const SLICE_MS = 25;
 
 export interface EvaluationDeps {
   readonly host: HostServices;
+  readonly app: Pick<RaftApp, 'runCalls'>;
   readonly consensus: Consensus;
   readonly applier: Applier;
   readonly failure?: RaftError | undefined;
@@ -45,7 +48,7 @@ export class Evaluation {
 
   /** Fills the draft with as many queued writes as consensus accepts now, and returns them. The others stay queued. */
   takeBatch(): PendingProposal[] {
-    const { consensus, applier } = this.#deps;
+    const { app, host, consensus, applier } = this.#deps;
     const { leadership, log, term } = consensus.state;
     if (leadership === undefined || applier.applied < leadership.termStart) return [];
     if (this.keep?.term === term && applier.applied < this.keep.index) return [];
@@ -53,7 +56,8 @@ export class Evaluation {
     const queued = this.#proposals.takeQueued();
     try {
       this.#forgetApplied();
-      this.#fillDraft(queued);
+      const deadline = host.clock.now() + SLICE_MS;
+      runCalls(app, () => this.#fillDraft(queued.slice(draft.count), deadline));
       this.#evaluator.endBatch(log.lastIndex + draft.count);
     } catch (error) {
       this.#proposals.requeue(queued);
@@ -85,11 +89,10 @@ export class Evaluation {
     }
   }
 
-  #fillDraft(queued: readonly PendingProposal[]): void {
+  #fillDraft(queued: readonly PendingProposal[], deadline: number): void {
     const { host, consensus } = this.#deps;
     const { log, options, uncommitted } = consensus.state;
     const { draft } = this.#proposals;
-    const deadline = host.clock.now() + SLICE_MS;
     for (const write of queued) {
       if (draft.byteLength >= options.maxUncommittedBytes - uncommitted.bytes) return;
       const proposal = write.unevaluated as Proposal;

@@ -13,6 +13,7 @@ import type { Comparison } from '../comparison/comparison.js';
 import type { HostServices } from '../host/host-services.js';
 import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from '../app/steps.js';
+import { runCalls } from '../app/run-calls.js';
 
 /** The dependencies that a group provides to `GroupReads`. */
 export interface ReadDeps {
@@ -95,13 +96,18 @@ export class GroupReads {
     if (level.type !== 'local') {
       this.#queue.queue(read, level.type);
       this.#deps.wake();
-    } else if (level.minIndex <= applier.applied && this.#mayQuery) {
+    } else if (level.minIndex <= applier.applied && this.#mayQuery && !this.#isBatched(read)) {
       meter?.flushSoon();
       this.#queryOrDefer(read);
     } else {
       this.#queue.wait(read, level.minIndex);
       this.#deps.wake();
     }
+  }
+
+  /** `runCalls` costs more than a small query, so the queries of a turn share it. */
+  #isBatched({ isLocal }: PendingRead): boolean {
+    return isLocal && this.#deps.app.runCalls !== undefined;
   }
 
   #meter(level: ReadLevel['type']): CallMeter {
@@ -197,17 +203,23 @@ export class GroupReads {
   }
 
   #queryReady(sliceEnd: number): void {
-    const { host, applier } = this.#deps;
+    const { app, host, applier } = this.#deps;
     for (const read of this.#queue.takeReady(applier.applied)) {
       this.#queue.addRunning(read);
       this.#ready.push(read);
     }
+    const ready = this.#ready;
+    if (ready.length === 0) return;
     let started = 0;
-    for (const read of this.#ready) {
-      started++;
-      if (this.#queue.takeRunning(read)) this.#queryOrDefer(read);
-      if (host.now() >= sliceEnd) break;
-    }
+    let taken: PendingRead | undefined;
+    runCalls(app, () => {
+      for (let read = ready[started]; read !== undefined; read = ready[started]) {
+        if (read === taken || this.#queue.takeRunning(read)) this.#queryOrDefer((taken = read));
+        taken = undefined;
+        started++;
+        if (host.now() >= sliceEnd) break;
+      }
+    });
     this.#ready = this.#ready.slice(started);
   }
 

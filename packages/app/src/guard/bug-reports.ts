@@ -1,0 +1,61 @@
+import { bugError, errorStack, isUnexpected } from '../errors.js';
+import { type FailureLog, failureLog } from '../host/failure-log.js';
+import type { CommandInfo } from '../machine/context.js';
+import { LIMIT_EXCEEDED, refusals } from './call-limits.js';
+import type { ErrorHook, FailedCall } from './error-hook.js';
+import type { Incident } from './incidents.js';
+
+interface BugReportsDeps {
+  readonly log: (line: string) => void;
+  readonly onError: ErrorHook | undefined;
+  /** That of the entries which this node has written since its start. */
+  readonly seed: string;
+  readonly appliedIndex: () => number | undefined;
+}
+
+/** Logs each unexpected error of one group's code once, and passes it to `onError`. */
+export class BugReports {
+  readonly #deps: BugReportsDeps;
+  readonly #log: FailureLog;
+  /** A database or a repair may apply an entry again. */
+  #reportedIndex = 0;
+
+  constructor(deps: BugReportsDeps) {
+    this.#deps = deps;
+    this.#log = failureLog({ clock: performance, log: deps.log }, 'onError gets all');
+  }
+
+  /** For a call that only this node has run. */
+  ofCall(kind: 'command' | 'query', name: string, error: unknown, ownIndex?: number): void {
+    if (!isUnexpected(error) || refusals.has(error as object)) return;
+    const index = ownIndex ?? this.#deps.appliedIndex();
+    const what = `the ${kind} ${name}${index === undefined ? '' : ` at index ${index}`}`;
+    this.#log(`${kind} ${name}`, `${what} has failed, and has changed nothing: ${errorStack(error)}`);
+    this.#deps.onError?.(error, { kind, name, index });
+  }
+
+  /** For a command that fails on all nodes, and at each replay. The node that has written its entry reports it. */
+  ofEntry(name: string, error: unknown, { index, seed }: Pick<CommandInfo, 'index' | 'seed'>): void {
+    if (seed !== this.#deps.seed || index <= this.#reportedIndex || !isUnexpected(error)) return;
+    this.#reportedIndex = index;
+    this.ofCall('command', name, error, index);
+  }
+
+  /** For background work, which logs its errors together with their consequences. */
+  ofWork(kind: FailedCall['kind'], name: string, error: unknown): void {
+    this.#deps.onError?.(error, { kind, name, index: this.#deps.appliedIndex() });
+  }
+
+  /** For the call during which the previous process has ended. */
+  ofIncident({ what, code, cause, index }: Incident): void {
+    const message = `the previous process has ended during ${what}${index === 0 ? '' : ` at index ${index}`}`;
+    this.#deps.log(`${message}. If that recurs, see docs/bugs.md`);
+    const [kind, ...words] = code.split(' ');
+    const call = {
+      kind: kind === 'query' ? kind : 'command',
+      name: words.slice(0, -1).join(' '),
+      index: index || undefined,
+    } as const;
+    if (cause === 'stuck') this.#deps.onError?.(bugError(LIMIT_EXCEEDED, message), call);
+  }
+}

@@ -1,0 +1,88 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { errorMessage } from '../errors.js';
+
+/** A call that has not ended by itself. */
+export interface Incident {
+  /** `stuck`: it has ended the process. `crashed`: the process has ended meanwhile, perhaps for another reason. */
+  readonly cause: 'interrupted' | 'stuck' | 'crashed';
+  /** See `Subject`. */
+  readonly what: string;
+  /** The kind, the name, and a hash of the source text, so that a corrected function runs at once. */
+  readonly code: string;
+  /** A hash of the input. */
+  readonly input: number;
+  readonly index: number;
+  /** Milliseconds since 1970. */
+  readonly date: number;
+}
+
+/** By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. */
+const RULES = {
+  interrupted: { sameInput: 1, anyInput: 5, duration: 10_000 },
+  stuck: { sameInput: 1, anyInput: 2, duration: 600_000 },
+  crashed: { sameInput: 2, anyInput: 3, duration: 600_000 },
+} as const;
+/** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
+const LIMIT_FACTOR = 10;
+const MAX_INCIDENTS = 100;
+
+/**
+ * The calls that one node refuses for a while. Retries, watches and timers end at that error, so they cannot carry a
+ * call from node to node for ever. The watchdog keeps the file only while a long call runs, so any restart for another
+ * reason forgets all.
+ */
+export class Incidents {
+  readonly file: string | undefined;
+  /** Those of earlier processes. Undefined before `load`. */
+  earlier: readonly Incident[] | undefined;
+  #all: readonly Incident[] = [];
+
+  constructor(folder: string | undefined) {
+    this.file = typeof folder === 'string' && folder !== '' ? path.resolve(folder, 'running-call.json') : undefined;
+  }
+
+  /** The first call returns the call during which the previous process has ended, if any. */
+  load(log: (line: string) => void): Incident | undefined {
+    if (this.earlier !== undefined) return undefined;
+    this.earlier = [];
+    if (this.file === undefined || !existsSync(this.file)) return undefined;
+    try {
+      const text = readFileSync(this.file, 'utf8');
+      rmSync(this.file);
+      const stored = (JSON.parse(text) as Incident[]).filter(
+        ({ cause, code }) => Object.hasOwn(RULES, cause) && typeof code === 'string',
+      );
+      // The restart may have taken longer than the incident counts.
+      const last = stored.splice(-1).map((incident) => ({ ...incident, date: Date.now() }));
+      this.earlier = this.#all = [...stored, ...last].slice(-MAX_INCIDENTS);
+    } catch (error) {
+      log(`${this.file} is ignored: ${errorMessage(error)}`);
+    }
+    return this.earlier.at(-1);
+  }
+
+  add(incident: Incident): void {
+    this.#all = [...this.#all, incident].slice(-MAX_INCIDENTS);
+  }
+
+  /** Why a call is refused, if it is. @param limit its time limit in milliseconds. */
+  refusal(code: string, input: number, limit: number): string | undefined {
+    if (!this.#all.some((each) => each.code === code)) return undefined;
+    const extension = limit === Infinity ? 0 : LIMIT_FACTOR * limit;
+    const timeLeft = ({ cause, date }: Incident): number =>
+      RULES[cause].duration + extension - Math.abs(Date.now() - date);
+    this.#all = this.#all.filter((each) => each.code !== code || timeLeft(each) > 0);
+    for (const [cause, { sameInput, anyInput }] of Object.entries(RULES)) {
+      const all = this.#all.filter((each) => each.code === code && each.cause === cause);
+      const same = all.filter((each) => each.input === input).at(-sameInput);
+      const oldest = same ?? all.at(-anyInput);
+      if (oldest === undefined) continue;
+      const reason =
+        cause === 'interrupted' ? 'has exceeded its limit of time or memory' : "has ended this node's process";
+      const seconds = Math.ceil(timeLeft(oldest) / 1_000);
+      return `${reason}, so this node refuses it with ${same ? 'this' : 'any'} input for ${seconds} s`;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,35 @@
+import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import type { TimeLimits } from '../declaration.js';
+
+export type CheckedTimeLimits = Readonly<Record<keyof TimeLimits, number>>;
+
+/** A command that outlasts the election timeout could never commit, and neither could its failure. */
+const WITH_CHANGES: CheckedTimeLimits = { command: 300, query: 1_000, worker: 60_000 };
+const WITH_CALLS: CheckedTimeLimits = { command: Infinity, query: Infinity, worker: Infinity };
+/** The watchdog cannot measure less, and a timer of Node no more. */
+const [MIN_LIMIT, MAX_LIMIT] = [50, 2 ** 31 - 1];
+
+/** @throws {InvalidArgumentError} */
+export function readTimeLimits(mode: 'calls' | 'changes', options: TimeLimits = {}): CheckedTimeLimits {
+  if (Object(options) !== options)
+    throw new InvalidArgumentError('timeLimits must be an object, such as { query: 1_000 }');
+  checkOptionNames('timeLimits', options, { command: true, query: true, worker: true }, { only: true });
+  const defaults = mode === 'changes' ? WITH_CHANGES : WITH_CALLS;
+  const { command = defaults.command, query = defaults.query, worker = defaults.worker } = options;
+  const limits = { command, query, worker };
+  for (const [name, value] of Object.entries(limits))
+    if (value !== Infinity && !(typeof value === 'number' && value >= MIN_LIMIT && value <= MAX_LIMIT))
+      throw new InvalidArgumentError(
+        `timeLimits.${name} must be Infinity, or ${MIN_LIMIT} to ${MAX_LIMIT} milliseconds, not ${String(value)}`,
+      );
+  if (mode === 'calls' && command !== Infinity)
+    throw new InvalidArgumentError(
+      "timeLimits.command needs replicate: 'changes', because nodes differ in their speed",
+    );
+  return limits;
+}
+
+/** Whether calls on the main thread may have to be interrupted. */
+export function hasLimits({ command, query }: CheckedTimeLimits): boolean {
+  return command !== Infinity || query !== Infinity;
+}

@@ -1,0 +1,173 @@
+// The program of the watchdog's thread. It runs from the source text of these functions, so that a bundle needs no
+// further file. They may therefore use nothing but their arguments and globals.
+import type { Session } from 'node:inspector';
+import type { Incident } from './incidents.js';
+
+/** The positions in the shared memory. */
+export const CELL = {
+  /** The serial number of the running call, or 0. */
+  running: 0,
+  /** That of the latest call. */
+  latest: 1,
+  /** That of the latest call that has exceeded its limit. */
+  overdue: 2,
+  subject: 3,
+  input: 4,
+  probe: 5,
+  isAsleep: 6,
+} as const;
+
+/** The states of a probe. The main thread runs one in the middle of a call, unless that is in native code. */
+export const PROBE = { none: 0, sent: 1, terminate: 2, isDebugged: 3 } as const;
+
+/** A function of the app in one group, or other work that may not end. */
+export interface Subject {
+  readonly id: number;
+  /** Begins each line that the thread prints. */
+  readonly node: string;
+  /** Such as "the command pay". */
+  readonly what: string;
+  /** See `Incident.code`. */
+  readonly code: string;
+  /** Milliseconds. */
+  readonly limit: number;
+  /** See `Incidents`. */
+  readonly file: string | undefined;
+  readonly earlier: readonly Incident[];
+}
+
+export interface WatchedCall {
+  readonly subject: Subject;
+  /** 0 for a query. */
+  readonly index: number;
+  /** See `Incident.input`. */
+  readonly input: number;
+}
+
+export interface ThreadData {
+  readonly cells: Int32Array;
+  readonly index: Float64Array;
+  readonly cell: typeof CELL;
+  readonly probe: typeof PROBE;
+  /** Runs a probe. */
+  readonly expression: string | undefined;
+  /** Milliseconds beyond its limit after which a call ends the process. */
+  readonly grace: number;
+}
+
+/** Writes to standard error, because the log may need the event loop. */
+export function printCall({ subject, index }: WatchedCall, text: string): void {
+  const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}`} ${text}`;
+  try {
+    process.getBuiltinModule('node:fs').writeSync(2, `${line}: see docs/bugs.md\n`);
+  } catch {
+    // Standard error is closed or full. The next start logs the recorded call.
+  }
+}
+
+/** Records a call for the next start. Without a cause, it deletes the record. */
+export function recordCall(call: WatchedCall, cause: Incident['cause'] | undefined, print: typeof printCall): void {
+  const fs = process.getBuiltinModule('node:fs');
+  const { file, what, code, earlier } = call.subject;
+  if (file === undefined) return;
+  try {
+    if (cause === undefined) fs.rmSync(file, { force: true });
+    else {
+      const incident: Incident = { what, code, cause, index: call.index, input: call.input, date: Date.now() };
+      fs.mkdirSync(process.getBuiltinModule('node:path').dirname(file), { recursive: true, mode: 0o700 });
+      fs.writeFileSync(file, JSON.stringify(earlier.concat(incident)), { mode: 0o600 });
+    }
+  } catch (error) {
+    print(call, `cannot be recorded (${String(error)})`);
+  }
+}
+
+export function endProcess(call: WatchedCall, record: typeof recordCall, print: typeof printCall): void {
+  record(call, 'stuck', print);
+  print(call, 'has exceeded its time limit, and cannot be interrupted. This process ends, and needs a restart');
+  process.kill(process.pid, 'SIGKILL');
+  if (process.pid !== 1) return;
+  // The first process of a container ignores its own signals, and a thread has no `process.abort`.
+  process.getBuiltinModule('node:v8').setFlagsFromString('--allow-natives-syntax');
+  process.getBuiltinModule('node:vm').runInThisContext('%AbortJS("an endless call")');
+}
+
+export function runWatchdog(print: typeof printCall, record: typeof recordCall, end: typeof endProcess): void {
+  // Times are milliseconds.
+  const TICK = 20;
+  const IDLE_TICKS = 50;
+  const REPORT_AFTER = 2_000;
+  /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
+  const WAIT_WEIGHT = 0.1;
+  const { workerData, parentPort } = process.getBuiltinModule('node:worker_threads');
+  const { cells, index, cell, probe, expression, grace } = workerData as ThreadData;
+  const subjects = new Map<number, Subject>();
+  let call: WatchedCall | undefined;
+  let session: Session | undefined;
+  let [serial, latest, idleTicks, elapsed, time, processorTime] = [0, 0, 0, 0, 0, 0];
+
+  /** The time that counts since the last tick. A suspended process gets none. */
+  function measure(): number {
+    const { user, system } = process.cpuUsage();
+    const [passed, used] = [performance.now() - time, (user + system) / 1_000 - processorTime];
+    time += passed;
+    processorTime += used;
+    return Math.max(Math.min(passed, used), WAIT_WEIGHT * TICK);
+  }
+
+  function sendProbe(): void {
+    if (expression === undefined) return;
+    if (session === undefined) {
+      session = new (process.getBuiltinModule('node:inspector').Session)();
+      session.connectToMainThread();
+    }
+    if (Atomics.compareExchange(cells, cell.probe, probe.none, probe.sent) === probe.none)
+      session.post('Runtime.evaluate', { expression });
+    Atomics.wait(cells, cell.probe, probe.sent, TICK);
+    const response = Atomics.load(cells, cell.probe);
+    if (response === probe.sent) return;
+    if (response === probe.isDebugged) elapsed = 0;
+    // The main thread waits in its probe, so this cannot reach other code.
+    if (response === probe.terminate) session.post('Runtime.terminateExecution');
+    Atomics.store(cells, cell.probe, probe.none);
+    Atomics.notify(cells, cell.probe);
+  }
+
+  function follow(spent: number): void {
+    if (call === undefined) {
+      const subject = subjects.get(Atomics.load(cells, cell.subject));
+      const seen = subject && { subject, index: index[0] as number, input: Atomics.load(cells, cell.input) };
+      if (seen === undefined || Atomics.load(cells, cell.running) !== serial) return;
+      // A full heap ends the process without a warning.
+      record((call = seen), 'crashed', print);
+    }
+    const { limit } = call.subject;
+    elapsed += spent;
+    if (elapsed >= limit) Atomics.store(cells, cell.overdue, serial);
+    if (limit !== Infinity) sendProbe();
+    else if (elapsed >= REPORT_AFTER && elapsed - spent < REPORT_AFTER)
+      print(call, `has blocked this node for over ${REPORT_AFTER} ms. If it never ends`);
+    if (elapsed >= limit + grace && Atomics.load(cells, cell.running) === serial) end(call, record, print);
+  }
+
+  function sleepIfIdle(): void {
+    idleTicks = latest === Atomics.load(cells, cell.latest) ? idleTicks + 1 : 0;
+    latest = Atomics.load(cells, cell.latest);
+    if (idleTicks < IDLE_TICKS) return;
+    idleTicks = 0;
+    Atomics.store(cells, cell.isAsleep, 1);
+    if (Atomics.load(cells, cell.running) === 0) Atomics.wait(cells, cell.isAsleep, 1);
+  }
+
+  parentPort?.on('message', (subject: Subject) => subjects.set(subject.id, subject));
+  setInterval(() => {
+    const running = Atomics.load(cells, cell.running);
+    const spent = running === 0 ? 0 : measure();
+    if (running !== serial) {
+      if (call !== undefined) record(call, undefined, print);
+      session?.disconnect();
+      [serial, elapsed, call, session] = [running, 0, undefined, undefined];
+    } else if (running === 0) sleepIfIdle();
+    else follow(spent);
+  }, TICK);
+}

@@ -1,0 +1,7 @@
+import type { RaftApp } from '../../ports/app.js';
+
+/** See `RaftApp.runCalls`. */
+export function runCalls(app: Pick<RaftApp, 'runCalls'>, loop: () => void): void {
+  if (app.runCalls === undefined) loop();
+  else app.runCalls(loop);
+}

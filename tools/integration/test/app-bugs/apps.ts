@@ -1,0 +1,62 @@
+import { sqlite } from '@lolraft/app-sqlite';
+import { defineApp, Table } from 'lolraft';
+
+function countTo(step: number, each: (at: number) => unknown = () => undefined): void {
+  for (let at = 0; at < 480; at += step) each(at);
+}
+
+function fillHeap(): void {
+  const list: object[] = [];
+  countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }) }));
+}
+
+export const calls = defineApp({
+  name: 'shop',
+  state: () => ({ count: 0, parents: new Table<string, string>() }),
+  commands: {
+    add: (state) => ++state.count,
+    move: ({ parents }, [id, parent]: [string, string]) => void parents.set(id, parent),
+    loop(state, step: number, { after }) {
+      after(0, 'add');
+      countTo(step, () => state.count++);
+    },
+    loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
+    allocate: fillHeap,
+    print: (_, step: number) => countTo(step, () => console.log(step === 0 ? '' : 'still printing')),
+    useLater: ({ parents }) => void setTimeout(() => parents.delete('a')),
+    throwLater: () => void setTimeout(() => JSON.parse('{')),
+  },
+  queries: {
+    count: (state) => state.count,
+    depth({ parents }, id: string) {
+      let depth = 0;
+      for (let at = parents.get(id); at !== undefined; at = parents.get(at)) depth++;
+      return depth;
+    },
+  },
+});
+
+export const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { query: 100, command: 100 } });
+export const patient = defineApp({ ...changes, timeLimits: { command: 600_000 } });
+export const limitedQueries = defineApp({ ...calls, timeLimits: { query: 100 } });
+
+const ENDLESS = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)';
+
+export const database = defineApp({
+  name: 'shop',
+  replicate: 'changes',
+  timeLimits: { query: 100, command: 100, worker: 1_000 },
+  state: sqlite('CREATE TABLE t (v)'),
+  commands: {
+    add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid,
+    loop: (db) => db.transaction(() => countTo(0, () => db.exec('INSERT INTO t VALUES (2)')))(),
+    insertAll: (db) => db.exec(`${ENDLESS} INSERT INTO t SELECT i FROM n`),
+    select: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
+    selectLater: (_, __: undefined, { after }) => after(0, 'select'),
+  },
+  queries: {
+    endless: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
+    inWorker: (db, isEndless: boolean) =>
+      db.prepare(isEndless ? `${ENDLESS} SELECT count(*) FROM n` : 'SELECT 1 AS one').allInWorker(),
+  },
+});

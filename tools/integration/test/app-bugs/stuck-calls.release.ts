@@ -1,0 +1,32 @@
+import { prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { before, describe, it } from 'mocha';
+import { failure, startService } from './service.js';
+
+describe('an endless SELECT', function () {
+  this.timeout(600_000);
+  before(prepareSqlite);
+
+  it('ends each node at most once, from a watch and from a timer', async () => {
+    await using service = await startService('database', ['n1', 'n2', 'n3']);
+    const { client } = service;
+    await client.commands.add();
+    expect(await service.supervise(failure(client.watch.endless().next()))).to.include(
+      'TIME_LIMIT_EXCEEDED the query endless',
+    );
+    expect(await service.supervise(client.commands.add())).to.equal(2);
+    await service.supervise(client.commands.selectLater());
+    const timer = await service.supervise(until(async () => (await client.failures())[0], 'the timer fails'));
+    expect(timer).to.include({ name: 'select', error: 'TIME_LIMIT_EXCEEDED' });
+    expect(await service.supervise(client.commands.add())).to.equal(3);
+    expect(service.restarts).to.be.at.most(6);
+  });
+
+  it('does not keep the worker thread', async () => {
+    await using service = await startService('database');
+    const { queries } = service.client;
+    expect(await failure(queries.inWorker(true))).to.include('TIME_LIMIT_EXCEEDED the query inWorker');
+    expect(await service.supervise(queries.inWorker(false))).to.deep.equal([{ one: 1 }]);
+    expect(await failure(queries.inWorker(true))).to.include("has ended this node's process");
+  });
+});
