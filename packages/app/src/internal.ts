@@ -95,3 +95,4 @@ export { decodeRow } from './state/row-codec.js';
 export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
 export { Incidents } from './guard/incidents.js';
+export { Watchdog } from './guard/watchdog.js';

@@ -16,6 +16,7 @@ export type {
   DeclaredClient,
   EffectOptions,
   EffectRun,
+  FailedCall,
   Failure,
   Key,
   Lead,

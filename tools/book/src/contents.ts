@@ -18,6 +18,7 @@ export const MANUAL: Parts = {
     'docs/testing.md': 'Testing',
     'docs/frameworks.md': 'Frameworks and development',
     'docs/deploying.md': 'Deploys and migrations',
+    'docs/bugs.md': 'Bugs in your app',
     'docs/sharding.md': 'Shards',
   },
   'Run it in production': {
@@ -88,6 +89,7 @@ export const REFERENCE: Parts = {
     'docs/reference/apps.md': 'Declared apps',
     'docs/reference/changes.md': 'The log of changes',
     'docs/reference/calls.md': 'The log of calls',
+    'docs/reference/bugs.md': 'Errors and time limits',
     'docs/reference/sqlite.md': 'SQLite',
     'docs/reference/start.md': 'start and connect',
     'docs/reference/tracing.md': 'Traces and async context',

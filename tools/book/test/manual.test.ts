@@ -8,6 +8,7 @@ import { Repository } from '../src/repository.js';
 /** The pages and headings that messages and alerts of this build or of a released one name. */
 const PRINTED = {
   'background.md': [],
+  'bugs.md': [],
   'comparison.md': [],
   'deploying.md': [],
   'kvs-storage.md': ['Damage'],

@@ -102,6 +102,8 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   const { workerData, parentPort } = process.getBuiltinModule('node:worker_threads');
   const { cells, index, cell, probe, expression, grace } = workerData as ThreadData;
   const subjects = new Map<number, Subject>();
+  /** Those of the inspector that have no response yet. */
+  const requests = new Set<object>();
   let call: WatchedCall | undefined;
   let session: Session | undefined;
   let [serial, latest, idleTicks, elapsed, time, processorTime] = [0, 0, 0, 0, 0, 0];
@@ -115,20 +117,29 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     return Math.max(Math.min(passed, used), WAIT_WEIGHT * TICK);
   }
 
+  /** The main thread gives its result in the shared memory. A request that has failed is sent again. */
+  function post(method: string, parameters: object): void {
+    requests.add(parameters);
+    session?.post(method, parameters, () => requests.delete(parameters));
+  }
+
   function sendProbe(): void {
     if (expression === undefined) return;
     if (session === undefined) {
       session = new (process.getBuiltinModule('node:inspector').Session)();
       session.connectToMainThread();
     }
-    if (Atomics.compareExchange(cells, cell.probe, probe.none, probe.sent) === probe.none)
-      session.post('Runtime.evaluate', { expression });
+    // A probe right behind a termination would be terminated instead of the call.
+    if (requests.size === 0 && Atomics.load(cells, cell.probe) !== probe.isDebugged) {
+      Atomics.compareExchange(cells, cell.probe, probe.none, probe.sent);
+      post('Runtime.evaluate', { expression });
+    }
     Atomics.wait(cells, cell.probe, probe.sent, TICK);
     const response = Atomics.load(cells, cell.probe);
-    if (response === probe.sent) return;
+    if (response === probe.sent || response === probe.none) return;
     if (response === probe.isDebugged) elapsed = 0;
     // The main thread waits in its probe, so this cannot reach other code.
-    if (response === probe.terminate) session.post('Runtime.terminateExecution');
+    if (response === probe.terminate) post('Runtime.terminateExecution', {});
     Atomics.store(cells, cell.probe, probe.none);
     Atomics.notify(cells, cell.probe);
   }

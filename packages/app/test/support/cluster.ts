@@ -10,7 +10,7 @@ import {
 } from '@lolraft/raft-core';
 import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/memory-kit';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
-import { Replica } from '../../src/host/replica.js';
+import { Replica, type ReplicaOptions } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import { type Background, type DeclaredApp, DeclaredClient } from '../../src/index.js';
 import { START } from './log.js';
@@ -39,6 +39,7 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   /** By node: the bytes of its heap, from its next start. */
   readonly heaps = new Map<string, number>();
   restore: RestoreSource | undefined;
+  replicaOptions: Partial<ReplicaOptions> = {};
   readonly lines: string[] = [];
   readonly client: DeclaredClient<A>;
   readonly #snapshots = new MemorySnapshotBucket();
@@ -116,6 +117,7 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     const workers = new Workers(app);
     this.#register?.(workers, this, id);
     const replica = new Replica(app, {
+      ...this.replicaOptions,
       workers,
       heapBytes: this.heaps.get(id),
       log: (line) => this.lines.push(`${id}: ${line}`),

@@ -50,7 +50,8 @@ export const database = defineApp({
   commands: {
     add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid,
     loop: (db) => db.transaction(() => countTo(0, () => db.exec('INSERT INTO t VALUES (2)')))(),
-    insertAll: (db) => db.exec(`${ENDLESS} INSERT INTO t SELECT i FROM n`),
+    // lol defines `random`, so this statement calls JavaScript.
+    insertAll: (db) => db.exec(`${ENDLESS} INSERT INTO t SELECT max(random()) FROM n`),
     select: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
     selectLater: (_, __: undefined, { after }) => after(0, 'select'),
   },

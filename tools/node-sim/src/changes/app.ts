@@ -3,6 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { type Context, type DeclaredApp, defineApp, effect, Table } from '@lolraft/app';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { AppError } from '@lolraft/raft-core';
+import { Watchdog } from '@lolraft/app/internal';
+
+/** The real watchdog ends endless commands, in no simulated time. It must start outside of a simulated process. */
+export const watchdog = Watchdog.shared;
 
 export interface Build {
   /** `moving` replicates changes, and has the build that logs calls as `previous`. */
@@ -143,6 +147,8 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
       if (input.kind === 'plain') return row;
       context.after(200 * variant, `timer${number}`, { id: `timer of ${token}`, kind: 'plain' });
       context.emit(`effect${number}`, token);
+      // Few calls are endless, because each takes real time.
+      while (mode !== 'calls' && input.kind === 'throws' && input.id.endsWith('ff')) lastRows(state, 1);
       if (input.kind === 'throws') throw new AppError('REFUSED', `after ${String(last?.token)}`);
       return row;
     };

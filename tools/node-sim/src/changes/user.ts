@@ -12,7 +12,7 @@ export interface Calls {
 }
 
 const KINDS: readonly Input['kind'][] = ['plain', 'plain', 'plain', 'tasks', 'tasks', 'throws', 'large'];
-const APP_CODES = ['REFUSED', 'CHANGES_TOO_LARGE', 'VERSION_PENDING'];
+const APP_CODES = ['REFUSED', 'CHANGES_TOO_LARGE', 'TIME_LIMIT_EXCEEDED', 'VERSION_PENDING'];
 
 /** Uses the newest command and field of its build, and checks each response. Call it in the process of its client. */
 export class User {

@@ -9,8 +9,13 @@ export const probes = new WeakMap<Runtime, { replica?(replica: Replica): void; s
 export function probeReplica(Base: typeof Replica): typeof Replica {
   return class extends Base {
     constructor(...[app, options]: ConstructorParameters<typeof Replica>) {
-      // Without a folder, SQLite stays in memory, and needs no thread.
-      super(app, { ...options, folder: undefined });
+      // Without a folder, SQLite stays in memory, and needs no thread. Nor does the watchdog write a file.
+      const hasLimits = 'replicate' in app;
+      super(app, {
+        ...options,
+        folder: undefined,
+        incidents: hasLimits ? options.incidents && Object.assign(options.incidents, { file: undefined }) : undefined,
+      });
       probes.get(runtime())?.replica?.(this);
     }
   };

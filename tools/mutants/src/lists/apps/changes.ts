@@ -5,6 +5,7 @@ const core = mutantsOf('packages/raft-core/src');
 const sqlite = mutantsOf('packages/app-sqlite/src');
 const BASE = 'rule 28';
 const FITS = 'rule 29';
+const LIMITS = 'rule 31';
 const NEWER = 'rule 30';
 
 /** Faults of apps that replicate changes. */
@@ -109,6 +110,20 @@ export const CHANGES: readonly Mutant[] = [
     'host/requests',
     'true && version > app.version',
     'true && version > app.version + 1',
+  ),
+  app(
+    'interrupted-command-keeps-its-working-state',
+    LIMITS,
+    'changes/evaluator',
+    'Command = () => this.drop()',
+    'Command = undefined',
+  ),
+  app(
+    'logged-command-is-refused',
+    LIMITS,
+    'guard/call-limits',
+    'if (mayFail) this.#throwIfRefused',
+    'this.#throwIfRefused',
   ),
   app('restore-migrates-without-consent', FITS, 'inspect/restore-plan', 'pending.length === 0', 'pending.length >= 0'),
   mutantsOf('apps/raftctl/src')(

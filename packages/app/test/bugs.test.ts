@@ -1,0 +1,149 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect } from 'chai';
+import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
+import { type Incident, Incidents } from '../src/guard/incidents.js';
+import { AppError, defineApp, effect, Table } from '../src/index.js';
+import { hashText } from '../src/state/digest.js';
+import { AppCluster } from './support/cluster.js';
+import { rejection, TestLog, thrown } from './support/log.js';
+
+const BUG = new Error('unexpected state');
+
+function fail(): never {
+  throw BUG;
+}
+
+function loop(): void {
+  for (let at = 0; at < 1; at += 0);
+}
+
+class LowerCase extends AppError {
+  override readonly appCode = 'not_found';
+}
+
+const calls = defineApp({
+  name: 'bugs',
+  state: () => ({ rows: new Table<number, unknown>() }),
+  effects: { mail: effect() },
+  commands: {
+    add: ({ rows }) => rows.set(rows.size, true).size,
+    fail,
+    refuse(_, isLowerCase: boolean) {
+      throw new (isLowerCase ? LowerCase : AppError)('INVALID_VALUE', 'no');
+    },
+    storeFunction: ({ rows }) => void rows.set(0, fail),
+    mail: (_, __: undefined, { emit }) => emit('mail'),
+    loop,
+    loopLater: (_, __: undefined, { after }) => after(0, 'loop'),
+  },
+  queries: { broken: fail, endless: loop, size: ({ rows }) => rows.size },
+});
+const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { command: 100, query: 100 } });
+
+describe('an unexpected error', () => {
+  for (const [mode, app] of Object.entries({ calls, changes }))
+    it(`is reported once in a log of ${mode}, and not again by a replay`, async () => {
+      const reported: (readonly [unknown, FailedCall])[] = [];
+      await using cluster = new AppCluster(app, 3, (node) => node.handle('mail', fail, { attempts: 1 }));
+      cluster.replicaOptions = { onError: (...report) => void reported.push(report) };
+      await cluster.start();
+      const { commands, queries } = cluster.client;
+      await rejection(commands.fail());
+      await rejection(commands.refuse(false));
+      await rejection(commands.storeFunction());
+      await rejection(queries.broken());
+      await commands.mail();
+      await cluster.until(() => reported.length >= 4, 'the handler fails');
+      for (const { id } of cluster.running) await cluster.replace(id, app);
+      await commands.add();
+      expect(reported.map(([error, { kind, name }]) => [kind, name, error === BUG])).to.deep.equal([
+        ['command', 'fail', true],
+        ['command', 'storeFunction', false],
+        ['query', 'broken', true],
+        ['effect', 'mail', true],
+      ]);
+      const lines = cluster.lines.filter((line) => line.includes(`the command fail at index ${reported[0]![1].index}`));
+      expect(lines).to.have.length(1);
+      expect(lines[0]).to.include(BUG.stack);
+    });
+
+  it('is what an AppError with an invalid code becomes', () => {
+    expect(thrown(() => new TestLog(calls).call('refuse', true)).appCode).to.equal('COMMAND_FAILED');
+  });
+
+  it('of the hook itself is logged', async () => {
+    const line = await new Promise((log) => errorHook(fail, log)!(0, { kind: 'query', name: 'a', index: 1 }));
+    expect(line).to.include('onError has failed: Error: unexpected state');
+  });
+});
+
+describe('a time limit', () => {
+  it('fails only its call, and commits the failure of a timer at once', async () => {
+    await using cluster = new AppCluster(changes, 1);
+    cluster.replicaOptions = { incidents: new Incidents(undefined) };
+    await cluster.start();
+    const { commands, queries } = cluster.client;
+    const [first, error, second] = await Promise.all([commands.add(), rejection(commands.loop()), commands.add()]);
+    expect([first, error.appCode, second]).to.deep.equal([1, 'TIME_LIMIT_EXCEEDED', 2]);
+    const [endless, size] = await Promise.all([rejection(queries.endless()), queries.size()]);
+    expect([endless.appCode, size]).to.deep.equal(['TIME_LIMIT_EXCEEDED', 2]);
+    await commands.loopLater();
+    await cluster.pass(1_000);
+    expect((await cluster.client.failures())[0]).to.include({ name: 'loop', error: 'TIME_LIMIT_EXCEEDED' });
+    expect(cluster.lines.filter((line) => line.includes('time limit of 100 ms'))).to.have.length(3);
+  });
+
+  it('never refuses a logged command', async () => {
+    const incidents = new Incidents(undefined);
+    const code = `loggedCommand add ${hashText(String(calls.commands.add))}`;
+    for (const input of [0, 1]) incidents.add({ ...INCIDENT, code, input, date: Date.now() });
+    await using cluster = new AppCluster(calls, 1);
+    cluster.replicaOptions = { incidents };
+    await cluster.start();
+    expect(await cluster.client.commands.add()).to.equal(1);
+  });
+
+  it('is checked by defineApp', () => {
+    expect(() => defineApp({ ...calls, timeLimits: { command: 100 } })).to.throw("needs replicate: 'changes'");
+    for (const timeLimits of [5, null, { query: 0 }, { query: '1s' }, { query: NaN }, { other: 100 }])
+      expect(() => defineApp({ ...changes, timeLimits: timeLimits as never })).to.throw('timeLimits');
+  });
+});
+
+const INCIDENT: Incident = { cause: 'stuck', what: 'the query a', code: 'a', input: 1, index: 0, date: 0 };
+
+describe('the incidents of a node', () => {
+  function refused(...list: Partial<Incident>[]): boolean[] {
+    const incidents = new Incidents(undefined);
+    for (const each of list) incidents.add({ ...INCIDENT, date: Date.now(), ...each });
+    return [1, 9].map((input) => incidents.refusal('a', input, 1_000) !== undefined);
+  }
+
+  it('refuse one input first, then all, and expire', () => {
+    expect(refused({})).to.deep.equal([true, false]);
+    expect(refused({}, { input: 2 })).to.deep.equal([true, true]);
+    expect(refused({ code: 'corrected' }, { date: Date.now() - 700_000 })).to.deep.equal([false, false]);
+  });
+
+  it('do not blame a call for one kill from outside', () => {
+    expect(refused({ cause: 'crashed' })).to.deep.equal([false, false]);
+    expect(refused({ cause: 'crashed' }, { cause: 'crashed' })).to.deep.equal([true, false]);
+  });
+
+  it('last for one restart, and a damaged file is only logged', () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'lol-incidents-'));
+    const lines: string[] = [];
+    const load = () => new Incidents(folder).load((line) => lines.push(line))?.what;
+    try {
+      const loaded = [JSON.stringify([INCIDENT]), '', '{}', '[null]'].map((text) => {
+        writeFileSync(new Incidents(folder).file!, text);
+        return [load(), load()].join();
+      });
+      expect([loaded, lines.length]).to.deep.equal([['the query a,', ',', ',', ','], 3]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});

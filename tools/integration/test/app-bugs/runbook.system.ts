@@ -1,0 +1,64 @@
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { connect } from 'lolraft';
+import { describe, it } from 'mocha';
+import { blocksOf } from '../support/pages/pages.js';
+import { calls } from './apps.js';
+import { failure, startService } from './service.js';
+
+const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
+const BLOCKS = blocksOf('docs/bugs.md');
+const [HANGS = '', CRASHES = ''] = BLOCKS.find(({ language }) => language === 'text')!.text.split('\n');
+
+type Service = Awaited<ReturnType<typeof startService<'calls'>>>;
+
+/** Sends a bad command, and stops its client once each node has printed the line of the page. Returns its index. */
+async function indexOf(service: Service, name: 'loop' | 'allocate', line: string): Promise<string> {
+  await using caller = connect(calls, service.cluster.addresses, { timeout: 120_000 });
+  void failure(name === 'loop' ? caller.commands.loop(0) : caller.commands.allocate());
+  const named = service.cluster.nodes.map(async ({ id }) => {
+    const pattern = new RegExp(line.replace('n1', id).replace('plan', name).replace('57', '(\\d+)'));
+    return (await service.logged(pattern, id))[1]!;
+  });
+  const indexes = await service.supervise(Promise.all(named));
+  expect(new Set(indexes).size).to.equal(1);
+  return indexes[0]!;
+}
+
+async function followRunbook({ cluster }: Service, index: string): Promise<void> {
+  const env = { ...process.env, RAFTCTL_ENDPOINTS: cluster.addresses.join() };
+  const functions = `raftctl() { "${process.execPath}" "${RAFTCTL}" "$@"; }; systemctl() { echo "systemctl $1"; }`;
+  for (const { text } of BLOCKS.filter(({ language }) => language === 'sh'))
+    for (const { id, dataDir } of cluster.nodes.slice(0, text.startsWith('# on each node') ? undefined : 1)) {
+      const script = text.replace('57', index).replaceAll('/var/lib/shop', dataDir);
+      const { stdout } = await promisify(execFile)('bash', ['-ec', `${functions}\n${script}`], {
+        env,
+        timeout: 120_000,
+      });
+      if (stdout.includes('systemctl kill')) await cluster.kill(id);
+      if (stdout.includes('systemctl start')) await cluster.launch(id);
+    }
+}
+
+describe('the runbook for a bad command in a log of calls', function () {
+  this.timeout(300_000);
+
+  it('leads from three hanging nodes to a serving cluster', async () => {
+    await using service = await startService('calls', ['n1', 'n2', 'n3']);
+    await service.client.commands.add();
+    await followRunbook(service, await indexOf(service, 'loop', HANGS));
+    expect(await service.client.commands.add()).to.equal(2);
+  });
+
+  it('leads from a node that crashes at each start to a serving one', async () => {
+    await using service = await startService('calls');
+    await service.client.commands.add();
+    const index = await indexOf(service, 'allocate', CRASHES);
+    await until(() => !service.cluster.node('n1').process!.isRunning, 'the replay crashes too');
+    await followRunbook(service, index);
+    expect(await service.client.commands.add()).to.equal(2);
+  });
+});
