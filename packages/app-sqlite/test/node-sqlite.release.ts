@@ -31,6 +31,7 @@ describe('node:sqlite', function () {
         'migration-folder.test',
         'query-state.test',
         'plain-files.test',
+        'rewrite.test',
         'statements.test',
         'time-functions.test',
         'wal.test',

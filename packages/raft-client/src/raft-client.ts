@@ -48,6 +48,7 @@ import { checkedOptions, type CheckedOptions, type RaftClientOptions } from './o
 import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from './calls/service-calls.js';
 import { Sessions } from './sessions/sessions.js';
 import { checkedSnapshotParts } from './snapshot-parts.js';
+import type { ErasureStep } from '@lolraft/raft-core/internal';
 
 /** The polling interval while waiting for a follower to catch up. */
 const CATCH_UP_POLL_MS = 20;
@@ -489,6 +490,12 @@ export class RaftClient implements AsyncDisposable {
     const request = { type: 'takeSnapshot', group: this.#options.group } as const;
     const response = await this.#toNode(request, endpoint, options);
     return { index: response.index, size: response.size };
+  }
+
+  /** @internal See `TakeSnapshotRequest.erase`. @returns false if the node does not support the step. */
+  async eraseAt(endpoint: string, erase: ErasureStep, options: CallerOptions = {}): Promise<boolean> {
+    const request = { type: 'takeSnapshot', group: this.#options.group, compact: true, erase } as const;
+    return (await this.#toNode(request, endpoint, options)).erased === true;
   }
 
   /** @internal For `raftctl compact`: see `TakeSnapshotRequest.compact`. */

@@ -88,3 +88,5 @@ export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/hos
 export { warnOnce } from './internal/warn-once.js';
 export type { EntrySlot, Evaluator } from './ports/evaluator.js';
 export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
+export type { ErasureStep } from './model/service.js';
+export type { ErasureContext } from './ports/durable-state.js';

@@ -21,6 +21,7 @@ import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lo
 import type { SlotChange } from './files/hard-state-file.js';
 import { RocksSpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
+import { deleteCompacted, rewriteFiles, stepsToDelete, storedBytes } from './log/erase.js';
 import { GroupLog, type WritePlan } from './log/group-log.js';
 import { copySnapshot } from './log/group-record.js';
 import { blockKey } from './log/keys.js';
@@ -133,6 +134,22 @@ export class RocksStorage implements RaftStorage {
   async checkSpace(bytes: number): Promise<void> {
     this.#checkUsable();
     await this.#space.check(bytes);
+  }
+
+  /** @internal */
+  async eraseCompacted(exclusively: (step: () => Promise<void>) => Promise<void>): Promise<void> {
+    const { database } = this.#store;
+    const change = (step: () => Promise<void>): Promise<void> => exclusively(() => this.#exclusively(step));
+    let bytes = 0;
+    for (const log of [...this.#groups.values()]) {
+      for (let left = stepsToDelete(log); left > 0; left--)
+        await change(async () => {
+          if (this.#groups.get(log.group) === log) await deleteCompacted(database, log);
+        });
+      bytes += storedBytes(log);
+    }
+    await this.checkSpace(bytes);
+    await rewriteFiles(database, (batch) => change(() => database.batch(batch)));
   }
 
   noteCommit(group: GroupId, index: number): void {

@@ -137,6 +137,22 @@ export class WalStorage implements RaftStorage {
     });
   }
 
+  /** @internal Copies the live entries of all groups to new segments, and deletes the present ones. */
+  async eraseCompacted(): Promise<void> {
+    const { log } = this.#store;
+    const last = log.lastSegment;
+    while (log.hasSegmentsUpTo(last)) {
+      this.#checkUsable();
+      await this.#enqueue(async () => {
+        await this.#admit(log.moveBytes);
+        await log.moveFromSegmentsUpTo(last);
+        this.#markTask.schedule();
+      });
+    }
+    await log.whenRemoved();
+    this.#failure.check();
+  }
+
   noteCommit(group: GroupId, index: number): void {
     if (this.#closing !== undefined || this.#failure.error !== undefined) return;
     this.#commits.set(group, index);

@@ -122,6 +122,7 @@ export const REFERENCE: Parts = {
     'docs/reference/install.md': 'Platforms and installers',
     'docs/reference/core.md': 'Hosts, groups and apps',
     'docs/reference/durability.md': 'Storages and durability',
+    'docs/reference/erasure.md': 'Erasing data',
     'docs/reference/transports.md': 'Transports',
     'docs/reference/testkit.md': 'Simulator and checkers',
   },

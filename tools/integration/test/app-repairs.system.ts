@@ -166,7 +166,7 @@ describe('raftctl and a declared app', function () {
   it('compact lets the code drop its previous version', async () => {
     const open = (code: typeof app) =>
       start({ id: 'n1', members: { n1: address }, app: code, folder, endOnSignals: false, log: () => undefined });
-    const ctl = async (command: string) => (await raftctl(command, '--endpoints', address)).stdout;
+    const ctl = async (...words: string[]) => (await raftctl(...words, '--endpoints', address)).stdout;
     await using first = await open(app);
     await first.commands.add();
     await first.raft.shutdown();
@@ -174,7 +174,7 @@ describe('raftctl and a declared app', function () {
     await until(async () => (await second.status()).version === 2, 'the upgrade');
     expect((await second.status()).oldestVersionNeeded).to.equal(1);
     expect(await ctl('status')).to.include('the code must keep the versions from 1 on');
-    expect(await ctl('compact')).to.include('must keep the versions from 2 on');
+    expect(await ctl('compact', '--no-erase')).to.include('must keep the versions from 2 on');
     expect((await second.status()).oldestVersionNeeded).to.equal(2);
     await second.raft.shutdown();
     await using third = await open(defineApp({ ...app, version: 2 }));

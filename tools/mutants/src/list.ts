@@ -45,6 +45,7 @@ import { SESSIONS } from './lists/node/sessions.js';
 import { SQLITE } from './lists/apps/sqlite.js';
 import { START } from './lists/node/start.js';
 import { CHECKPOINTS } from './lists/node/checkpoints.js';
+import { ERASURE } from './lists/node/erasure.js';
 import { SNAPSHOTS } from './lists/node/snapshots.js';
 import { RECONCILER } from './lists/shards/reconciler.js';
 import { SHARDING } from './lists/shards/sharding.js';
@@ -80,6 +81,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...SLOW_CLIENTS,
   ...SNAPSHOTS,
   ...CHECKPOINTS,
+  ...ERASURE,
   ...ARCHIVE,
   ...SESSIONS,
   ...STORAGE_PORT,

@@ -85,6 +85,7 @@ const GRPC: readonly Stage[] = [
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
+    { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
     { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },

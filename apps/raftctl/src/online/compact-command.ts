@@ -2,43 +2,76 @@ import { EXIT } from '@lolraft/cli';
 import { type AppVersions, RaftError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
+import { eraseAt, prepareLeaders, type Remains } from './erasure.js';
 import { forNodes } from './node-replicas.js';
 import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
 
-async function compact(call: OnlineCall): Promise<number> {
+interface NodeResult {
+  readonly id: string;
+  readonly erased: boolean;
+  /** Why the node has not compacted. */
+  readonly error?: string;
+  readonly remains?: Remains | undefined;
+}
+
+function describe({ id, erased, error, remains }: NodeResult): string {
+  if (remains !== undefined) return `${id}: compacted, but NOT ERASED: ${remains.reason}`;
+  return `${id}: ${error ?? (erased ? 'compacted and erased' : 'compacted')}`;
+}
+
+async function compact(call: OnlineCall, erases: boolean): Promise<number> {
   const versions: AppVersions[] = [];
-  const nodes = await forNodes(call, undefined, async (id, atNode, groups) => {
+  if (erases)
+    call.terminal.note('raftctl: waiting until clients have acknowledged their responses, for about a minute');
+  const resultOfLeader = erases ? await prepareLeaders(call) : undefined;
+  const nodes = await forNodes(call, undefined, async (id, atNode, groups, host): Promise<NodeResult> => {
+    const results: (Remains | undefined)[] = [];
     try {
       if (groups.length > 0)
         await atNode(async (client, address) => {
-          requireCommand(await client.status(address), 'compact');
-          await client.compactLog(address, { timeout: call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS });
+          const status = await client.status(address);
+          requireCommand(status, 'compact');
+          const prepared = resultOfLeader?.(status.group);
+          const result =
+            erases && prepared?.isFailure !== true ? await eraseAt(call, client, address, 'replica') : prepared;
+          // Unlike an erasure, this needs no leader.
+          if (!erases || result?.isFailure === true)
+            await client.compactLog(address, { timeout: call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS });
+          results.push(result, prepared);
           const { appVersions } = await client.status(address);
           if (appVersions !== undefined) versions.push(appVersions);
           return [];
         });
-      return { id };
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
-      return { id, error: error.message };
+      return { id, erased: false, error: error.message };
     }
+    // Last, because the groups of a host share the files of its log.
+    if (erases) results.push(await eraseAt(call, call.client, host, 'host'));
+    const remains = results.find((each) => each?.isFailure) ?? results.find((each) => each !== undefined);
+    return { id, erased: erases && remains === undefined, remains };
   });
+  const notErased = erases ? nodes.filter(({ erased }) => !erased).map(({ id }) => id) : [];
   const isComplete = nodes.every(({ error }) => error === undefined);
   const oldest = isComplete && versions.length > 0 ? Math.min(...versions.map((each) => each.oldestNeeded)) : undefined;
   call.show(
     () => [
-      ...nodes.map(({ id, error }) => `${id}: ${error ?? 'compacted'}`),
+      ...nodes.map(describe),
+      ...(notErased.length === 0
+        ? []
+        : [`deleted data may remain on ${notErased.join(', ')}: remove the cause, and repeat the command`]),
       ...(oldest === undefined
         ? []
         : [`the app's code must keep the versions from ${oldest} on, and those of your backups`]),
     ],
     () => ({ nodes, oldestVersionNeeded: oldest }),
   );
-  return isComplete ? EXIT.ok : EXIT.failed;
+  return isComplete && !nodes.some(({ remains }) => remains?.isFailure) ? EXIT.ok : EXIT.failed;
 }
 
 export function compactCommand(calls: Calls): Command {
-  return new Command('compact')
-    .description('make each node take a snapshot and drop its log, so that the app can drop old versions')
-    .action(calls.online(compact));
+  const command = new Command('compact')
+    .description('make each node drop its log and erase deleted data; the app can then drop old versions')
+    .option('--no-erase', 'only take a snapshot and drop the log, which is faster and pauses no calls');
+  return command.action(calls.online((call: OnlineCall) => compact(call, command.opts<{ erase: boolean }>().erase)));
 }

@@ -15,11 +15,13 @@ export type AtNode = (run: InReplica, count?: number) => Promise<readonly Settin
 export async function forNodes<T>(
   call: OnlineCall,
   id: string | undefined,
-  use: (id: string, atNode: AtNode, groups: readonly string[]) => Promise<T>,
+  use: (id: string, atNode: AtNode, groups: readonly string[], address: string) => Promise<T>,
 ): Promise<T[]> {
   const { nodes, map } = await findNodes(call, id);
   if (map === undefined)
-    return Promise.all(nodes.map((node) => use(node.id, (run) => run(call.client, node.address), node.groups)));
+    return Promise.all(
+      nodes.map((node) => use(node.id, (run) => run(call.client, node.address), node.groups, node.address)),
+    );
   const clients = new GroupClients(forwarded(call.connection));
   const atHost = async ({ id: host, address, groups }: ServiceNode, run: InReplica, count = Infinity) => {
     const results: (readonly Setting[])[] = [];
@@ -42,7 +44,9 @@ export async function forNodes<T>(
     );
   };
   try {
-    return await Promise.all(nodes.map((node) => use(node.id, (run, count) => atHost(node, run, count), node.groups)));
+    return await Promise.all(
+      nodes.map((node) => use(node.id, (run, count) => atHost(node, run, count), node.groups, node.address)),
+    );
   } finally {
     await clients.close();
   }

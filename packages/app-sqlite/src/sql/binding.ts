@@ -24,10 +24,16 @@ interface NativeDatabase {
   close(): void;
   // better-sqlite3
   readonly inTransaction?: boolean;
+  backup?(file: string): Promise<unknown>;
   unsafeMode?(on: boolean): void;
   enableDefensive?(isOn: boolean): void;
   // node:sqlite
   readonly isTransaction?: boolean;
+}
+
+/** What node:sqlite has beside its class. */
+interface NativeModule {
+  backup(source: NativeDatabase, file: string): Promise<unknown>;
 }
 
 type NativeClass = new (file: string, options: object) => NativeDatabase;
@@ -114,6 +120,11 @@ export class Connection {
 
   define(name: string, deterministic: boolean, run: (...values: SqlValue[]) => SqlValue): void {
     this.#native.function(name, { deterministic, varargs: true, safeIntegers: true, useBigIntArguments: true }, run);
+  }
+
+  /** Replaces all pages of another database by those of this one, in one transaction. */
+  async copyOver(module: string, file: string): Promise<void> {
+    await (this.#native.backup?.(file) ?? (nodeRequire()(module) as NativeModule).backup(this.#native, file));
   }
 
   close(): void {

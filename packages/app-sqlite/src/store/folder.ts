@@ -77,6 +77,15 @@ export class Folder {
   }
 }
 
+/** The temporary file of an erasure. An install may build its draft at the same time. */
+export function copyOf(database: string): string {
+  return `${database}-copy`;
+}
+
+export function deleteCopy(database: string): void {
+  for (const suffix of SUFFIXES) rmSync(copyOf(database) + suffix, { force: true });
+}
+
 function byteAt(file: string, offset: number): number {
   const byte = Buffer.alloc(1);
   const descriptor = openSync(file, 'r');

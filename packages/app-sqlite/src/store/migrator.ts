@@ -12,7 +12,7 @@ import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import type { RecordWriter } from './records.js';
 import type { Store } from './store.js';
-import { type BoundStatement, type MigrationRequest, Thread } from './thread.js';
+import { type BoundStatement, type MigrationRequest, Thread, type ThreadRequest } from './thread.js';
 import { declarationOf } from '../sql/schema.js';
 
 interface MigratorDeps {
@@ -72,7 +72,7 @@ export class Migrator {
     if (store.files === undefined || (!machine.usesEngine && initialSchema.isQuick))
       return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
     try {
-      return await this.#inThread({ trial }, (rows) => rows[0]?.[0] as string, signal);
+      return await this.inThread({ trial }, (rows) => rows[0]?.[0] as string, signal);
     } catch (error) {
       throw isDamage(error) ? store.fail(error) : withDiskAdvice(error, true);
     }
@@ -115,14 +115,14 @@ export class Migrator {
       writer.reloadSchema();
       store.needsCheckpoint = true;
     };
-    await this.#inThread({ replay: parse(text) }, commit).catch((error: unknown) => {
+    await this.inThread({ replay: parse(text) }, commit).catch((error: unknown) => {
       throw hasRun ? error : replayError(error);
     });
   }
 
   /** Runs a request and then `finish` as the store's `migration`. The end of the thread undoes an open transaction. */
-  async #inThread<T>(
-    request: MigrationRequest,
+  async inThread<T>(
+    request: MigrationRequest | ThreadRequest,
     finish: (rows: SqlValue[][], thread: Thread) => T | Promise<T>,
     signal?: AbortSignal,
   ): Promise<T> {

@@ -105,6 +105,11 @@ export class OpenFile {
     }
   }
 
+  /** Resolves when the views and the running query no longer read the file. */
+  async endReads(): Promise<void> {
+    await Promise.all([this.#wal.endViews(), this.reads.idle]);
+  }
+
   /** Begins a transaction, unless another program holds the write lock. It never waits. */
   tryBegin(): boolean {
     this.#writes++;

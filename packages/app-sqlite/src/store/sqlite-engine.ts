@@ -33,6 +33,7 @@ import { declarationOf, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
 import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost } from '../sql/writer.js';
 import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
+import { eraseDeleted } from './erase.js';
 import { Evaluation } from './evaluation.js';
 import { InitialSchema } from './initial-schema.js';
 import { LockWait } from './lock-wait.js';
@@ -124,6 +125,7 @@ export class SqliteEngine implements Engine {
         return { sync, read: () => [], files: store.files };
       },
       size: () => store.file?.size ?? 0,
+      eraseDeleted: (context) => eraseDeleted({ machine, store, migrator: this.#migrator }, context),
       checkpointRecorded: (index) => void (this.#recordedIndex = index),
       applied: {
         position: () => store.position,

@@ -7,7 +7,7 @@ import { Connection } from '../sql/binding.js';
 import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader, WITHOUT_JOURNAL } from './dump.js';
-import { Folder } from './folder.js';
+import { deleteCopy, Folder } from './folder.js';
 import { ALLOW_SHRINKING } from './free-pages.js';
 import { OpenFile } from './open-file.js';
 import { checkInternalTables, createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
@@ -21,7 +21,7 @@ export class Store {
   needsCheckpoint = false;
   /** Stops the group, also if no command follows a failure. */
   stop: ((error: Error) => void) | undefined;
-  /** Set while a thread runs a migration. Nothing else may write until it has `ended`, which never rejects. */
+  /** Set while a thread migrates or erases. Nothing else may write until it has `ended`, which never rejects. */
   migration: { readonly ended: Promise<unknown>; readonly closing: AbortController } | undefined;
   readonly #module: string;
   readonly #folder: Folder | undefined;
@@ -227,6 +227,7 @@ export class Store {
   }
 
   #openFile({ database }: Folder): void {
+    deleteCopy(database);
     this.file = new OpenFile(this.#module, database, (error) => this.fail(error), this.#log);
     this.#writer = new Writer(this.#module, this.file.connection, this.file);
   }

@@ -1,4 +1,4 @@
-// The program of a `Thread`. Only a trial imports other packages: Node 20 opens all their modules at the same time.
+// The program of a `Thread`. It imports other packages only on demand: Node 20 opens all their modules at once.
 import { parentPort, workerData } from 'node:worker_threads';
 import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from '../sql/functions.js';
@@ -46,6 +46,11 @@ function throwIfAborted(): void {
 }
 
 async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
+  if ('rewrite' in request) {
+    const { rewrite } = await import('./rewrite.js');
+    await rewrite(module, file, request.rewrite, throwIfAborted);
+    return [];
+  }
   const [connection, functions] = open();
   if ('finish' in request) {
     for (const statement of request.finish) connection.run(...statement);

@@ -27,9 +27,15 @@ export interface ThreadRequest {
 
 export type BoundStatement = readonly [sql: string, ...values: SqlValue[]];
 
+export interface Rewrite {
+  /** The responses up to this index are not needed again. */
+  readonly checkpoint: number;
+}
+
 /** A trial gives one cell with its recorded text. A replay leaves its transaction open, and `finish` must end that. */
 export type MigrationRequest =
   | { readonly trial: Trial }
+  | { readonly rewrite: Rewrite }
   | { readonly replay: RecordedMigrations }
   | { readonly finish: readonly BoundStatement[] };
 

@@ -90,6 +90,11 @@ export class WalBound {
     await this.#copying;
   }
 
+  /** Ends the transactions of all views, in time slices. A comparison reads slowly, and could take many minutes. */
+  endViews(): Promise<void> {
+    return this.#spill(true);
+  }
+
   async #spill(completely: boolean): Promise<void> {
     do {
       const end = performance.now() + SPILL_SLICE;

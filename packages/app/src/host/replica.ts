@@ -36,6 +36,7 @@ import { CallLimits } from '../guard/call-limits.js';
 import type { ErrorHook } from '../guard/error-hook.js';
 import type { Incidents } from '../guard/incidents.js';
 import { hasLimits } from '../guard/time-limits.js';
+import { expireKeys } from './expire-keys.js';
 
 export interface ReplicaOptions extends EngineOptions {
   readonly workers: Workers;
@@ -221,6 +222,7 @@ export class Replica {
         isVersionOnly: true,
         clusterVersion: DERIVED_IDS_SINCE,
       }),
+      prepareErasure: (signal) => expireKeys(machine, requests, this.#clock.date(), signal),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [
         watchService(() => watches),

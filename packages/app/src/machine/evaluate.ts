@@ -91,6 +91,8 @@ export function evaluate(target: Target, commands: Commands, entry: Entry, input
     case 'runNow':
       runNow(tasks, entry, info);
       return undefined;
+    case 'expireKeys':
+      return freeSpace(target, undefined, info);
     case 'init':
       return undefined;
     default:

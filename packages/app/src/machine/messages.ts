@@ -194,6 +194,8 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly refusal?: { readonly appCode: string; readonly message: string; readonly data?: unknown } | undefined;
     }
   | { readonly type: 'init' }
+  /** Deletes expired idempotency keys, as a command does. It needs `KEY_CLOCK_SINCE`. */
+  | { readonly type: 'expireKeys' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
   | { readonly type: 'pause'; readonly target: Manifest }
   /** The leader begins to try the migration. `hasPassed`: it has succeeded, and the others begin theirs. */

@@ -172,17 +172,24 @@ export interface StatusResponse {
   readonly status: NodeStatus;
 }
 
+/** @internal In this order: at the leader of each group, at each replica, and once at each host. */
+export type ErasureStep = 'leader' | 'replica' | 'host';
+
 /** Takes a snapshot on the receiving node, and waits until it is recorded. */
 export interface TakeSnapshotRequest {
   readonly type: 'takeSnapshot';
   readonly group: GroupId;
   /** @internal Drops the log up to it. An app with a durable state takes only a checkpoint. */
   readonly compact?: boolean;
+  /** @internal Runs this step of an erasure instead. Older builds ignore it. */
+  readonly erase?: ErasureStep;
 }
 
 /** The node's newest snapshot: the one just taken, or an existing one that is as recent. */
 export interface TakeSnapshotResponse {
   readonly type: 'takeSnapshot';
+  /** @internal Absent if the node's build, app or storage does not support the step of `erase`. */
+  readonly erased?: boolean;
   readonly index: number;
   readonly size: number;
 }

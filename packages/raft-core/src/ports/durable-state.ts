@@ -36,11 +36,28 @@ export interface DurableState {
    */
   size?(): number;
 
+  /**
+   * @internal Removes all remains of deleted data from the files, while commands are applied.
+   * @throws if some may stay. That fails only the erasure.
+   */
+  readonly eraseDeleted?: ((context: ErasureContext) => Promise<void>) | undefined;
+
   /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */
   readonly applied?: AppliedState;
 
   /** Below this cluster version the node takes snapshots instead, so that older builds can still open its data. */
   readonly sinceClusterVersion?: number;
+}
+
+/** @internal See `DurableState.eraseDeleted`. */
+export interface ErasureContext {
+  /** The index of a recorded checkpoint that follows the deletions. */
+  readonly index: number;
+  readonly signal: AbortSignal;
+  /** Resolves when another checkpoint is recorded. */
+  readonly checkpoint: () => Promise<unknown>;
+  /** See `RaftStorage.checkSpace`. */
+  readonly checkSpace: (bytes: number) => Promise<void>;
 }
 
 /** `read` yields what `open` needs beside the files, such as an index of them. It may yield nothing. */

@@ -120,6 +120,13 @@ export interface RaftStorage {
   checkSpace?(bytes: number): Promise<void>;
 
   /**
+   * @internal Removes the bytes of all compacted, truncated and removed entries from the files, while writes continue.
+   * @param exclusively Runs a short step that counts as a `write`.
+   * @throws {StorageFullError} if the remaining entries cannot be copied. The store stays usable.
+   */
+  eraseCompacted?(exclusively: (step: () => Promise<void>) => Promise<void>): Promise<void>;
+
+  /**
    * Optional. Durably and atomically replaces the notes of the store itself: opaque bytes with their own checksum, at
    * most `MAX_NOTES_BYTES`. Counts as a `write`. Without it, only `opened` detects an old copy.
    * @throws {StorageFullError} if the disk is completely full. The store stays usable.

@@ -5538,6 +5538,12 @@ export namespace lol {
             compact: boolean;
 
             /**
+             * Only for `raftctl compact`: runs a step of an erasure instead. 1 is that of the leader, 2 that of a replica, and 3
+             * that of the host. Other numbers are ignored.
+             */
+            erase: number;
+
+            /**
              * Encodes the specified TakeSnapshotRequest message. Does not implicitly {@link lol.v1.TakeSnapshotRequest.verify|verify} messages.
              * @param message TakeSnapshotRequest message or plain object to encode
              * @param [writer] Writer to encode to
@@ -5566,6 +5572,12 @@ export namespace lol {
 
                 /** Drops the log up to it. An app with files of its own takes only a checkpoint. */
                 compact?: (boolean|null);
+
+                /**
+                 * Only for `raftctl compact`: runs a step of an erasure instead. 1 is that of the leader, 2 that of a replica, and 3
+                 * that of the host. Other numbers are ignored.
+                 */
+                erase?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -5600,6 +5612,9 @@ export namespace lol {
             /** TakeSnapshotResponse size. */
             size: number;
 
+            /** Whether the node supports the step of `erase`, and has done it. */
+            erased: boolean;
+
             /**
              * Encodes the specified TakeSnapshotResponse message. Does not implicitly {@link lol.v1.TakeSnapshotResponse.verify|verify} messages.
              * @param message TakeSnapshotResponse message or plain object to encode
@@ -5629,6 +5644,9 @@ export namespace lol {
 
                 /** TakeSnapshotResponse size */
                 size?: (number|null);
+
+                /** Whether the node supports the step of `erase`, and has done it. */
+                erased?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

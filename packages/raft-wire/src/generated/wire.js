@@ -2398,6 +2398,7 @@ class lol_v1_TakeSnapshotRequest {
   constructor(properties) {
     this.group = "";
     this.compact = false;
+    this.erase = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -2405,6 +2406,7 @@ class lol_v1_TakeSnapshotRequest {
     let v;
     if ((v = m.group) != null && v !== "") w.uint32(10).string(v);
     if ((v = m.compact) != null && v !== false) w.uint32(16).bool(v);
+    if ((v = m.erase) != null && v !== 0) w.uint32(24).uint32(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2415,6 +2417,7 @@ class lol_v1_TakeSnapshotRequest {
       switch (tag) {
         case 10: m.group = r.stringVerify(); break;
         case 16: m.compact = r.bool(); break;
+        case 24: m.erase = r.uint32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2427,6 +2430,7 @@ class lol_v1_TakeSnapshotResponse {
   constructor(properties) {
     this.index = 0;
     this.size = 0;
+    this.erased = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -2434,6 +2438,7 @@ class lol_v1_TakeSnapshotResponse {
     let v;
     if ((v = m.index) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.size) != null && v !== 0) w.uint32(16).uint64(v);
+    if ((v = m.erased) != null && v !== false) w.uint32(24).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2444,6 +2449,7 @@ class lol_v1_TakeSnapshotResponse {
       switch (tag) {
         case 8: m.index = r.uint64(); break;
         case 16: m.size = r.uint64(); break;
+        case 24: m.erased = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -17,6 +17,9 @@ import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { changesFromProto, changesToProto } from './membership-codec.js';
 import { wantedFromProto, wantedToProto } from './settings-codec.js';
 
+/** By their numbers on the wire. */
+const ERASURE_STEPS = [undefined, 'leader', 'replica', 'host'] as const;
+
 type Request = ServiceRequest | StreamRequest;
 type RequestFields = Pick<
   proto.Call.$Properties,
@@ -69,7 +72,9 @@ export function requestToProto(request: Request): RequestFields {
     case 'watchStatus':
       return { watchStatus: { group, interval: checkInteger('interval', request.interval, 1, MAX_INT32) } };
     case 'takeSnapshot':
-      return { takeSnapshot: { group, compact: request.compact ?? null } };
+      return {
+        takeSnapshot: { group, compact: request.compact ?? null, erase: ERASURE_STEPS.indexOf(request.erase) || null },
+      };
     case 'readSnapshot':
       return { readSnapshot: { group } };
     case 'changeMembership': {
@@ -118,8 +123,9 @@ export function requestFromProto(m: RequestFields): Request {
     return { type: 'watchStatus', group: groupId(group), interval: inRange('an interval', interval, 1, MAX_INT32) };
   }
   if (m.takeSnapshot) {
-    const { group, compact } = scalars(m.takeSnapshot);
-    return { type: 'takeSnapshot', group: groupId(group), ...(compact && { compact }) };
+    const { group, compact, erase: step } = scalars(m.takeSnapshot);
+    const erase = ERASURE_STEPS[step];
+    return { type: 'takeSnapshot', group: groupId(group), ...(compact && { compact }), ...(erase && { erase }) };
   }
   if (m.readSnapshot) return { type: 'readSnapshot', group: groupId(scalars(m.readSnapshot).group) };
   if (m.changeMembership) {

@@ -23,7 +23,7 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
     case 'status':
       return { status: { status: statusToProto(response.status) } };
     case 'takeSnapshot':
-      return { takeSnapshot: { index: response.index, size: response.size } };
+      return { takeSnapshot: { index: response.index, size: response.size, erased: response.erased ?? null } };
     case 'changeMembership':
       return { changeMembership: { index: response.index } };
     case 'transferLeadership':
@@ -53,8 +53,8 @@ export function responseFromProto(m: ResponseFields): ServiceResponse {
   }
   if (m.status) return { type: 'status', status: statusFromProto(m.status.status) };
   if (m.takeSnapshot) {
-    const { index, size } = scalars(m.takeSnapshot);
-    return { type: 'takeSnapshot', index, size };
+    const { index, size, erased } = scalars(m.takeSnapshot);
+    return { type: 'takeSnapshot', index, size, ...(erased && { erased }) };
   }
   if (m.changeMembership) return { type: 'changeMembership', index: scalars(m.changeMembership).index };
   if (m.transferLeadership) {

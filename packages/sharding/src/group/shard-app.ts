@@ -97,6 +97,7 @@ export class ShardApp implements RaftApp {
       commandAfterRestore: 'forward',
       describeCode: 'forward',
       versionsInUse: 'forward',
+      prepareErasure: 'forward',
       servicesToMount: 'forward',
     });
     Object.assign(this, members);
@@ -117,6 +118,7 @@ export class ShardApp implements RaftApp {
         };
       },
       size: () => durable.size?.() ?? 0,
+      eraseDeleted: durable.eraseDeleted?.bind(durable),
       checkpointRecorded: (index) => durable.checkpointRecorded?.(index),
       open: async (checkpoint) => {
         const { shard, app } = await openShardSnapshot(checkpoint);

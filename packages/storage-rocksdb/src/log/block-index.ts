@@ -82,6 +82,12 @@ export class BlockIndex {
     this.#start += position;
   }
 
+  /** The first block now starts at `first`, and has this size. */
+  trimFirst(first: number, bytes: number): void {
+    this.#base = first - 1;
+    this.#cells[this.#start * FIELDS + 2] = bytes;
+  }
+
   /** Forgets every block. The next one starts at `base + 1`. */
   reset(base: number): void {
     this.#base = base;

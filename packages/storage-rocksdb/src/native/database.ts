@@ -29,6 +29,8 @@ const PAGE_RECORDS = 1000;
 export class Database {
   readonly #handle: Handle;
   readonly #claim: MountClaim;
+  /** Each resolves when its scan has ended. */
+  readonly #scans = new Set<Promise<void>>();
   #pending = 0;
   #closing: Promise<void> | undefined;
   #onIdle: (() => void) | undefined;
@@ -104,6 +106,9 @@ export class Database {
   /** The records of the range in order, in pages of about a megabyte or a thousand records. */
   async *scan(gte: Buffer, lt: Buffer): AsyncGenerator<KeyValue[], void, void> {
     this.#enter();
+    let end = (): void => undefined;
+    const ended = new Promise<void>((resolve) => (end = resolve));
+    this.#scans.add(ended);
     let iterator: Iterator | undefined;
     try {
       const opened = this.#handle.iterator({ gte, lt, highWaterMark: PAGE_BYTES, fillCache: false });
@@ -118,9 +123,16 @@ export class Database {
       try {
         if (opened !== undefined) await settle<undefined>((done) => opened.end(done));
       } finally {
+        this.#scans.delete(ended);
+        end();
         this.#leave();
       }
     }
+  }
+
+  /** Resolves when the present scans have ended. A scan keeps the values and the files that it began with. */
+  async scansEnded(): Promise<void> {
+    await Promise.all(this.#scans);
   }
 
   /** Reclaims the space of deleted keys in the range, by rewriting the remaining data. */

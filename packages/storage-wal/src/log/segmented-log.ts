@@ -217,6 +217,37 @@ export class SegmentedLog {
     await this.#removing;
   }
 
+  /** The number of the segment that is written to. */
+  get lastSegment(): number {
+    return this.#end.segment;
+  }
+
+  /** About the most that one `moveFromSegmentsUpTo` writes. */
+  get moveBytes(): number {
+    return this.#headBytes + this.#zeros.length + Math.min(RECLAIM_BYTES, this.groups.usage.total);
+  }
+
+  hasSegmentsUpTo(last: number): boolean {
+    return this.#oldest <= last;
+  }
+
+  /** Takes one short step to empty these segments, however little of them is dead. */
+  async moveFromSegmentsUpTo(last: number): Promise<void> {
+    if (this.#end.segment === last || this.#end.offset >= this.#limit) await this.beginSegment();
+    if (!this.hasSegmentsUpTo(last)) return;
+    if (this.#mover?.segment !== this.#oldest || this.#mover.isDone) this.#mover = this.#newMover();
+    await this.#write(await this.#mover.take(RECLAIM_BYTES, performance.now() + RECLAIM_MS), []);
+  }
+
+  /** Resolves when the empty segments are deleted, or the log has failed. */
+  whenRemoved(): Promise<void> {
+    return this.#removing;
+  }
+
+  #newMover(): Mover {
+    return new Mover(this.#oldest, this.groups, (log, from, to) => this.read(log, from, to, Infinity));
+  }
+
   /** @param cost Bytes that a new segment takes. */
   #isLastSegmentWorthDeleting(cost: number): boolean {
     const { usage } = this.groups;
@@ -301,8 +332,7 @@ export class SegmentedLog {
     const dead = this.#deadBytes;
     const oldest = this.#oldest;
     const canBeEmptied = oldest !== this.#end.segment && this.#mover?.segment !== oldest;
-    if (canBeEmptied && dead > live + spare)
-      this.#mover = new Mover(oldest, this.groups, (log, from, to) => this.read(log, from, to, Infinity));
+    if (canBeEmptied && dead > live + spare) this.#mover = this.#newMover();
   }
 
   async #takeMoved(changes: readonly StoredChange[]): Promise<readonly StoredChange[]> {

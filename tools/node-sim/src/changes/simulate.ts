@@ -38,7 +38,7 @@ async function moveOver(fleet: Fleet): Promise<void> {
   await world.until('the log of calls ends', () =>
     cluster.running.every(({ replica }) => replica.machine.replicatesChanges),
   );
-  await insist(cluster, 'compact');
+  await insist(cluster, 'compact', '--no-erase');
   fleet.changesFrom = fleet.history.lastIndex;
   fleet.releases[0] = { ...newest, mode: 'changes' };
 }

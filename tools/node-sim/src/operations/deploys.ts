@@ -9,7 +9,7 @@ import type { Action, Production } from './production.js';
 /** Afterwards, no replica applies the present entries again. Only a restore does. */
 async function compact(production: Production): Promise<void> {
   await production.settle();
-  await insist(production.cluster, 'compact');
+  await insist(production.cluster, 'compact', '--no-erase');
 }
 
 async function deploy(bank: Bank, production: Production): Promise<void> {

@@ -203,6 +203,11 @@ export class SegmentFolder implements SegmentOwner {
     return bytes;
   }
 
+  /** The names of all segment files, including those whose deletion has failed. */
+  listFiles(): string[] {
+    return existsSync(this.path) ? readdirSync(this.path).filter((name) => name.endsWith(SEGMENT_SUFFIX)) : [];
+  }
+
   /** The size of all segments. */
   get bytes(): number {
     return [...this.#segments].reduce((sum, { size }) => sum + size, 0);

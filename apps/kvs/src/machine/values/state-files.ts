@@ -1,6 +1,13 @@
 import { TimeSlicer } from '@lolraft/app/parts';
-import { type Checkpoint, CorruptionError, type DurableState, type StoredSnapshot } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import {
+  systemClock,
+  UnavailableError,
+  type Checkpoint,
+  CorruptionError,
+  type DurableState,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
+import { type ErasureContext, waitAtMost, errorMessage } from '@lolraft/raft-core/internal';
 import { decodeState } from '../snapshot/decode-state.js';
 import { STATE_FILES_SINCE } from '../state/commands-since.js';
 import { Store } from '../state/store.js';
@@ -20,6 +27,8 @@ const SPARSE_ON_REQUEST = 0.9;
 /** The least gain, in the smallest full segments, that is worth a rewrite and an early checkpoint. */
 const REWRITE_SEGMENTS = 2;
 const CHECKPOINT_SEGMENTS = 16;
+/** Milliseconds that an erasure waits for the views that read its old segments. */
+const VIEW_TIMEOUT = 60_000;
 
 /** The bytes that the running rewrites of this process copy. The shards of a node share one disk. */
 let plannedBytes = 0;
@@ -167,6 +176,29 @@ export class StateFiles implements DurableState {
     const { sparse, skipped } = this.#sparseSegments(SPARSE_ON_REQUEST);
     await this.#beginRewrite(sparse, true);
     return { skippedBytes: unusedBytes(skipped), lacksSpace: this.#lacksSpace && sparse.some(({ used }) => used > 0) };
+  }
+
+  /** Rewrites all segments. One whose values are shared can count as fully used, and still have a deleted value. */
+  async eraseDeleted({ checkpoint, signal }: ErasureContext): Promise<void> {
+    const folder = this.#folder;
+    while (this.#rewriting !== undefined) await this.#rewriting;
+    const old = new Set(folder.listFiles());
+    if (old.size === 0) return;
+    const segments = this.#values?.segments ?? [];
+    await this.#beginRewrite(segments, true);
+    await checkpoint();
+    // The request may have shared a checkpoint that began before the rewrite had ended.
+    if (folder.obsoleteBytes > 0) await checkpoint();
+    if (segments.some(({ used }) => used > 0))
+      throw new UnavailableError(`the values in ${folder.path} cannot be copied: free disk space`, 'not_applied');
+    if (folder.pinnedBytes > 0)
+      await waitAtMost(systemClock(), new Promise<void>((resolve) => this.afterViews(resolve)), VIEW_TIMEOUT, signal);
+    await folder.whenDeleted();
+    if (folder.listFiles().some((name) => old.has(name)))
+      throw new UnavailableError(
+        `old files stay in ${folder.path}: a backup, read or watch holds them, or they cannot be deleted`,
+        'not_applied',
+      );
   }
 
   /** Calls `listener` when the current views have ended, unless the files are closed by then. */

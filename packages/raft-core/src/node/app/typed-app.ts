@@ -72,6 +72,7 @@ export const TYPED_APP_RULES = {
   prepareHandover: 'unsupported',
   describeCode: 'unsupported',
   versionsInUse: 'unsupported',
+  prepareErasure: 'unsupported',
   servicesToMount: 'unsupported',
 } as const satisfies WrapRules<TypedApp<unknown, unknown>>;
 

@@ -1,7 +1,8 @@
 import { onAbort } from '../../internal/abort.js';
-import { ClosedError, InternalError, type RaftError } from '../../model/errors.js';
+import { ClosedError, InternalError, RaftError } from '../../model/errors.js';
 import { DEFAULT_GROUP, type GroupId } from '../../model/ids.js';
 import type {
+  ErasureStep,
   HostCondition,
   InvokeDuplexRequest,
   InvokeItem,
@@ -25,6 +26,8 @@ import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
 import { requireDefaultGroup } from './other-groups.js';
+import { errorMessage } from '../../internal/error-message.js';
+import { Erasure } from '../group/erasure.js';
 
 const MIN_INTERVAL = 50;
 const MAX_INTERVAL = 60_000;
@@ -42,6 +45,8 @@ export class Service {
   readonly #mounts: () => Mounts;
   readonly #condition: () => HostCondition;
   readonly #groups: () => ReadonlyMap<GroupId, RaftGroup>;
+  /** Resolves with false if the storage does not support it. */
+  readonly #eraseStorage: () => Promise<boolean>;
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -52,7 +57,9 @@ export class Service {
     mounts: () => Mounts,
     condition: () => HostCondition,
     groups: () => ReadonlyMap<GroupId, RaftGroup>,
+    eraseStorage: () => Promise<boolean>,
   ) {
+    this.#eraseStorage = eraseStorage;
     this.#groups = groups;
     this.#condition = condition;
     this.#mounts = mounts;
@@ -83,6 +90,8 @@ export class Service {
   /** Not async: a suspended function would retain the request, and the frame it arrived in, until the call ends. */
   #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
     if (request.type === 'invoke') return this.#mounts().call(request, context);
+    if (request.type === 'takeSnapshot' && request.erase !== undefined)
+      return this.#erase(request.erase, request.group, context.signal);
     if (request.type === 'status' && request.group === DEFAULT_GROUP) requireDefaultGroup(this.#groups());
     const group = this.#group(request.group);
     switch (request.type) {
@@ -120,6 +129,19 @@ export class Service {
           index,
           size,
         }));
+    }
+  }
+
+  async #erase(step: ErasureStep, id: GroupId, signal: AbortSignal): Promise<ServiceResponse> {
+    // A host whose replicas have all left still has their entries.
+    const erasure = step === 'host' ? undefined : new Erasure(this.#group(id), this.#driver(id), signal);
+    try {
+      const inGroup = step === 'leader' ? erasure?.prepare() : erasure?.eraseReplica();
+      const erased = await (inGroup ?? this.#eraseStorage());
+      return { type: 'takeSnapshot', index: 0, size: 0, erased };
+    } catch (cause) {
+      // The client must not repeat such long work by itself, or take it to another node.
+      throw new RaftError('UNAVAILABLE', errorMessage(cause), { cause, retryable: false });
     }
   }
 

@@ -17,6 +17,8 @@ const SHARE_BYTES = 4 * 1024 * 1024;
 export interface Housekeeping {
   readonly record?: { readonly snapshot: SnapshotRecord; readonly done: () => void };
   readonly compactTo?: number;
+  /** Called when `compactTo` is durable, unless a later one has replaced it. */
+  readonly compacted?: () => void;
 }
 
 /**
@@ -178,6 +180,7 @@ export class PendingWrite {
   /** Called when the write is durable. */
   done(): void {
     this.#housekeeping.record?.done();
+    this.#housekeeping.compacted?.();
   }
 
   toGroupWrite(): GroupWrite {

@@ -248,8 +248,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         record: (snapshot, done) => {
           host.tidy(id, { record: { snapshot, done } });
         },
-        removeEntries: (compactTo) => {
-          host.tidy(id, { compactTo });
+        removeEntries: (compactTo, compacted) => {
+          host.tidy(id, { compactTo, compacted });
         },
         installed: (index) => {
           this.#writes?.installed(index);

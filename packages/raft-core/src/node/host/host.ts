@@ -189,6 +189,11 @@ export class RaftHost {
       () => this.#mounts,
       this.condition,
       () => this.#groups.running,
+      async () => {
+        const { storage } = options;
+        await storage.eraseCompacted?.((step) => this.#disk.exclusively(step));
+        return storage.eraseCompacted !== undefined || !storage.capabilities.durable;
+      },
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {

@@ -44,7 +44,7 @@ export interface SnapshotDeps {
   /** Writes the record of a locally taken snapshot, and calls `done` once it is durable. */
   record(snapshot: SnapshotRecord, done: () => void): void;
   /** Removes the entries up to `to` from the storage. No read of them may be in flight. */
-  removeEntries(to: number): void;
+  removeEntries(to: number, done: () => void): void;
   /** Everything up to `index` is part of the app's state now, though it was not applied here. */
   installed(index: number): void;
   send(to: NodeId, message: TransferMessage): void;

@@ -47,6 +47,8 @@ export class GroupSnapshots {
   readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
   #savingDiverged: Job<boolean> | undefined;
+  /** The index of the last compaction, until the storage has written it. */
+  #removingTo: number | undefined;
   #stopped = false;
 
   constructor(deps: SnapshotDeps, slots: Semaphore, overrides: Partial<CompactionOptions>) {
@@ -274,6 +276,21 @@ export class GroupSnapshots {
     this.#creator.replace();
   }
 
+  /** Whether the storage still has entries that the log has dropped. */
+  get isRemovingEntries(): boolean {
+    return this.#removingTo !== undefined;
+  }
+
+  #removed(to: number): void {
+    if (this.#removingTo === to) this.#removingTo = undefined;
+  }
+
+  /** See `SnapshotRetention.deleteOlder`. A running export begins again, because it has an older view. */
+  async deleteOlder(index: number): Promise<void> {
+    await this.#exporter?.abort();
+    await this.#retention.deleteOlder(index);
+  }
+
   /** More of the log may be durable. */
   durable(): void {
     this.#creator.durable();
@@ -282,8 +299,9 @@ export class GroupSnapshots {
   perform(effect: SnapshotEffect): void {
     switch (effect.type) {
       case 'compact':
+        this.#removingTo = effect.to;
         void this.#deps.reads.idle(effect.to).then(() => {
-          if (!this.#stopped) this.#deps.removeEntries(effect.to);
+          if (!this.#stopped) this.#deps.removeEntries(effect.to, () => this.#removed(effect.to));
         });
         return;
       case 'fetchSnapshot':

@@ -129,6 +129,21 @@ export class SnapshotRetention {
     }
   }
 
+  /**
+   * Deletes all predecessors of the recorded snapshot, even pinned ones, and all leftovers below `index`.
+   * @param index At most that of the recorded snapshot, so that no snapshot below it is still wanted.
+   * @throws {RaftError} if the store fails.
+   */
+  async deleteOlder(index: number): Promise<void> {
+    const { store, owner } = this.#deps;
+    const older = this.#retained.splice(0, this.#retained.length - 1);
+    for (const { tag } of older) this.#onPruned(tag);
+    for (const { tag } of older) await store.delete(owner, tag);
+    for await (const { tag } of store.list(owner))
+      if ((nameOf(tag, owner)?.index ?? Infinity) < index) await store.delete(owner, tag);
+    await this.parts.collectNow();
+  }
+
   /** Never rejects. A failure is reported, and the next collection finds the resource again. */
   async delete(tag: SnapshotTag): Promise<void> {
     const { store, owner, events, group } = this.#deps;

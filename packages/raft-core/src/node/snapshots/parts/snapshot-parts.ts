@@ -158,6 +158,13 @@ export class SnapshotParts {
       });
   }
 
+  /** Like `collect`, but the caller gets the failure. */
+  async collectNow(): Promise<void> {
+    const deleting = this.#collecting.then(() => this.#deleteUnnamed(this.#stop.signal));
+    this.#collecting = Promise.allSettled([deleting]).then(() => undefined);
+    await deleting;
+  }
+
   async #deleteUnnamed(signal: AbortSignal): Promise<void> {
     const { store, owner } = this.#deps;
     const release = await this.#lock.take(signal);

@@ -1,0 +1,77 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { Tasks } from '@lolraft/app/internal';
+import { expect } from 'chai';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+import { Connection } from '../src/sql/binding.js';
+import { loadBinding } from '../src/sql/load-binding.js';
+import { dump } from '../src/store/dump.js';
+import { createRecords } from '../src/store/records.js';
+import { rewrite } from '../src/store/rewrite.js';
+import { BINDING } from './support/binding.js';
+
+const TEXT = 'zprivatetext';
+const DELETE = 'DELETE FROM f WHERE rowid = 9';
+const DELETE_COMMAND = `INSERT INTO f (f, rowid, v) VALUES ('delete', 9, '${TEXT}')`;
+
+describe('the rewrite of a database', function () {
+  this.timeout(60_000);
+  let [folder, file, module] = ['', '', ''];
+  let db: Connection;
+  beforeEach(() => {
+    ({ module } = loadBinding(BINDING));
+    folder = mkdtempSync(path.join(tmpdir(), 'lol-rewrite-'));
+    file = path.join(folder, 'app.db');
+    db = new Connection(module, file);
+    db.exec('PRAGMA journal_mode = WAL');
+    createRecords(db, new Tasks());
+  });
+  afterEach(() => {
+    db.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  async function erase(): Promise<void> {
+    const hasText = (): boolean =>
+      readdirSync(folder).some((name) => readFileSync(path.join(folder, name)).includes(TEXT));
+    const contents = (): string => Buffer.concat([...dump(db, 'comparison')]).toString();
+    const before = contents();
+    expect(hasText()).to.equal(true);
+    await rewrite(module, file, { checkpoint: 5 }, () => undefined);
+    db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    expect(hasText()).to.equal(false);
+    expect(contents()).to.equal(before);
+    expect(db.all('PRAGMA integrity_check')).to.deep.equal([['ok']]);
+  }
+
+  it('keeps rowids, the order of the schema, temporary triggers, and the responses that a start needs', async () => {
+    db.exec(`CREATE TABLE a (id INTEGER PRIMARY KEY AUTOINCREMENT, v UNIQUE); CREATE INDEX i ON a (lower(v));
+      CREATE VIEW w AS SELECT 1; CREATE VIRTUAL TABLE r USING rtree(id, x, y);
+      CREATE TABLE b (v CHECK (v <> ''), g AS (upper(v))); ALTER TABLE a RENAME TO c;
+      CREATE TABLE dropped AS SELECT replace(hex(zeroblob(9000)), '00', '${TEXT}'); DROP TABLE dropped;
+      INSERT INTO b VALUES ('x'), ('${TEXT}'), ('y'); INSERT INTO c (v) SELECT v FROM b;
+      DELETE FROM b WHERE rowid = 2; DELETE FROM c WHERE id = 2;
+      INSERT INTO _lol_responses VALUES (5, '${TEXT}', 0), (6, 'needed', 0);
+      CREATE TEMP TRIGGER t AFTER DELETE ON main.b BEGIN SELECT RAISE(ABORT, 'watched'); END`);
+    await erase();
+    expect(db.all('SELECT bytes FROM _lol_responses')).to.deep.equal([['needed']]);
+    expect(() => db.exec('DELETE FROM b')).to.throw('watched');
+  });
+
+  for (const [options, remove] of [
+    ['prefix = 2', DELETE],
+    ['detail = none', DELETE],
+    ["content = ''", DELETE_COMMAND],
+    ["content = 'outside'", DELETE_COMMAND],
+    ["content = '', contentless_delete = 1", DELETE],
+  ] as const)
+    it(`repeatedly removes deleted words from FTS5 with ${options}`, async () => {
+      db.exec(`CREATE TABLE outside (v); CREATE VIRTUAL TABLE f USING fts5(v, ${options})`);
+      for (let round = 1; round <= 3; round++) {
+        db.exec(`INSERT INTO f (rowid, v) VALUES (${round}, 'kept'), (9, '${TEXT}'); ${remove}`);
+        await erase();
+        expect(db.all("SELECT rowid FROM f('kept')")).to.have.length(round);
+      }
+    });
+});

@@ -1,0 +1,56 @@
+import { shardApp } from '@lolraft/sharding/declared';
+import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { filesWith } from '@lolraft/tool-storage-testkit';
+import { expect } from 'chai';
+import { start } from 'lolraft';
+import { describe, it } from 'mocha';
+import { compact, newFolder, NOTES, ON_SQLITE, QUIET, SHORT_SESSIONS, TEXT } from './support/erasure.js';
+
+describe('raftctl compact', function () {
+  this.timeout(120_000);
+
+  it('erases deleted text from the database, the log, snapshots and cached responses', async () => {
+    await prepareSqlite();
+    using folder = newFolder();
+    const n1 = `ws://127.0.0.1:${await freePort()}`;
+    await using node = await start({
+      id: 'n1',
+      members: { n1 },
+      app: ON_SQLITE,
+      folder: folder.path,
+      sqlite: SQLITE_BINDING,
+      ...QUIET,
+    });
+    await until(
+      async () => (await Promise.allSettled([node.raft.tune(SHORT_SESSIONS)]))[0].status === 'fulfilled',
+      'short sessions',
+    );
+    await node.commands.add(['a', TEXT]);
+    await node.raft.takeSnapshot();
+    await node.commands.remove('a');
+    expect(filesWith(folder.path, TEXT).join()).to.include('app.db');
+    expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
+    expect(filesWith(folder.path, TEXT)).to.deep.equal([]);
+    expect(await node.commands.add(['b', 'public'])).to.equal('public');
+  });
+
+  it('erases it from shards, also from the group that its key has left', async () => {
+    using folder = newFolder();
+    const n1 = `ws://127.0.0.1:${await freePort()}`;
+    const app = shardApp(NOTES, { add: ([id]) => id, remove: (id) => id, has: (id) => id });
+    await using node = await start({ id: 'n1', members: { n1 }, app, folder: folder.path, ...QUIET });
+    await node.commands.add(['a', 'public']);
+    await node.commands.add(['z', TEXT]);
+    await node.admin.split('m');
+    for (const group of node.host.groups.values()) {
+      await until(() => group.isLeader, 'a leader');
+      await group.tune(new Map(Object.entries(SHORT_SESSIONS)));
+      await group.takeSnapshot();
+    }
+    await node.commands.remove('z');
+    expect(filesWith(folder.path, TEXT)).not.to.deep.equal([]);
+    expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
+    expect(filesWith(folder.path, TEXT)).to.deep.equal([]);
+    expect(await node.queries.has('a')).to.equal(true);
+  });
+});
