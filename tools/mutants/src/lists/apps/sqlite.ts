@@ -36,7 +36,7 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-a-migration-cascades',
     'a command is atomic',
     'sql/writer',
-    "connection.exec('PRAGMA foreign_keys = OFF');",
+    "this.connection.exec('PRAGMA foreign_keys = OFF');",
     '',
   ),
   one(
