@@ -145,7 +145,7 @@ export class Writer {
       recorded: () => {
         if (call.failure !== undefined) throw call.failure;
         if (call.hasWritten !== true) return undefined;
-        return JSON.stringify([this.#writtenDigest, recording.steps] satisfies RecordedCommand);
+        return [this.#writtenDigest, recording.steps] satisfies RecordedCommand;
       },
     });
   }

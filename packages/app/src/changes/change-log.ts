@@ -16,6 +16,8 @@ export interface OwnEntry {
   readonly entry: Entry;
   readonly changes: Evaluated;
   readonly state: StateChanges | undefined;
+  /** See `RecordedTransaction.recorded`. */
+  readonly statements: object | undefined;
 }
 
 /** Clients send a call again after this response. */
@@ -48,7 +50,7 @@ export class ChangeLog {
   apply(command: AppliedCommand): Uint8Array {
     const base = baseAfter(command);
     const own = this.ownEntries.size === 0 ? undefined : this.ownEntries.get(base);
-    if (own !== undefined) return this.#store(own.entry, own.changes, command.index, base, own.state);
+    if (own !== undefined) return this.#store(own.entry, own.changes, command.index, base, own);
     const { header: entry, input } = decodeMessage<Entry>(command.payload);
     if (isMigrationEntry(entry)) return this.migrations.apply(entry, input, command);
     // A call may have entered the log right after the entry that has ended the log of calls.
@@ -56,7 +58,7 @@ export class ChangeLog {
     return this.#store(entry, decodeChanges(input).changes, command.index, base);
   }
 
-  #store(entry: Entry, changes: Changes, index: number, base: string, decoded?: StateChanges): Uint8Array {
+  #store(entry: Entry, changes: Changes, index: number, base: string, own?: OwnEntry): Uint8Array {
     const machine = this.#machine;
     const { meta, engine } = machine;
     // Rule 28. An error too may depend on changes that were never applied.
@@ -65,11 +67,12 @@ export class ChangeLog {
     const now = dateAfter(meta, entry);
     const info = { index, now: changes.now ?? now, seed: entry.seed, key: undefined };
     const name = entry.type === 'command' || entry.type === 'fire' ? entry.name : undefined;
+    const statements = own?.statements ?? state;
     if (engine === undefined) {
-      const stateChanges = decoded ?? (state && decodeState(machine.state, state));
+      const stateChanges = own?.state ?? (state && decodeState(machine.state, state));
       if (stateChanges !== undefined) machine.state = storeChanges(machine.state, stateChanges);
-    } else if (state !== undefined) {
-      const failure = engine.applyRecorded(state, name ?? '', info);
+    } else if (statements !== undefined) {
+      const failure = engine.applyRecorded(statements, name ?? '', info);
       if (failure !== undefined) this.#runner.bugs?.ofEntry(name ?? '', failure, info);
       if (failure !== undefined) return this.#fail(entry, failure, index, base);
     }

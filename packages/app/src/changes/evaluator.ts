@@ -57,7 +57,7 @@ export class LeaderEvaluator implements Evaluator {
     }
     this.#lastIndex = slot.index;
     this.#inFlight.push(slot);
-    if (working.database === undefined) this.#machine.changes.ownEntries.set(baseAfter(slot), evaluated);
+    this.#machine.changes.ownEntries.set(baseAfter(slot), evaluated);
     return evaluated.payload;
   }
 
@@ -68,16 +68,21 @@ export class LeaderEvaluator implements Evaluator {
   }
 
   endBatch(lastIndex: number): void {
-    if (this.#lastIndex > lastIndex || this.#working?.database !== undefined) this.drop();
+    if (this.#lastIndex > lastIndex) this.drop();
+    else if (this.#working?.database !== undefined) this.#dropWorkingState();
     this.#lastIndex = Math.min(this.#lastIndex, lastIndex);
   }
 
   /** Also call it when the term ends, and when the machine gets another state. */
   drop(): void {
-    const database = this.#working?.database;
-    this.#working = undefined;
     this.#inFlight = [];
     this.#machine.changes.ownEntries.clear();
+    this.#dropWorkingState();
+  }
+
+  #dropWorkingState(): void {
+    const database = this.#working?.database;
+    this.#working = undefined;
     database?.end();
   }
 

@@ -35,6 +35,7 @@ interface Run {
   hasRun?: true;
   now?: number;
   state?: StateChanges;
+  statements?: object | undefined;
   stateText?: string | undefined;
 }
 
@@ -83,7 +84,7 @@ export class WorkingState implements Target, Commands {
     };
     this.#base = baseAfter(slot);
     const payload = encodeChanges(entry, changes, run.stateText, keepsInput ? input : '');
-    return { entry, changes, state: run.state, payload };
+    return { entry, changes, state: run.state, statements: run.statements, payload };
   }
 
   readonly onCommand = (): void => {
@@ -109,15 +110,15 @@ export class WorkingState implements Target, Commands {
     const growth = this.#growthCheck(info);
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
       const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
-      const text = changes
-        ? JSON.stringify(encodeState(this.state, changes))
-        : (transaction as RecordedTransaction).recorded();
+      const recorded = changes ? encodeState(this.state, changes) : (transaction as RecordedTransaction).recorded();
+      const text = recorded && JSON.stringify(recorded);
       scope.setBuild((task) => buildOfTask(this.#code, task));
       const results = info.storesResult === true ? [result, result] : [result];
       checkSize(name, text ?? '', results, scope, this.#run.maxBytes);
       if (growth?.allows(this, changes, scope) === false) throw growth.refusal(name);
       if (changes === undefined) transaction.commit();
       else this.#run.state = changes;
+      this.#run.statements = changes ? undefined : recorded;
       this.#run.stateText = text;
       this.#run.now = info.now;
       return changes === undefined ? this.state : storeChanges(this.state, changes);

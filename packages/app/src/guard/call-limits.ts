@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { type AppError, type AppHost, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { forgetRunningCall } from '../dropped-promises.js';
 import { bugError } from '../errors.js';
@@ -10,8 +11,8 @@ import { type CheckedTimeLimits, hasLimits } from './time-limits.js';
 
 export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
 
-/** Characters at each end of a long input that identify it, with its length. */
-const HASHED_LENGTH = 512;
+/** Up to this many characters, a loop is quicker than a native call. */
+const SHORT_INPUT = 64;
 
 /**
  * Rule 31: what every node runs for an entry has no limit and is never refused, because the nodes would differ. It is
@@ -146,6 +147,5 @@ export class CallLimits {
 }
 
 function hashOfInput({ input = '' }: LimitedCall): number {
-  if (input.length <= 2 * HASHED_LENGTH) return hashText(input);
-  return hashText(input.slice(0, HASHED_LENGTH), hashText(input.slice(-HASHED_LENGTH), input.length));
+  return input.length <= SHORT_INPUT ? hashText(input) : crc32(input) | 0;
 }

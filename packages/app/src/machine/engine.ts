@@ -29,10 +29,10 @@ export interface StateTransaction {
 /** A command on a database whose writes are recorded. */
 export interface RecordedTransaction extends StateTransaction {
   /**
-   * Called before `commit`. Returns one line of JSON for `Engine.applyRecorded`, or undefined if nothing was written.
+   * Called before `commit`. Returns a JSON value for `Engine.applyRecorded`, or undefined if nothing was written.
    * A throw fails the command.
    */
-  recorded(): string | undefined;
+  recorded(): object | undefined;
 }
 
 /** The commands that a leader evaluates in one turn of the event loop. Each sees the changes of the earlier ones. */
@@ -124,7 +124,7 @@ export interface Engine {
   beginEvaluation(): DatabaseEvaluation | undefined;
   /**
    * Within `apply`: repeats the writes of a command, without the app's code.
-   * @param recorded the parsed result of `RecordedTransaction.recorded`.
+   * @param recorded the result of `RecordedTransaction.recorded`.
    * @returns the error that replaces the command's result if the writes cannot be committed. Nothing has changed then.
    */
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;

@@ -148,9 +148,10 @@ export class Machine implements ReplicatedState, EngineMachine {
   apply(command: AppliedCommand): Uint8Array {
     this.lastIndex = command.index;
     try {
-      const log = this.changes.applies(command) ? this.changes : this.calls;
-      if (log === this.changes && this.engine === undefined) return log.apply(command);
-      return this.runner.limited({ kind: 'other', name: 'the entry', index: command.index }, () => log.apply(command));
+      // The leader has run those changes within its time limit.
+      if (this.changes.applies(command)) return this.changes.apply(command);
+      const entry = { kind: 'other', name: 'the entry', index: command.index } as const;
+      return this.runner.limited(entry, () => this.calls.apply(command));
     } catch (error) {
       throw error instanceof AppFailedError ? error : new AppFailedError(command.index, error);
     }

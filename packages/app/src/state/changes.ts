@@ -1,8 +1,8 @@
 import type { Fields } from './fields.js';
 import type { Row } from './tree.js';
 
-/** An encoded key, with its new row or undefined for a deleted one. */
-export type RowChange = readonly [key: string, row: Row | undefined];
+/** An encoded key, with its new row or undefined for a deleted one. The old row, if known, saves a lookup. */
+export type RowChange = readonly [key: string, row: Row | undefined, old?: Row | undefined];
 
 export interface TableChanges {
   readonly name: string;

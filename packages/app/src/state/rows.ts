@@ -178,7 +178,7 @@ export class Rows {
         continue;
       }
       const text = (this.#access?.mode === 'evaluate' ? encodeRow : encode)(value, name, owners);
-      if (step.add(text, old?.text === text ? undefined : [key, newRow(key, text, value)])) yield step.take();
+      if (step.add(text, old?.text === text ? undefined : [key, newRow(key, text, value), old])) yield step.take();
     }
     yield step.take();
   }

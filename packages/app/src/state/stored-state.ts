@@ -62,9 +62,9 @@ export function storeChanges(state: StoredState, changes: StateChanges): StoredS
     if (rows.length === 0) continue;
     const tree = tables.get(name) as RowTree;
     if (tablesDigest !== undefined) tablesDigest -= tableDigest(name, tree);
-    for (const [key, row] of rows) {
+    for (const [key, row, old] of rows) {
       if (row === undefined) tree.delete(key);
-      else tree.set(key, row);
+      else tree.replace(key, old ?? tree.get(key), row);
     }
     if (tablesDigest !== undefined) tablesDigest = (tablesDigest + tableDigest(name, tree)) | 0;
   }

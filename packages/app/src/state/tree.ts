@@ -58,6 +58,8 @@ export interface RowTree extends Tree<string, Row> {
   /** An estimate. */
   readonly heapBytes: number;
   clone(): RowTree;
+  /** Like `set` or `delete`, for a caller that has the present row. */
+  replace(key: string, old: Row | undefined, row: Row | undefined): boolean;
   /** Hashes and sets a row. @param value what `text` was encoded from, if the caller has it. */
   put(key: string, text: string, value?: unknown): void;
   /**
@@ -81,20 +83,20 @@ class DigestedTree extends interopDefault(btree)<string, Row> {
 
   put(key: string, text: string, value?: unknown): void {
     const old = this.get(key);
-    if (old?.text !== text) this.#change(key, old, newRow(key, text, value));
+    if (old?.text !== text) this.replace(key, old, newRow(key, text, value));
   }
 
   override set(key: string, row: Row): boolean {
-    return this.#change(key, this.get(key), row);
+    return this.replace(key, this.get(key), row);
   }
 
   override delete(key: string): boolean {
     const old = this.get(key);
-    return old !== undefined && this.#change(key, old, undefined);
+    return old !== undefined && this.replace(key, old, undefined);
   }
 
   /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
-  #change(key: string, old: Row | undefined, row: Row | undefined): boolean {
+  replace(key: string, old: Row | undefined, row: Row | undefined): boolean {
     const growth = heapBytesOfRow(key, row) - heapBytesOfRow(key, old);
     const result = row === undefined ? super.delete(key) : super.set(key, row);
     this.digest = (this.digest + (row?.digest ?? 0) - (old?.digest ?? 0)) | 0;
