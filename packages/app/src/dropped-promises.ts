@@ -59,7 +59,7 @@ export function forgetRunningCall(): void {
   const promises = created ?? [];
   created = undefined;
   // Unlike `catch`, this cannot throw for a subclass of Promise.
-  for (const promise of promises) Promise.resolve(promise).catch(handler);
+  for (const promise of promises) void Promise.resolve(promise).catch(handler);
 }
 
 /** A test cluster replaces the global function during a command, to forbid it to the app. */

@@ -4,6 +4,9 @@ import { AppError, errorData } from '@lolraft/raft-core/client/internal';
 /** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
 
+/** The error code of a call that has not run, because other calls of its function have ended the process. */
+export const FUNCTION_SUSPENDED = 'FUNCTION_SUSPENDED';
+
 /** @limit Characters of an error message. A longer one is cut, because it is stored and sent. */
 const MAX_MESSAGE = 2_000;
 

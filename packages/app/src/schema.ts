@@ -2,12 +2,28 @@ import { AppError, MAX_APP_DETAILS, printable } from '@lolraft/raft-core/client/
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Schemas } from './declaration.js';
 import { handlePromises } from './dropped-promises.js';
-import { errorMessage } from './errors.js';
+import { bugError, errorMessage } from './errors.js';
+import { decode } from './state/codec.js';
 
 /** The maximum number of issues in an error message. */
 const MAX_ISSUES = 5;
 /** @limit Characters of the message of one issue in the data of `INVALID_INPUT`. */
 const MAX_ISSUE_MESSAGE = 500;
+
+/** By the error of `checkInput`: the promise that its schema has returned. It rejects with what the schema has thrown. */
+export const schemaResults = new WeakMap<object, Promise<unknown>>();
+
+type SchemaLimit = (name: string, text: string, check: () => unknown) => unknown;
+
+/** The time limit of the node that runs these schemas. Many parts of a node check inputs, and clients share them. */
+export const schemaLimits = new WeakMap<Schemas, SchemaLimit>();
+
+/** Like `checkInput`, within the time limit. @param text the encoded input. */
+export function checkEncoded(schemas: Schemas, name: string, text: string, input = decode(text)): unknown {
+  const check = (): unknown => checkInput(schemas, name, input);
+  const limit = schemaLimits.get(schemas);
+  return limit === undefined ? check() : limit(name, text, check);
+}
 
 /** Declares an effect whose input has the type `T`, without a check at run time. */
 export function effect<T = undefined>(): StandardSchemaV1<T> {
@@ -47,7 +63,9 @@ export function checkInput(schemas: Schemas, name: string, input: unknown): unkn
       schema['~standard'].vendor === 'yup'
         ? 'is from Yup, which validates asynchronously: use a synchronous library, such as Zod or Valibot'
         : 'has thrown for this input, or is asynchronous';
-    throw new AppError('INVALID_INPUT', `the schema of ${name} ${why}`);
+    const error = bugError('INVALID_INPUT', `the schema of ${name} ${why}`);
+    schemaResults.set(error, result);
+    throw error;
   }
   // Standard Schema counts any falsy value as success.
   if (!result.issues) return result.value;

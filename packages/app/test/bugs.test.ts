@@ -4,10 +4,12 @@ import path from 'node:path';
 import { expect } from 'chai';
 import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
 import { type Incident, Incidents } from '../src/guard/incidents.js';
-import { AppError, defineApp, effect, Table } from '../src/index.js';
+import { AppError, defineApp, effect, Table, type Tracer } from '../src/index.js';
 import { hashText } from '../src/state/digest.js';
 import { AppCluster } from './support/cluster.js';
 import { rejection, TestLog, thrown } from './support/log.js';
+import { z } from 'zod';
+import { AsyncResource } from 'node:async_hooks';
 
 const BUG = new Error('unexpected state');
 
@@ -25,7 +27,7 @@ class LowerCase extends AppError {
 
 const calls = defineApp({
   name: 'bugs',
-  state: () => ({ rows: new Table<number, unknown>() }),
+  state: () => ({ rows: new Table<number>() }),
   effects: { mail: effect() },
   commands: {
     add: ({ rows }) => rows.set(rows.size, true).size,
@@ -69,6 +71,19 @@ describe('an unexpected error', () => {
       expect(lines[0]).to.include(BUG.stack);
     });
 
+  it('of a schema or of a dropped promise reaches the hook', async () => {
+    const errors: unknown[] = [];
+    const commands = { checked: () => 0, drops: () => void Promise.reject(BUG) };
+    const input = { checked: z.number().transform(fail) };
+    await using cluster = new AppCluster(defineApp({ name: 'a', state: () => ({}), input, commands }), 3);
+    cluster.replicaOptions = { onError: (error) => void errors.push(error) };
+    await cluster.start();
+    expect((await rejection(cluster.client.commands.checked(1))).appCode).to.equal('INVALID_INPUT');
+    await cluster.client.commands.drops();
+    await cluster.pass(1_000);
+    expect(errors).to.deep.equal([BUG, BUG]);
+  });
+
   it('is what an AppError with an invalid code becomes', () => {
     expect(thrown(() => new TestLog(calls).call('refuse', true)).appCode).to.equal('COMMAND_FAILED');
   });
@@ -92,7 +107,47 @@ describe('a time limit', () => {
     await commands.loopLater();
     await cluster.pass(1_000);
     expect((await cluster.client.failures())[0]).to.include({ name: 'loop', error: 'TIME_LIMIT_EXCEEDED' });
-    expect(cluster.lines.filter((line) => line.includes('time limit of 100 ms'))).to.have.length(3);
+    expect(cluster.lines.filter((line) => line.includes('has changed nothing'))).to.have.length(3);
+  });
+
+  it('lets a call leave its async scope before it fails', async () => {
+    function work(): void {
+      for (const start = process.cpuUsage(); process.cpuUsage(start).user < 200_000; );
+    }
+    const scoped = () => [AsyncResource.bind(work)(), loop()];
+    await using cluster = new AppCluster(defineApp({ ...changes, commands: { scoped } }), 1);
+    cluster.replicaOptions = { incidents: new Incidents(undefined) };
+    await cluster.start();
+    expect((await rejection(cluster.client.commands.scoped())).message).to.include('time limit of 100 ms');
+  });
+
+  it('ends the span of an interrupted command', async () => {
+    const events: string[] = [];
+    const tracer: Tracer = {
+      current: () => ({ traceparent: `00-${'1'.repeat(32)}-${'1'.repeat(16)}-01` }),
+      span(_, run) {
+        events.push('start');
+        run((error) => void events.push((error as AppError).appCode));
+      },
+    };
+    await using cluster = new AppCluster(defineApp({ ...changes, tracer }), 1);
+    cluster.replicaOptions = { incidents: new Incidents(undefined) };
+    await cluster.start();
+    await rejection(cluster.client.commands.loop());
+    expect(events).to.deep.equal(['start', 'TIME_LIMIT_EXCEEDED', 'start', 'TIME_LIMIT_EXCEEDED']);
+  });
+
+  it('keeps a timer that is refused for the inputs of others', async () => {
+    const incidents = new Incidents(undefined);
+    const code = `command loop ${hashText(String(loop))}`;
+    for (const input of [1, 2]) incidents.add({ ...INCIDENT, code, input, date: Date.now() });
+    await using cluster = new AppCluster(changes, 1);
+    cluster.replicaOptions = { incidents };
+    await cluster.start();
+    expect((await rejection(cluster.client.commands.loop())).appCode).to.equal('FUNCTION_SUSPENDED');
+    await cluster.client.commands.loopLater();
+    await cluster.pass(1_000);
+    expect(await cluster.client.status()).to.include({ timers: 1, failures: 0 });
   });
 
   it('never refuses a logged command', async () => {
@@ -125,6 +180,11 @@ describe('the incidents of a node', () => {
     expect(refused({})).to.deep.equal([true, false]);
     expect(refused({}, { input: 2 })).to.deep.equal([true, true]);
     expect(refused({ code: 'corrected' }, { date: Date.now() - 700_000 })).to.deep.equal([false, false]);
+  });
+
+  it('never refuse a call for the interruptions of others', () => {
+    const others = Array.from({ length: 8 }, (_, input) => ({ cause: 'interrupted' as const, input }));
+    expect(refused(...others)).to.deep.equal([true, false]);
   });
 
   it('do not blame a call for one kill from outside', () => {

@@ -117,8 +117,9 @@ describe('a command that fails changes nothing', () => {
 
   it('and a bug is logged with its stack, but not for each call', () => {
     const log = running((state) => rowOf(state, 'none').n);
-    for (let i = 0; i < 3; i++) thrown(() => log.call('run'));
-    expect(log.lines).to.have.lengthOf(1);
+    for (let i = 0; i < 30; i++) thrown(() => log.call('run'));
+    expect(log.lines).to.have.lengthOf(11);
+    expect(log.lines[10]).to.include('are not logged for a minute');
     expect(log.lines[0]).to.match(/the command run at index 2 has failed.*commands\.test/s);
   });
 });

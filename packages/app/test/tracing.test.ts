@@ -12,7 +12,7 @@ const tracer: Tracer = { current: () => ({}), span: ({ name }, run) => active.ru
 const plain = defineApp({
   name: 'test',
   state: () => ({}),
-  effects: { mail: effect<undefined>() },
+  effects: { mail: effect() },
   commands: { send: (_, __, { emit }) => [emit('mail'), active.getStore()] },
 });
 const traced = defineApp({ ...plain, tracer });

@@ -64,7 +64,7 @@ describe(`a declared app of ${RELEASE}`, function () {
         expect((await app.client.status()).clusterVersion).to.equal(9);
         await withKey();
         expect((await app.client.status()).clusterVersion).to.equal(10);
-        expect((await raftctl('compact')).stdout).to.include('from 2 on');
+        expect((await raftctl('compact', '--no-erase')).stdout).to.include('from 2 on');
         await rollOut('changes');
         await withKey();
       };

@@ -1,6 +1,6 @@
-import { open, readFile, stat } from 'node:fs/promises';
+import { open, readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { dependsOnState } from '@lolraft/app/internal';
+import { dependsOnState, RUNNING_CALL_FILE } from '@lolraft/app/internal';
 import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
@@ -20,6 +20,7 @@ import { kindName } from './kinds.js';
 import { commandIn, payloadOf } from './log-dump.js';
 import { shownGroup } from './replicas.js';
 import { asFailedTimer } from './timer-entry.js';
+import { STATE_FOLDER } from './checkpoint-files.js';
 
 export interface SkipFlags {
   readonly backup?: string;
@@ -72,6 +73,8 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   await format.replaceEntry(directory, stored, index, (entry) =>
     failedTimer === undefined ? NOOP : { ...entry, payload: failedTimer },
   );
+  // The next start would name the skipped entry again.
+  await rm(path.join(directory, STATE_FOLDER, DEFAULT_GROUP, RUNNING_CALL_FILE), { force: true });
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [

@@ -14,7 +14,7 @@ export interface Remains {
 }
 
 const UNSUPPORTED: Record<ErasureStep, string> = {
-  leader: 'its leader has an older build of lol, or expired idempotency keys need cluster version 10',
+  leader: 'that needs cluster version 10: upgrade all nodes, and see "raftctl cluster-version"',
   replica: 'its build of lol is older, or its app keeps files of its own',
   host: 'its build of lol is older, or its storage cannot erase',
 };

@@ -21,6 +21,8 @@ export function mergeFullText(connection: Connection): void {
     if (mergeable === undefined) continue;
     connection.run(`UPDATE ${data} SET block = ? WHERE id = ${STRUCTURE_ID}`, mergeable);
     connection.exec(optimize);
+    // If another version of SQLite reads that record differently, this fails before the commit.
+    connection.exec(`INSERT INTO ${table} (${table}) VALUES ('integrity-check')`);
   }
 }
 

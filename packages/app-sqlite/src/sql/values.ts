@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { AppError } from '@lolraft/raft-core';
+import type { AppError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import { toBlob } from './cells.js';
 import { bugError } from '@lolraft/app/internal';

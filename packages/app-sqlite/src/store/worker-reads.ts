@@ -106,7 +106,7 @@ export class WorkerReads {
       `the query ${query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
       'a shutdown wait for it. If it never ends, see docs/bugs.md';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
-    const endLimit = query.limitThread?.();
+    const endLimit = query.limits?.ofThread();
     try {
       const thread = (this.#thread ??= new Thread(this.#data));
       const isMixed = call?.hasRead === true;
@@ -154,7 +154,7 @@ export class WorkerReads {
   async #run(thread: Thread, read: Read): Promise<void> {
     if (isAbandoned(read)) return;
     try {
-      const rows = await thread.run(read.request);
+      const rows = await thread.run(read.request).finally(() => read.query.limits?.ofCallbacks());
       if (this.#running[0] === read) read.resolve(rows);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;

@@ -1,7 +1,7 @@
 // Most schemas drop unknown fields without an error, and a newer caller would take that for a success. Two builds
 // compare what their schemas drop of one input. Clients load this file too.
 import type { Schemas } from '../declaration.js';
-import { checkInput } from '../schema.js';
+import { checkEncoded } from '../schema.js';
 import { isPlainObject } from '../state/check-value.js';
 import { decode } from '../state/codec.js';
 
@@ -68,11 +68,11 @@ export function droppedBySchema(schemas: Schemas, name: string, text: string): s
   let missing: string[] = [];
   try {
     const input = decode(text);
-    if (typeof input === 'object') missing = missingPaths(input, checkInput(schemas, name, input));
+    if (typeof input === 'object') missing = missingPaths(input, checkEncoded(schemas, name, text, input));
     if (missing.length === 0) return missing;
     // A field that one build moves and the other drops is missing in both.
     const copy = decode(text);
-    return [...missing, ...unreadPaths(copy, () => checkInput(schemas, name, copy))];
+    return [...missing, ...unreadPaths(copy, () => checkEncoded(schemas, name, text, copy))];
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return missing;

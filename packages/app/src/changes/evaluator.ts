@@ -31,8 +31,11 @@ export class LeaderEvaluator implements Evaluator {
     this.#machine = machine;
     this.#runner = runner;
     this.#mayRun = mayRun;
-    // Rule 31. The entry may have changed tasks before its command ran.
-    runner.onInterruptedCommand = () => this.drop();
+    runner.onInterruptedCommand = (error) => {
+      this.#working?.interrupted(error);
+      // Rule 31. The entry may have changed tasks before its command ran.
+      this.drop();
+    };
   }
 
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined {

@@ -1,9 +1,12 @@
-import { bugError, errorStack, isUnexpected } from '../errors.js';
+import { inspect } from 'node:util';
+import { bugError, errorMessage, errorStack, isUnexpected } from '../errors.js';
 import { type FailureLog, failureLog } from '../host/failure-log.js';
 import type { CommandInfo } from '../machine/context.js';
 import { LIMIT_EXCEEDED, refusals } from './call-limits.js';
 import type { ErrorHook, FailedCall } from './error-hook.js';
 import type { Incident } from './incidents.js';
+import { schemaResults } from '../schema.js';
+import { isPlainObject } from '../state/check-value.js';
 
 interface BugReportsDeps {
   readonly log: (line: string) => void;
@@ -30,8 +33,20 @@ export class BugReports {
     if (!isUnexpected(error) || refusals.has(error as object)) return;
     const index = ownIndex ?? this.#deps.appliedIndex();
     const what = `the ${kind} ${name}${index === undefined ? '' : ` at index ${index}`}`;
-    this.#log(`${kind} ${name}`, `${what} has failed, and has changed nothing: ${errorStack(error)}`);
-    this.#deps.onError?.(error, { kind, name, index });
+    const report = (cause: unknown): void => {
+      this.#log(`${kind} ${name}`, `${what} has failed, and has changed nothing: ${describe(cause)}`);
+      this.#deps.onError?.(cause, { kind, name, index });
+    };
+    const late = schemaResults.get(error as object);
+    if (late === undefined) report(error);
+    else void late.then(() => report(error), report);
+  }
+
+  /** For a promise that a call has dropped. The runner logs it. */
+  ofPromise(name: string, error: unknown, command?: Pick<CommandInfo, 'index' | 'seed'>): void {
+    if (command === undefined) this.ofWork('query', name, error);
+    else if (command.seed === this.#deps.seed)
+      this.#deps.onError?.(error, { kind: 'command', name, index: command.index });
   }
 
   /** For a command that fails on all nodes, and at each replay. The node that has written its entry reports it. */
@@ -57,5 +72,16 @@ export class BugReports {
       index: index || undefined,
     } as const;
     if (cause === 'stuck') this.#deps.onError?.(bugError(LIMIT_EXCEEDED, message), call);
+  }
+}
+
+/** The other properties of an error may have private data. Never throws. */
+function describe(error: unknown): string {
+  try {
+    if (isPlainObject(error)) return errorMessage(inspect(error, { depth: 0 }));
+    const cause = error instanceof Error ? error.cause : undefined;
+    return errorStack(error) + (cause === undefined ? '' : `\ncaused by ${errorStack(cause)}`);
+  } catch {
+    return errorStack(error);
   }
 }

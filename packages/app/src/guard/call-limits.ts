@@ -1,13 +1,15 @@
 import { crc32 } from 'node:zlib';
 import { type AppError, type AppHost, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { forgetRunningCall } from '../dropped-promises.js';
-import { bugError } from '../errors.js';
+import { bugError, FUNCTION_SUSPENDED } from '../errors.js';
 import { hashText } from '../state/digest.js';
 import { trackCallbacks } from './callback-origins.js';
 import type { Incidents } from './incidents.js';
 import { type Excess, type RunningCall, STUCK_GRACE, Watchdog } from './watchdog.js';
 import { endProcess, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
 import { type CheckedTimeLimits, hasLimits } from './time-limits.js';
+import type { Schemas } from '../declaration.js';
+import { schemaLimits } from '../schema.js';
 
 export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
 
@@ -42,7 +44,6 @@ interface CallLimitsDeps {
   readonly host: Pick<AppHost, 'node' | 'group'>;
   readonly limits: CheckedTimeLimits;
   readonly incidents: Incidents;
-  readonly hasDatabase: boolean;
 }
 
 /** The errors of calls that have not run. The first failure is reported already. */
@@ -66,14 +67,13 @@ export class CallLimits {
 
   /** @throws {AppError} `TIME_LIMIT_EXCEEDED`, and whatever `work` throws. */
   run<T>(limited: LimitedCall, work: () => T): T {
-    const { kind, index = this.#watchdog.runningIndex, onInterrupted } = limited;
+    const { kind, index = this.#watchdog.running?.index ?? 0, onInterrupted } = limited;
     const subject = this.#subjectOf(limited);
     const mayFail = KINDS[kind].limit !== undefined;
     const call: RunningCall = {
       subject,
       index,
       input: mayFail ? hashOfInput(limited) : 0,
-      countsNativeSteps: this.#deps.hasDatabase,
       onInterrupted:
         onInterrupted &&
         ((excess) => {
@@ -107,22 +107,41 @@ export class CallLimits {
     return () => clearTimeout(timer);
   }
 
+  /** Watches all microtasks that follow, because a promise can reach the query's code in many ways. */
+  limitCallbacks(query: LimitedCall): void {
+    if (this.#watchdog.running !== undefined) return;
+    this.#watchdog.enter({
+      subject: this.#subjectOf(query),
+      index: 0,
+      input: hashOfInput(query),
+      onInterrupted: undefined,
+    });
+    // The caller has its result by then, so only an endless callback matters.
+    process.nextTick(() => this.#watchdog.leave(undefined));
+  }
+
+  /** Each later run of these schemas has the limit of a command. */
+  limitSchemas(schemas: Schemas): void {
+    schemaLimits.set(schemas, (name, input, check) => this.run({ kind: 'schema', name, input }, check));
+  }
+
   #throwIfRefused({ subject: { what, code, limit }, input }: WatchedCall): void {
     const refusal = this.#deps.incidents.refusal(code, input, limit);
     if (refusal === undefined) return;
-    const error = bugError(LIMIT_EXCEEDED, `${what} ${refusal}: correct it, or raise timeLimits of the app`);
+    const { message = `${what} has ended this node's process: correct it`, isOfInput, seconds } = refusal;
+    const error = bugError(
+      isOfInput ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
+      `${message}. This node refuses it with ${isOfInput ? 'this' : 'any'} input for ${seconds} s`,
+    );
     refusals.add(error);
     throw error;
   }
 
   #exceeded({ subject: { what, code, limit }, index, input }: WatchedCall, { of, frames }: Excess): AppError {
-    this.#deps.incidents.add({ cause: 'interrupted', what, code, input, index, date: Date.now() });
-    const error = bugError(
-      LIMIT_EXCEEDED,
-      of === 'time'
-        ? `${what} has exceeded its time limit of ${limit} ms: correct it, or raise timeLimits of the app`
-        : `${what} was about to fill the heap: correct it, or split its work`,
-    );
+    const problem = of === 'time' ? `has exceeded its time limit of ${limit} ms` : 'was about to fill the heap';
+    const message = `${what} ${problem}: correct it, split its work, or see docs/bugs.md`;
+    this.#deps.incidents.add({ cause: 'interrupted', what, code, input, index, message, date: Date.now() });
+    const error = bugError(LIMIT_EXCEEDED, message);
     error.stack = [String(error), ...frames].join('\n');
     return error;
   }
@@ -135,7 +154,7 @@ export class CallLimits {
     const { noun, limit } = KINDS[kind];
     const subject = this.#watchdog.register({
       node: host.node,
-      what: noun + name + (host.group === DEFAULT_GROUP ? '' : ` in group ${host.group}`),
+      what: noun + name + (host.group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${host.group}`),
       code: `${kind} ${name} ${hashText(String(code))}`,
       limit: limit === undefined ? Infinity : limits[limit],
       file: incidents.file,

@@ -15,17 +15,28 @@ export interface Incident {
   readonly index: number;
   /** Milliseconds since 1970. */
   readonly date: number;
+  /** That of the call's error. */
+  readonly message?: string | undefined;
+}
+
+interface Refusal extends Pick<Incident, 'message'> {
+  /** False if only calls with other inputs are to blame. */
+  readonly isOfInput: boolean;
+  readonly seconds: number;
 }
 
 /** By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. */
 const RULES = {
-  interrupted: { sameInput: 1, anyInput: 5, duration: 10_000 },
+  interrupted: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
   stuck: { sameInput: 1, anyInput: 2, duration: 600_000 },
   crashed: { sameInput: 2, anyInput: 3, duration: 600_000 },
 } as const;
 /** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
 const LIMIT_FACTOR = 10;
 const MAX_INCIDENTS = 100;
+
+/** In the folder of the app. */
+export const RUNNING_CALL_FILE = 'running-call.json';
 
 /**
  * The calls that one node refuses for a while. Retries, watches and timers end at that error, so they cannot carry a
@@ -39,7 +50,7 @@ export class Incidents {
   #all: readonly Incident[] = [];
 
   constructor(folder: string | undefined) {
-    this.file = typeof folder === 'string' && folder !== '' ? path.resolve(folder, 'running-call.json') : undefined;
+    this.file = typeof folder === 'string' && folder !== '' ? path.resolve(folder, RUNNING_CALL_FILE) : undefined;
   }
 
   /** The first call returns the call during which the previous process has ended, if any. */
@@ -67,7 +78,7 @@ export class Incidents {
   }
 
   /** Why a call is refused, if it is. @param limit its time limit in milliseconds. */
-  refusal(code: string, input: number, limit: number): string | undefined {
+  refusal(code: string, input: number, limit: number): Refusal | undefined {
     if (!this.#all.some((each) => each.code === code)) return undefined;
     const extension = limit === Infinity ? 0 : LIMIT_FACTOR * limit;
     const timeLeft = ({ cause, date }: Incident): number =>
@@ -78,10 +89,7 @@ export class Incidents {
       const same = all.filter((each) => each.input === input).at(-sameInput);
       const oldest = same ?? all.at(-anyInput);
       if (oldest === undefined) continue;
-      const reason =
-        cause === 'interrupted' ? 'has exceeded its limit of time or memory' : "has ended this node's process";
-      const seconds = Math.ceil(timeLeft(oldest) / 1_000);
-      return `${reason}, so this node refuses it with ${same ? 'this' : 'any'} input for ${seconds} s`;
+      return { message: oldest.message, isOfInput: same !== undefined, seconds: Math.ceil(timeLeft(oldest) / 1_000) };
     }
     return undefined;
   }

@@ -11,10 +11,12 @@ export const CELL = {
   latest: 1,
   /** That of the latest call that has exceeded its limit. */
   overdue: 2,
-  subject: 3,
-  input: 4,
-  probe: 5,
-  isAsleep: 6,
+  /** The milliseconds by which it has. */
+  excess: 3,
+  subject: 4,
+  input: 5,
+  probe: 6,
+  isAsleep: 7,
 } as const;
 
 /** The states of a probe. The main thread runs one in the middle of a call, unless that is in native code. */
@@ -99,8 +101,8 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   const REPORT_AFTER = 2_000;
   /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
   const WAIT_WEIGHT = 0.1;
-  const { workerData, parentPort } = process.getBuiltinModule('node:worker_threads');
-  const { cells, index, cell, probe, expression, grace } = workerData as ThreadData;
+  const threads = process.getBuiltinModule('node:worker_threads');
+  const { cells, index, cell, probe, expression, grace } = threads.workerData as ThreadData;
   const subjects = new Map<number, Subject>();
   /** Those of the inspector that have no response yet. */
   const requests = new Set<object>();
@@ -154,6 +156,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     }
     const { limit } = call.subject;
     elapsed += spent;
+    Atomics.store(cells, cell.excess, elapsed - limit);
     if (elapsed >= limit) Atomics.store(cells, cell.overdue, serial);
     if (limit !== Infinity) sendProbe();
     else if (elapsed >= REPORT_AFTER && elapsed - spent < REPORT_AFTER)
@@ -170,7 +173,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     if (Atomics.load(cells, cell.running) === 0) Atomics.wait(cells, cell.isAsleep, 1);
   }
 
-  parentPort?.on('message', (subject: Subject) => subjects.set(subject.id, subject));
+  threads.parentPort?.on('message', (subject: Subject) => subjects.set(subject.id, subject));
   setInterval(() => {
     const running = Atomics.load(cells, cell.running);
     const spent = running === 0 ? 0 : measure();

@@ -1,4 +1,4 @@
-import { AsyncResource } from 'node:async_hooks';
+import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import type { Session } from 'node:inspector';
 import { getHeapSpaceStatistics } from 'node:v8';
@@ -23,6 +23,9 @@ export const STUCK_GRACE = 5_000;
 
 /** The part of the free heap that one call may take. V8 collects garbage before that takes more than half. */
 const HEAP_SHARE = 0.6;
+const MIB = 1024 * 1024;
+/** Bytes that V8 collects in a small part of any time limit, and the milliseconds for each further byte. */
+const [SMALL_HEAP, COLLECTION_TIME] = [64 * MIB, 2 / MIB];
 
 /** Why a call has to fail, and where it was. */
 export interface Excess {
@@ -32,15 +35,14 @@ export interface Excess {
 }
 
 export interface RunningCall extends WatchedCall {
-  /** Whether one long step in native code counts. Without a database, that is a garbage collection. */
-  readonly countsNativeSteps: boolean;
   /** Does the work of the `finally` blocks that an interruption skips. Undefined if it must not be interrupted. */
   readonly onInterrupted: ((excess: Excess) => void) | undefined;
 }
 
 /** What the probes have found of the running call. */
 interface Findings {
-  overdueProbes: number;
+  /** See `collectionTime`. */
+  readonly allowance: number;
   readonly maxHeapBytes: number;
   excess?: Excess;
 }
@@ -66,15 +68,13 @@ export class Watchdog {
   #call: RunningCall | undefined;
   #findings: Findings | undefined;
   /** The innermost loop of `interruptible`. */
-  #loop: (() => void) | undefined;
+  #loop: { readonly run: () => void; readonly asyncId: number } | undefined;
 
   static get shared(): Watchdog {
     return (Watchdog.#instance ??= new Watchdog());
   }
 
   private constructor() {
-    const warn = (error: unknown): void =>
-      process.emitWarning(`lol cannot interrupt endless calls: ${errorMessage(error)}`, { code: 'NO_WATCHDOG' });
     try {
       if (isMainThread && process.features.inspector) this.#connect();
     } catch (error) {
@@ -96,7 +96,7 @@ export class Watchdog {
   #connect(): void {
     const session = new (process.getBuiltinModule('node:inspector').Session)();
     session.connect();
-    const value = { run: () => this.#loop?.(), probe: this.#probe };
+    const value = { run: () => this.#loop?.run(), probe: this.#probe };
     // A test runner may give this module another `globalThis`.
     Object.defineProperty(runInThisContext('globalThis'), this.#global, { value });
     this.#session = session;
@@ -130,9 +130,8 @@ export class Watchdog {
     return subject;
   }
 
-  /** The index of the entry that is being applied, or 0. */
-  get runningIndex(): number {
-    return this.#call?.index ?? 0;
+  get running(): WatchedCall | undefined {
+    return this.#call;
   }
 
   /** Returns the enclosing call, for `leave`. */
@@ -144,7 +143,7 @@ export class Watchdog {
 
   /** Returns the excess of a call that has ended before it could be interrupted. */
   leave(outer: RunningCall | undefined): Excess | undefined {
-    const isLate = this.#call?.countsNativeSteps === true && this.#isOverdue && !this.#isDebugged;
+    const isLate = this.#isOverdue && !this.#isDebugged;
     const excess = this.#findings?.excess ?? (isLate ? ({ of: 'time', frames: [] } as const) : undefined);
     this.#publish(outer);
     return excess;
@@ -168,7 +167,8 @@ export class Watchdog {
   }
 
   get #isOverdue(): boolean {
-    return this.#cells[CELL.overdue] === this.#serial;
+    if (this.#cells[CELL.overdue] !== this.#serial) return false;
+    return (this.#cells[CELL.excess] as number) >= (this.#findings?.allowance ?? collectionTime(lastingBytes()));
   }
 
   /** A breakpoint must not fail its call. */
@@ -195,8 +195,9 @@ export class Watchdog {
   /** Returns false if the loop was interrupted. */
   #evaluate(session: Session, loop: () => void): boolean {
     const outer = this.#loop;
-    const end: { hasReturned?: true; thrown?: readonly [unknown] } = {};
-    this.#loop = () => {
+    const end: { hasBegun?: true; hasReturned?: true; thrown?: readonly [unknown] } = {};
+    const run = (): void => {
+      end.hasBegun = true;
       try {
         loop();
         end.hasReturned = true;
@@ -205,8 +206,15 @@ export class Watchdog {
       }
     };
     // An interrupted `run` of an `AsyncLocalStorage` leaves its store in the present scope.
-    new AsyncResource('lolraft').runInAsyncScope(() => session.post('Runtime.evaluate', this.#request));
+    const scope = new AsyncResource('lolraft');
+    this.#loop = { run, asyncId: scope.asyncId() };
+    scope.runInAsyncScope(() => session.post('Runtime.evaluate', this.#request));
     this.#loop = outer;
+    if (end.hasBegun === undefined) {
+      this.#session = undefined;
+      warn('Node has shut its inspector down, as it does if a process sends itself a signal');
+      run();
+    }
     if (end.thrown !== undefined) throw end.thrown[0];
     return end.hasReturned === true;
   }
@@ -229,17 +237,27 @@ export class Watchdog {
     if (call === undefined || call.subject.limit === Infinity) return false;
     const used = lastingBytes();
     const findings = (this.#findings ??= {
-      overdueProbes: 0,
+      allowance: collectionTime(used),
       maxHeapBytes: used + HEAP_SHARE * (this.#heapBytes - used),
     });
-    const isLate = this.#isOverdue && (call.countsNativeSteps || ++findings.overdueProbes > 1);
+    const isLate = this.#isOverdue;
     if (!isLate && used <= findings.maxHeapBytes) return false;
     const frames = framesBelow(this.#probe);
     findings.excess = { of: isLate ? 'time' : 'memory', frames };
     // A stream whose write is interrupted, as within `console.log`, never writes again.
     const isWriting = frames.some((frame) => frame.includes('node:internal/streams/writable'));
-    return !isWriting && this.#loop !== undefined && call.onInterrupted !== undefined;
+    // Node ends the process if an inner async scope is never left.
+    return !isWriting && this.#loop?.asyncId === executionAsyncId() && call.onInterrupted !== undefined;
   }
+}
+
+function warn(error: unknown): void {
+  process.emitWarning(`lol cannot interrupt endless calls: ${errorMessage(error)}`, { code: 'NO_WATCHDOG' });
+}
+
+/** The milliseconds that a call gets beyond its limit, because V8 may collect the whole heap during any call. */
+function collectionTime(heapBytes: number): number {
+  return Math.min(Math.max(0, heapBytes - SMALL_HEAP) * COLLECTION_TIME, STUCK_GRACE / 2);
 }
 
 /** The young generation is mostly garbage. */
@@ -252,9 +270,10 @@ function lastingBytes(): number {
 
 /** The frames that a probe has interrupted. */
 function framesBelow(probe: () => void): string[] {
+  // The frames of a library may hide those of the app.
   const { stackTraceLimit } = Error;
   const holder: { stack?: unknown } = {};
-  Reflect.set(Error, 'stackTraceLimit', 16);
+  Reflect.set(Error, 'stackTraceLimit', 32);
   Error.captureStackTrace(holder, probe);
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
   // The second line is the inspector's expression.

@@ -321,18 +321,16 @@ export class Replica {
     );
   }
 
-  #limitCalls(host: AppHost): void {
+  #limitCalls({ node, group }: AppHost): void {
     const { incidents, log } = this.#options;
-    const { latest, engine } = this.machine;
+    const { latest } = this.machine;
     if (incidents === undefined) return;
     const last = incidents.load(log);
     if (last !== undefined) this.#runner.bugs?.ofIncident(last);
-    this.#runner.limits = new CallLimits({
-      host,
-      incidents,
-      limits: latest.timeLimits,
-      hasDatabase: engine !== undefined,
-    });
+    // The schemas keep these limits, which must not keep a stopped node.
+    const limits = new CallLimits({ host: { node, group }, incidents, limits: latest.timeLimits });
+    for (const schemas of [latest.app.input, latest.app.effects]) limits.limitSchemas(schemas);
+    this.#runner.limits = limits;
   }
 
   readonly #isDraining = (): boolean => this.#handovers > 0;

@@ -21,7 +21,6 @@ import {
 } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
 import { isDismissible } from '../machine/task-entries.js';
-import { checkInput } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
 import { storeState } from '../state/stored-state.js';

@@ -7,8 +7,7 @@ import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
 import { taskError } from '../machine/task-draft.js';
 import { cronId } from '../machine/task-entries.js';
 import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '../machine/tasks.js';
-import { checkInput } from '../schema.js';
-import { decode } from '../state/codec.js';
+import { checkEncoded } from '../schema.js';
 import { CronJobs } from './cron-jobs.js';
 import { type FailureLog, failureLog } from './failure-log.js';
 import { HandlerRuns, SUSPECT_STARTS } from './handler-runs.js';
@@ -324,7 +323,7 @@ export class Scheduler {
     if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);
     let output: string;
     try {
-      output = encodeTaskInput(checkInput(schemas, name, decode(input)), `the timer for ${name}`);
+      output = encodeTaskInput(checkEncoded(schemas, name, input), `the timer for ${name}`);
     } catch (error) {
       return writeEntry(this.#leader, { ...entry, error: errorMessage(error) });
     }

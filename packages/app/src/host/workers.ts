@@ -5,8 +5,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
 import { historyOf } from '../calls/versions.js';
-import { checkInput } from '../schema.js';
-import { decode } from '../state/codec.js';
+import { checkEncoded } from '../schema.js';
 import { CallCounts } from './call-counts.js';
 import { parseCron } from './cron-pattern.js';
 
@@ -160,7 +159,7 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
       throw new InvalidArgumentError(`${this.#app.name} has no effect ${name}: add it to the effects of the app`);
     const { attempts = 10, timeout = 30_000, drainTimeout = DRAIN_TIMEOUT, concurrency = 16 } = options;
     const run: Handler['run'] = ({ input, sequence, orderingKey }, attempt, latest) => {
-      const checked = checkInput(effectsWith(latest, name) ?? {}, name, decode(input)) as EffectInput<A, N>;
+      const checked = checkEncoded(effectsWith(latest, name) ?? {}, name, input) as EffectInput<A, N>;
       return handler(checked, { ...attempt, sequence, orderingKey });
     };
     this.#add('effect', { name, run, attempts, timeout, drainTimeout, concurrency });

@@ -66,8 +66,15 @@ export interface RunningQuery {
   abort(error: RaftError): void;
   /** Ends this run of the app's function, and runs it again on the present state. The caller gets that result. */
   repeat?(): void;
-  /** Starts its time limit for the worker thread. Returns the function to call when that thread is free again. */
-  readonly limitThread?: (() => (() => void) | undefined) | undefined;
+  readonly limits?: QueryLimits | undefined;
+}
+
+/** The time limits of a query after its function has returned. */
+export interface QueryLimits {
+  /** Starts the limit for the worker thread. Returns the function to call when that thread is free again. */
+  ofThread(): (() => void) | undefined;
+  /** Call it in the microtask that settles the promise of a statement. */
+  ofCallbacks(): void;
 }
 
 export interface MigrationStep {

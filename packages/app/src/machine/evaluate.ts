@@ -2,7 +2,7 @@
 // A log of changes does so only at the leader, on a working copy of the state.
 import { AppError, encodeError, UnknownEntryError } from '@lolraft/raft-core';
 import { encodeErrorWithData } from '@lolraft/raft-core/internal';
-import { VERSION_PENDING } from '../errors.js';
+import { FUNCTION_SUSPENDED, VERSION_PENDING } from '../errors.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';
 import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
@@ -17,8 +17,8 @@ import { MAX_LAST_ERROR } from './tasks.js';
 
 /** Milliseconds after which a timer fires again if its command has to wait for the cluster version. */
 const RAISE_DELAY = 5_000;
-/** The same if it has to wait for memory. That takes an operator, and many timers may wait. */
-const MEMORY_DELAY = 60_000;
+/** The same after `mustWait`. That takes an operator, and many timers may wait. */
+const REFUSAL_DELAY = 60_000;
 
 export const NO_RESPONSE = new Uint8Array();
 
@@ -115,15 +115,15 @@ function call(
     freeSpace(target, idempotency, info);
   if (withoutRun !== undefined) return withoutRun;
   const result = run(target, commands, name, input, info);
-  const isPending = result instanceof AppError && (result.appCode === VERSION_PENDING || lacksMemory(target, result));
+  const isPending = result instanceof AppError && (result.appCode === VERSION_PENDING || mustWait(target, result));
   if (idempotency !== undefined && !isPending) storeOutcome(target, idempotency, info, result);
   target.onCommand?.('command', name, info, result instanceof AppError ? result : undefined);
   return result;
 }
 
-/** In a log of calls, an error with this code is the app's own. */
-function lacksMemory({ meta }: Target, { appCode }: AppError): boolean {
-  return meta.base !== undefined && appCode === MEMORY_FULL;
+/** Whether the leader has refused a call that is not at fault. In a log of calls, these codes are the app's own. */
+function mustWait({ meta }: Target, { appCode }: AppError): boolean {
+  return meta.base !== undefined && (appCode === MEMORY_FULL || appCode === FUNCTION_SUSPENDED);
 }
 
 function run(target: Target, commands: Commands, name: string, input: string, info: CommandInfo): string | AppError {
@@ -165,8 +165,8 @@ function fire(
   }
   target.onCommand?.('timer', task.name, timerInfo, result instanceof AppError ? result : undefined);
   if (!(result instanceof AppError)) return result;
-  if (lacksMemory(target, result)) {
-    target.tasks.put({ ...task, due: info.now + MEMORY_DELAY, lastError: MEMORY_FULL });
+  if (mustWait(target, result)) {
+    target.tasks.put({ ...task, due: info.now + REFUSAL_DELAY, lastError: result.appCode });
     return undefined;
   }
   // Only the code of a command's error is compared, because the message may differ between Node versions.

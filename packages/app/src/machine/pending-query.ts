@@ -4,7 +4,7 @@ import type { RunningQuery } from './engine.js';
 /** The call of a query. It has no time left once it has a result or an error, so its other statements are dropped. */
 export class PendingQuery implements RunningQuery {
   readonly name: string;
-  limitThread: RunningQuery['limitThread'];
+  limits: RunningQuery['limits'];
   readonly #timeLeft: (() => number) | undefined;
   #hasEnded = false;
   #error: RaftError | undefined;

@@ -3,8 +3,8 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
-import { bugError, callerError, errorMessage, synchronous, versionPending } from '../errors.js';
-import { checkInput, own } from '../schema.js';
+import { bugError, callerError, errorMessage, stackFrames, synchronous, versionPending } from '../errors.js';
+import { checkEncoded, checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
 import type { StoredState } from '../state/stored-state.js';
@@ -69,7 +69,7 @@ export class Runner {
   bugs: BugReports | undefined;
   /** Only a running node has them. */
   limits: CallLimits | undefined;
-  onInterruptedCommand: (() => void) | undefined;
+  onInterruptedCommand: ((error: AppError) => void) | undefined;
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
   readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
@@ -99,7 +99,7 @@ export class Runner {
     const onInterrupted = (error: AppError): void => {
       this.bugs?.ofCall('command', name, error, index);
       this.#endInterrupted(end);
-      this.onInterruptedCommand?.();
+      this.onInterruptedCommand?.(error);
     };
     const kind = call.commit === undefined ? 'loggedCommand' : 'command';
     const limited: LimitedCall = { kind, name, code: run, index, input: info.timer ?? call.input, onInterrupted };
@@ -111,7 +111,10 @@ export class Runner {
           this.limited(limited, () =>
             this.guard(() => run(transaction.state as never, input as never, scope.context as never)),
           ),
-        (error) => this.#logRejection(`the command ${name}`, error),
+        (error) => {
+          this.#logRejection(`the command ${name}`, error);
+          this.bugs?.ofPromise(name, error, info);
+        },
       );
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
       if (info.storesResult === true) checkStorable(response, name);
@@ -172,7 +175,11 @@ export class Runner {
       this.#endInterrupted(end);
     };
     const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input, onInterrupted };
-    if (engine !== undefined) query.limitThread = () => this.#limitThread(limited, query);
+    if (engine !== undefined)
+      query.limits = {
+        ofThread: () => this.#limitThread(limited, query),
+        ofCallbacks: () => this.limits?.limitCallbacks(limited),
+      };
     let result: unknown;
     try {
       const input = decode(call.input);
@@ -181,7 +188,9 @@ export class Runner {
         () => this.limited(limited, () => run(transaction.state, checkInput(app.input, name, input), context)),
         (error) => {
           // A query that returns a promise may await the others, and its caller then gets their errors.
-          if (!(result instanceof Promise)) this.#logRejection(`the query ${name}`, error);
+          if (result instanceof Promise) return;
+          this.#logRejection(`the query ${name}`, error);
+          this.bugs?.ofPromise(name, error);
         },
       );
       // A database may run a statement in another thread.
@@ -202,10 +211,10 @@ export class Runner {
     });
   }
 
-  /** Like the function `checkInput`, for a command. @param text the encoded input. */
+  /** Like `checkEncoded`, for the call of a command. */
   checkInput(app: DeclaredApp, name: string, input: unknown, text: string): unknown {
     try {
-      return this.limited({ kind: 'schema', name, input: text }, () => checkInput(app.input, name, input));
+      return checkEncoded(app.input, name, text, input);
     } catch (error) {
       this.bugs?.ofCall('command', name, error);
       throw error;
@@ -254,7 +263,8 @@ export class Runner {
   }
 
   #logRejection(what: string, error: unknown): void {
-    if (this.#mayLog(what)) this.log(`a promise of ${what} has failed (${errorMessage(error)}): ${PROMISE_ADVICE}`);
+    if (this.#mayLog(what))
+      this.log(`a promise of ${what} has failed (${errorMessage(error)}): ${PROMISE_ADVICE}${stackFrames(error)}`);
   }
 
   #mayLog(name: string): boolean {

@@ -1,6 +1,6 @@
 import type { DeclaredApp, MigrationContext, PendingTask } from '../declaration.js';
 import { errorMessage, invalidValue } from '../errors.js';
-import { checkInput } from '../schema.js';
+import { checkEncoded } from '../schema.js';
 import { decode } from '../state/codec.js';
 import { encodeTaskInput, type NewerKey, type Task, type TaskRecord, type Tasks } from './tasks.js';
 
@@ -15,7 +15,7 @@ export function taskError(
   if (!Object.hasOwn(kind === 'timer' ? app.commands : schemas, name))
     return `${waiting}: keep it until they have run, or ${otherwise}`;
   try {
-    if (Object.hasOwn(schemas, name)) checkInput(schemas, name, decode(input));
+    if (Object.hasOwn(schemas, name)) checkEncoded(schemas, name, input);
     return undefined;
   } catch (error) {
     return `${waiting}, and ${errorMessage(error)}. Accept the old input, or ${otherwise}`;

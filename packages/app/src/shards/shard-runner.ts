@@ -1,4 +1,4 @@
-import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { type AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';

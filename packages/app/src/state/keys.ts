@@ -1,4 +1,4 @@
-import { AppError } from '@lolraft/raft-core/client/internal';
+import type { AppError } from '@lolraft/raft-core/client/internal';
 import { bugError } from '../errors.js';
 
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */

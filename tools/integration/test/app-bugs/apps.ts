@@ -1,5 +1,5 @@
 import { sqlite } from '@lolraft/app-sqlite';
-import { defineApp, Table } from 'lolraft';
+import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
 
 function countTo(step: number, each: (at: number) => unknown = () => undefined): void {
   for (let at = 0; at < 480; at += step) each(at);
@@ -22,6 +22,7 @@ export const calls = defineApp({
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
     allocate: fillHeap,
+    signalLater: () => void setImmediate(() => process.kill(process.pid, 'SIGCONT')),
     print: (_, step: number) => countTo(step, () => console.log(step === 0 ? '' : 'still printing')),
     useLater: ({ parents }) => void setTimeout(() => parents.delete('a')),
     throwLater: () => void setTimeout(() => JSON.parse('{')),
@@ -42,12 +43,26 @@ export const limitedQueries = defineApp({ ...calls, timeLimits: { query: 100 } }
 
 const ENDLESS = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)';
 
+const endlessSchema: StandardSchemaV1<undefined> = {
+  '~standard': {
+    version: 1,
+    vendor: 'test',
+    validate() {
+      countTo(0);
+      return { value: undefined };
+    },
+  },
+};
+
 export const database = defineApp({
   name: 'shop',
   replicate: 'changes',
   timeLimits: { query: 100, command: 100, worker: 1_000 },
   state: sqlite('CREATE TABLE t (v)'),
+  input: { checked: endlessSchema },
   commands: {
+    checked: () => 0,
+    checkLater: (_, __: undefined, { after }) => after(0, 'checked'),
     add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid,
     loop: (db) => db.transaction(() => countTo(0, () => db.exec('INSERT INTO t VALUES (2)')))(),
     // lol defines `random`, so this statement calls JavaScript.
@@ -57,6 +72,7 @@ export const database = defineApp({
   },
   queries: {
     endless: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
+    afterWorker: (db) => Promise.all([db.prepare('SELECT 1').allInWorker()]).then(() => countTo(0)),
     inWorker: (db, isEndless: boolean) =>
       db.prepare(isEndless ? `${ENDLESS} SELECT count(*) FROM n` : 'SELECT 1 AS one').allInWorker(),
   },

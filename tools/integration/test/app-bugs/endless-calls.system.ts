@@ -35,11 +35,13 @@ describe('an endless call', function () {
     service.cluster.check();
   });
 
-  it('fails before it fills the heap', async () => {
+  it('fails before it fills the heap, and calls continue if Node shuts its inspector down', async () => {
     await using service = await startService('patient');
     expect(await failure(service.client.commands.allocate())).to.include('TIME_LIMIT_EXCEEDED the command allocate');
     await service.logged(/was about to fill the heap.*fillHeap/);
+    await service.client.commands.signalLater();
     expect(await service.client.commands.add()).to.equal(1);
+    await service.logged(/NO_WATCHDOG/);
   });
 
   it('fails in a log of calls if it is a query with a limit, and a late callback is named', async () => {

@@ -50,6 +50,7 @@ describe('the runbook for a bad command in a log of calls', function () {
     await using service = await startService('calls', ['n1', 'n2', 'n3']);
     await service.client.commands.add();
     await followRunbook(service, await indexOf(service, 'loop', HANGS));
+    expect(service.output()).not.to.include('the previous process has ended');
     expect(await service.client.commands.add()).to.equal(2);
   });
 

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { failure, startService } from './service.js';
 
-describe('an endless SELECT', function () {
+describe('a call that cannot be interrupted', function () {
   this.timeout(600_000);
   before(prepareSqlite);
 
@@ -20,6 +20,15 @@ describe('an endless SELECT', function () {
     expect(timer).to.include({ name: 'select', error: 'TIME_LIMIT_EXCEEDED' });
     expect(await service.supervise(client.commands.add())).to.equal(3);
     expect(service.restarts).to.be.at.most(6);
+  });
+
+  it('may be a callback of a query, or the schema of a timer', async () => {
+    await using service = await startService('database');
+    const { commands, queries } = service.client;
+    expect(await service.supervise(failure(queries.afterWorker()))).to.include('afterWorker has ended');
+    await service.supervise(commands.checkLater());
+    await service.supervise(service.logged(/the schema of checked has ended this node's process/));
+    expect([await commands.add(), service.restarts]).to.deep.equal([1, 2]);
   });
 
   it('does not keep the worker thread', async () => {

@@ -9,7 +9,7 @@ import { type Action, Production } from './production.js';
 import { SHARD_ACTIONS } from './shards.js';
 
 /** A new feature of the node adds its action here. */
-function actionsOf({ service, world }: Production): Record<string, Action> {
+function actionsOf({ service }: Production): Record<string, Action> {
   return {
     ...FAULTS,
     ...DISASTERS,

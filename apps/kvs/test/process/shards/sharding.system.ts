@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
 import { Counters } from '@lolraft/tool-demo';
-import { until, makeLeader } from '@lolraft/tool-process-kit';
+import { makeLeader } from '@lolraft/tool-process-kit';
 import { kvs, output } from '../../support/call.js';
 import { Fleet } from '../support/fleet.js';
 import { gone, present } from '../support/leased-keys.js';

@@ -25,7 +25,13 @@ export const CHANGES: readonly Mutant[] = [
     'applied.at(-1) !== this.#machine.meta.base',
     'applied.length === 0',
   ),
-  app('working-state-keeps-refused-changes', BASE, 'changes/evaluator', 'this.#lastIndex > lastIndex || ', ''),
+  app(
+    'working-state-keeps-refused-changes',
+    BASE,
+    'changes/evaluator',
+    'this.#lastIndex > lastIndex',
+    'this.#lastIndex < -lastIndex',
+  ),
   app('large-changes-pass', BASE, 'changes/working-state', 'if (bytes > maxBytes)', 'if (bytes < 0)'),
   app(
     'migration-ignores-later-changes',
@@ -115,8 +121,8 @@ export const CHANGES: readonly Mutant[] = [
     'interrupted-command-keeps-its-working-state',
     LIMITS,
     'changes/evaluator',
-    'Command = () => this.drop()',
-    'Command = undefined',
+    'command ran.\n      this.drop();',
+    'command ran.',
   ),
   app(
     'logged-command-is-refused',

@@ -12,7 +12,7 @@ export const TRACING: readonly Mutant[] = [
     CONTEXT,
     'connection/local-channel',
     'setImmediate(detached, callback)',
-    'setImmediate(callback, detached)',
+    'setImmediate(() => [callback(), detached])',
   ),
   app(
     'trace-is-compared',
