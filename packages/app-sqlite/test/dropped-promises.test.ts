@@ -47,7 +47,7 @@ describe('a dropped promise', () => {
     await test.batch(['a', 'first'], ['b', 'second']);
     await test.batch(['c', 'third']);
     await setImmediate();
-    expect(test.lines.join()).to.match(/a has failed \(first.*b has failed \(second.*c has failed \(third/);
+    expect(test.lines.join()).to.match(/a has failed \(first.*b has failed \(second.*c has failed \(third/s);
   });
 
   for (const [message, mistake] of Object.entries(MISTAKES)) {

@@ -55,6 +55,8 @@ export interface ThreadData {
   readonly expression: string | undefined;
   /** Milliseconds beyond its limit after which a call ends the process. */
   readonly grace: number;
+  /** The descriptor of the watched thread's file in /proc. */
+  readonly statistics: number | undefined;
 }
 
 /** Writes to standard error, because the log may need the event loop. */
@@ -102,7 +104,8 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
   const WAIT_WEIGHT = 0.1;
   const threads = process.getBuiltinModule('node:worker_threads');
-  const { cells, index, cell, probe, expression, grace } = threads.workerData as ThreadData;
+  const { cells, index, cell, probe, expression, grace, statistics } = threads.workerData as ThreadData;
+  const buffer = Buffer.alloc(1_024);
   const subjects = new Map<number, Subject>();
   /** Those of the inspector that have no response yet. */
   const requests = new Set<object>();
@@ -110,13 +113,28 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   let session: Session | undefined;
   let [serial, latest, idleTicks, elapsed, time, processorTime] = [0, 0, 0, 0, 0, 0];
 
+  /** Other threads compile, collect garbage and run SQL. Only Linux gives the time of the watched one. */
+  function readProcessorTime(): number {
+    if (statistics === undefined) {
+      const { user, system } = process.cpuUsage();
+      return (user + system) / 1_000;
+    }
+    const text = buffer.toString(
+      'latin1',
+      0,
+      process.getBuiltinModule('node:fs').readSync(statistics, buffer, { position: 0 }),
+    );
+    // See proc_pid_stat(5): `utime` and `stime`, in hundredths of a second.
+    const fields = text.slice(text.lastIndexOf(')')).split(' ');
+    return 10 * (Number(fields[12]) + Number(fields[13]));
+  }
+
   /** The time that counts since the last tick. A suspended process gets none. */
   function measure(): number {
-    const { user, system } = process.cpuUsage();
-    const [passed, used] = [performance.now() - time, (user + system) / 1_000 - processorTime];
+    const [passed, used] = [performance.now() - time, readProcessorTime() - processorTime];
     time += passed;
     processorTime += used;
-    return Math.max(Math.min(passed, used), WAIT_WEIGHT * TICK);
+    return Math.max(Math.min(passed + TICK / 2, used), WAIT_WEIGHT * TICK);
   }
 
   /** The main thread gives its result in the shared memory. A request that has failed is sent again. */

@@ -1,5 +1,6 @@
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
+import { existsSync, openSync } from 'node:fs';
 import type { Session } from 'node:inspector';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { runInThisContext } from 'node:vm';
@@ -23,6 +24,7 @@ export const STUCK_GRACE = 5_000;
 
 /** The part of the free heap that one call may take. V8 collects garbage before that takes more than half. */
 const HEAP_SHARE = 0.6;
+const THREAD_STATISTICS = '/proc/thread-self/stat';
 const MIB = 1024 * 1024;
 /** Bytes that V8 collects in a small part of any time limit, and the milliseconds for each further byte. */
 const [SMALL_HEAP, COLLECTION_TIME] = [64 * MIB, 2 / MIB];
@@ -111,6 +113,7 @@ export class Watchdog {
       probe: PROBE,
       expression,
       grace: STUCK_GRACE,
+      statistics: existsSync(THREAD_STATISTICS) ? openSync(THREAD_STATISTICS, 'r') : undefined,
     };
     // With `keepNames`, esbuild adds calls of a helper to each function that declares another. This finds its name.
     const sample = (): unknown => {

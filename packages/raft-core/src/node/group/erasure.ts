@@ -1,4 +1,4 @@
-// The steps of an erasure in one group. See docs/reference/erasure.md.
+// The steps of an erasure in one group.
 import { backoff } from '../../internal/backoff.js';
 import { AbortedError, NotLeaderError, UnavailableError } from '../../model/errors.js';
 import type { FrozenSessions } from '../../sessions/session-table.js';
