@@ -11,8 +11,8 @@ import { isPlainObject } from '../state/check-value.js';
 interface BugReportsDeps {
   readonly log: (line: string) => void;
   readonly onError: ErrorHook | undefined;
-  /** That of the entries which this node has written since its start. */
-  readonly seed: string;
+  /** Whether this node has written an entry with this seed since its start. */
+  readonly isOwn: (seed: string) => boolean;
   readonly appliedIndex: () => number | undefined;
 }
 
@@ -45,13 +45,13 @@ export class BugReports {
   /** For a promise that a call has dropped. The runner logs it. */
   ofPromise(name: string, error: unknown, command?: Pick<CommandInfo, 'index' | 'seed'>): void {
     if (command === undefined) this.ofWork('query', name, error);
-    else if (command.seed === this.#deps.seed)
+    else if (this.#deps.isOwn(command.seed))
       this.#deps.onError?.(error, { kind: 'command', name, index: command.index });
   }
 
   /** For a command that fails on all nodes, and at each replay. The node that has written its entry reports it. */
   ofEntry(name: string, error: unknown, { index, seed }: Pick<CommandInfo, 'index' | 'seed'>): void {
-    if (seed !== this.#deps.seed || index <= this.#reportedIndex || !isUnexpected(error)) return;
+    if (!this.#deps.isOwn(seed) || index <= this.#reportedIndex || !isUnexpected(error)) return;
     this.#reportedIndex = index;
     this.ofCall('command', name, error, index);
   }

@@ -119,7 +119,8 @@ export class Replica {
     runner.bugs = new BugReports({
       log: options.log,
       onError: options.onError,
-      seed: this.requests.seed,
+      // The nodes of a test cluster share their seed.
+      isOwn: (seed) => seed === this.requests.seed && (options.seed === undefined || this.scheduler?.leads === true),
       appliedIndex,
     });
     this.requests.raise.onEnd = () => this.scheduler?.wake();

@@ -152,8 +152,10 @@ describe('failed timers', () => {
     await cluster.commands.set(30);
     expect((await cluster.tasks()).tasks[29]?.error).to.equal('COMMAND_FAILED: no stock');
     expect((await cluster.failures())[29]?.error).to.equal('COMMAND_FAILED');
-    expect(lines).to.have.lengthOf(11);
-    expect(lines[10]).to.include('further failures (timer) are not logged');
+    const ofTimers = lines.filter((line) => !line.includes('command fail'));
+    // The others have the stacks, from one node.
+    expect([ofTimers.length, lines.length]).to.deep.equal([11, 22]);
+    expect(ofTimers[10]).to.include('further failures (timer) are not logged');
   });
 });
 
