@@ -94,5 +94,5 @@ export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
 export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
-export { Incidents, RUNNING_CALL_FILE } from './guard/incidents.js';
+export { Incidents } from './guard/incidents.js';
 export { Watchdog } from './guard/watchdog.js';

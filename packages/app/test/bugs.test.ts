@@ -195,13 +195,13 @@ describe('the incidents of a node', () => {
   it('last for one restart, and a damaged file is only logged', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-incidents-'));
     const lines: string[] = [];
-    const load = () => new Incidents(folder).load((line) => lines.push(line))?.what;
+    const load = () => new Incidents(folder, (line) => lines.push(line)).load()?.what;
     try {
       const loaded = [JSON.stringify([INCIDENT]), '', '{}', '[null]'].map((text) => {
         writeFileSync(new Incidents(folder).file!, text);
         return [load(), load()].join();
       });
-      expect([loaded, lines.length]).to.deep.equal([['the query a,', ',', ',', ','], 3]);
+      expect([loaded, lines.length]).to.deep.equal([['the query a,', ',', ',', ','], 4]);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -7,6 +7,7 @@ import { encode } from '../src/state/codec.js';
 import { TestLeader } from './changes/support.js';
 import { AppCluster, HOUR } from './support/cluster.js';
 import { TestLog, thrown } from './support/log.js';
+import { keyClockAfter } from '../src/machine/key-clock.js';
 
 const TTL = 40_000;
 const calls = defineApp({
@@ -177,5 +178,13 @@ describe('an idempotency key at cluster version 10', () => {
     cluster.builds.clear();
     await cluster.start(['n3']);
     await cluster.until(async () => (await add(cluster)) === 1 && (await versionOf(cluster)) === 10, 'the raise');
+  });
+});
+
+describe('the clock of idempotency keys', () => {
+  it('does not begin at a date that is ahead, be it of the state or of the entry', () => {
+    const start = (ofState: number, now: number) =>
+      keyClockAfter({ now: ofState }, { type: 'init', seed: '', now, logTime: 1 })?.time;
+    expect([start(7_200_000, 5), start(5, 7_200_000)]).to.deep.equal([5, 5]);
   });
 });

@@ -1,6 +1,6 @@
 import { open, readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { dependsOnState, RUNNING_CALL_FILE } from '@lolraft/app/internal';
+import { dependsOnState, Incidents } from '@lolraft/app/internal';
 import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';
 import { existingFormat } from '@lolraft/data-directory';
 import {
@@ -48,6 +48,10 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const { terminal, options } = call;
   const index = wholeNumber(indexText, 'the index');
   const group = groupId(call.namedGroup ?? DEFAULT_GROUP);
+  const incidents = new Incidents(path.join(directory, STATE_FOLDER, DEFAULT_GROUP), (line) =>
+    terminal.note(`raftctl: ${line}`),
+  );
+  refuseOtherGroup(incidents, group, index);
   for (const line of WARNING) terminal.note(`raftctl: ${line}`);
   if (options.yes !== true && !(await call.confirm(`skip entry ${index} of group ${group}? [y/N] `, '--yes'))) {
     terminal.note('raftctl: nothing was changed');
@@ -74,7 +78,7 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
     failedTimer === undefined ? NOOP : { ...entry, payload: failedTimer },
   );
   // The next start would name the skipped entry again.
-  await rm(path.join(directory, STATE_FOLDER, DEFAULT_GROUP, RUNNING_CALL_FILE), { force: true });
+  incidents.deleteFile();
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
@@ -85,6 +89,15 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
     () => ({ group, index, term: skipped?.term, bytes: size, backup, copies }),
   );
   return EXIT.ok;
+}
+
+/** Each group has an entry with this index, and that of another group is an acknowledged write. */
+function refuseOtherGroup(incidents: Incidents, group: GroupId, index: number): void {
+  const last = incidents.read().at(-1);
+  if (last?.index === index && last.group !== undefined && last.group !== group)
+    throw new InvalidArgumentError(
+      `this node has stopped at entry ${index} of group ${last.group}, not of ${group}: use --group ${last.group}`,
+    );
 }
 
 /** The name under which the directory has its replica of a group; the group's id if it has none. */

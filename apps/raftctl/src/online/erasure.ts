@@ -57,5 +57,7 @@ export async function prepareLeaders(call: OnlineCall): Promise<(group: string) 
     await Promise.all(steps.map((step) => step()));
   });
   return (group) =>
-    results.has(group) ? results.get(group) : { reason: `no leader of group ${group} responds`, isFailure: true };
+    results.has(group)
+      ? results.get(group)
+      : { reason: `no leader of group ${group} responds, or the group has just changed`, isFailure: true };
 }

@@ -11,6 +11,7 @@ import { cloneState, storeChanges, type StoredState, storeInSteps } from '../sta
 import { baseAfter, storeTasks, type TaskChange } from './entry.js';
 import { decodeState, type EncodedState } from './state-codec.js';
 import { mapRows } from '../state/rows.js';
+import { encodeForCalls } from '../state/row-codec.js';
 
 /** The changes of a migration in memory are lines of JSON, each for one step. */
 export interface MigrationLine extends EncodedState {
@@ -165,7 +166,7 @@ function* encodedForCalls(before: StoredState): Stepwise<Migrated> {
   for (const [name, tree] of before.tables)
     state = yield* storeInSteps(
       state,
-      mapRows('the return to calls', name, tree, (row) => row),
+      mapRows('the return to calls', name, tree, (row) => row, encodeForCalls),
     );
   return { state, tasks: [] };
 }

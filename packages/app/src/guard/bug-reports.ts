@@ -4,7 +4,7 @@ import { type FailureLog, failureLog } from '../host/failure-log.js';
 import type { CommandInfo } from '../machine/context.js';
 import { LIMIT_EXCEEDED, refusals } from './call-limits.js';
 import type { ErrorHook, FailedCall } from './error-hook.js';
-import type { Incident } from './incidents.js';
+import { describeEnd, type Incident } from './incidents.js';
 import { schemaResults } from '../schema.js';
 import { isPlainObject } from '../state/check-value.js';
 
@@ -62,16 +62,15 @@ export class BugReports {
   }
 
   /** For the call during which the previous process has ended. */
-  ofIncident({ what, code, cause, index }: Incident): void {
-    const message = `the previous process has ended during ${what}${index === 0 ? '' : ` at index ${index}`}`;
-    this.#deps.log(`${message}. If that recurs, see docs/bugs.md`);
+  ofIncident(incident: Incident): void {
+    const { code, cause, index } = incident;
     const [kind, ...words] = code.split(' ');
     const call = {
       kind: kind === 'query' ? kind : 'command',
       name: words.slice(0, -1).join(' '),
       index: index || undefined,
     } as const;
-    if (cause === 'stuck') this.#deps.onError?.(bugError(LIMIT_EXCEEDED, message), call);
+    if (cause === 'stuck') this.#deps.onError?.(bugError(LIMIT_EXCEEDED, describeEnd(incident)), call);
   }
 }
 

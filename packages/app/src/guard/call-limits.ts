@@ -154,6 +154,7 @@ export class CallLimits {
     const { noun, limit } = KINDS[kind];
     const subject = this.#watchdog.register({
       node: host.node,
+      group: host.group,
       what: noun + name + (host.group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${host.group}`),
       code: `${kind} ${name} ${hashText(String(code))}`,
       limit: limit === undefined ? Infinity : limits[limit],

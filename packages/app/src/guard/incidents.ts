@@ -8,6 +8,7 @@ export interface Incident {
   readonly cause: 'interrupted' | 'stuck' | 'crashed';
   /** See `Subject`. */
   readonly what: string;
+  readonly group?: string | undefined;
   /** The kind, the name, and a hash of the source text, so that a corrected function runs at once. */
   readonly code: string;
   /** A hash of the input. */
@@ -36,7 +37,7 @@ const LIMIT_FACTOR = 10;
 const MAX_INCIDENTS = 100;
 
 /** In the folder of the app. */
-export const RUNNING_CALL_FILE = 'running-call.json';
+const RUNNING_CALL_FILE = 'running-call.json';
 
 /**
  * The calls that one node refuses for a while. Retries, watches and timers end at that error, so they cannot carry a
@@ -48,29 +49,44 @@ export class Incidents {
   /** Those of earlier processes. Undefined before `load`. */
   earlier: readonly Incident[] | undefined;
   #all: readonly Incident[] = [];
+  readonly #log: ((line: string) => void) | undefined;
 
-  constructor(folder: string | undefined) {
+  /** @param log that of the node, and not of one group. */
+  constructor(folder: string | undefined, log?: (line: string) => void) {
+    this.#log = log;
     this.file = typeof folder === 'string' && folder !== '' ? path.resolve(folder, RUNNING_CALL_FILE) : undefined;
   }
 
-  /** The first call returns the call during which the previous process has ended, if any. */
-  load(log: (line: string) => void): Incident | undefined {
-    if (this.earlier !== undefined) return undefined;
-    this.earlier = [];
-    if (this.file === undefined || !existsSync(this.file)) return undefined;
+  /** What the file has. The last one is the call during which the process has ended. */
+  read(): Incident[] {
+    if (this.file === undefined || !existsSync(this.file)) return [];
     try {
-      const text = readFileSync(this.file, 'utf8');
-      rmSync(this.file);
-      const stored = (JSON.parse(text) as Incident[]).filter(
-        ({ cause, code }) => Object.hasOwn(RULES, cause) && typeof code === 'string',
-      );
-      // The restart may have taken longer than the incident counts.
-      const last = stored.splice(-1).map((incident) => ({ ...incident, date: Date.now() }));
-      this.earlier = this.#all = [...stored, ...last].slice(-MAX_INCIDENTS);
+      const stored = JSON.parse(readFileSync(this.file, 'utf8')) as Incident[];
+      return stored.filter(({ cause, code }) => Object.hasOwn(RULES, cause) && typeof code === 'string');
     } catch (error) {
-      log(`${this.file} is ignored: ${errorMessage(error)}`);
+      this.#log?.(`${this.file} is ignored: ${errorMessage(error)}`);
+      return [];
     }
-    return this.earlier.at(-1);
+  }
+
+  deleteFile(): void {
+    try {
+      if (this.file !== undefined) rmSync(this.file, { force: true });
+    } catch (error) {
+      this.#log?.(`${String(this.file)} cannot be deleted: ${errorMessage(error)}`);
+    }
+  }
+
+  /** The first call logs and returns the call during which the previous process has ended, if any. */
+  load(): Incident | undefined {
+    if (this.earlier !== undefined) return undefined;
+    const stored = this.read().slice(-MAX_INCIDENTS);
+    const last = stored.pop();
+    this.deleteFile();
+    // The restart may have taken longer than the incident counts.
+    this.earlier = this.#all = last === undefined ? [] : [...stored, { ...last, date: Date.now() }];
+    if (last !== undefined) this.#log?.(`${describeEnd(last)}. If that recurs, see docs/bugs.md`);
+    return last;
   }
 
   add(incident: Incident): void {
@@ -93,4 +109,8 @@ export class Incidents {
     }
     return undefined;
   }
+}
+
+export function describeEnd({ what, index }: Incident): string {
+  return `the previous process has ended during ${what}${index === 0 ? '' : ` at index ${index}`}`;
 }

@@ -27,6 +27,7 @@ export interface Subject {
   readonly id: number;
   /** Begins each line that the thread prints. */
   readonly node: string;
+  readonly group: string;
   /** Such as "the command pay". */
   readonly what: string;
   /** See `Incident.code`. */
@@ -72,12 +73,12 @@ export function printCall({ subject, index }: WatchedCall, text: string): void {
 /** Records a call for the next start. Without a cause, it deletes the record. */
 export function recordCall(call: WatchedCall, cause: Incident['cause'] | undefined, print: typeof printCall): void {
   const fs = process.getBuiltinModule('node:fs');
-  const { file, what, code, earlier } = call.subject;
+  const { file, group, what, code, earlier } = call.subject;
   if (file === undefined) return;
   try {
     if (cause === undefined) fs.rmSync(file, { force: true });
     else {
-      const incident: Incident = { what, code, cause, index: call.index, input: call.input, date: Date.now() };
+      const incident: Incident = { group, what, code, cause, index: call.index, input: call.input, date: Date.now() };
       fs.mkdirSync(process.getBuiltinModule('node:path').dirname(file), { recursive: true, mode: 0o700 });
       fs.writeFileSync(file, JSON.stringify(earlier.concat(incident)), { mode: 0o600 });
     }

@@ -65,7 +65,7 @@ export function hostedApp<A extends DeclaredApp>(
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
-  const [onError, incidents] = [errorHook(options.onError, log), new Incidents(folder)];
+  const [onError, incidents] = [errorHook(options.onError, log), new Incidents(folder, log)];
   const replica = new Replica(app, { onError, incidents, log, workers, sqlite, folder });
   const hosted: HostedApp<A> = {
     ...replica.app,

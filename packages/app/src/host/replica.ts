@@ -323,10 +323,10 @@ export class Replica {
   }
 
   #limitCalls({ node, group }: AppHost): void {
-    const { incidents, log } = this.#options;
+    const { incidents } = this.#options;
     const { latest } = this.machine;
     if (incidents === undefined) return;
-    const last = incidents.load(log);
+    const last = incidents.load();
     if (last !== undefined) this.#runner.bugs?.ofIncident(last);
     // The schemas keep these limits, which must not keep a stopped node.
     const limits = new CallLimits({ host: { node, group }, incidents, limits: latest.timeLimits });

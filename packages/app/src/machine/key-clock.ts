@@ -30,9 +30,10 @@ export function keyClockAt(clocks: Clocks, logTime: number | undefined): KeyCloc
   return -elapsed <= MAX_CLOCK_SKEW ? keyClock : { time: keyClock.time, logTime };
 }
 
-/** @param clocks those before the entry, whose own date may be wrong. */
+/** @param clocks those before the entry. Either date may be ahead, so a new clock begins at the earlier one. */
 export function keyClockAfter(clocks: Clocks, entry: Entry): KeyClock | undefined {
-  if (entry.logTime !== undefined) return keyClockAt(clocks, entry.logTime);
+  if (entry.logTime !== undefined)
+    return keyClockAt({ keyClock: clocks.keyClock, now: Math.min(clocks.now, entry.now) }, entry.logTime);
   // A leader that has not applied its log yet may not know of the clock. Earlier time must not count for its key.
   const hasKey = entry.type === 'command' && entry.idempotency !== undefined;
   return hasKey && clocks.keyClock !== undefined ? keyClockAt(clocks, undefined) : clocks.keyClock;

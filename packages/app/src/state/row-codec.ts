@@ -23,6 +23,13 @@ export function encodeRow(value: unknown, name: () => string, owners?: Owners): 
   return checkLength(text, name, owners);
 }
 
+/** Like `encode`, for a stored row. It has no limit, because the row may be longer than by `encodeRow`. */
+export function encodeForCalls(value: unknown, name: () => string): string {
+  const check = new ValueCheck(name);
+  check.visit(value);
+  return encodeChecked(value, check);
+}
+
 /** Like `decode`, also for the results of `encodeRow`. It trusts the text, so it is not for the input of a client. */
 export function decodeRow(text: string): unknown {
   if (!hasDateMask(text)) return decode(text);

@@ -54,6 +54,15 @@ describe('an entry with changes', () => {
     expect(node.query('all')).to.deep.equal(leader.query('all'));
   });
 
+  it('returns to calls with a row that exceeds the limit in their encoding', async () => {
+    const row = { at: new Date(), html: '<'.repeat(800_000) };
+    const leader = TestLeader.start(defineApp({ ...app, commands: { put: ({ rows }) => void rows.set('a', row) } }));
+    leader.call('put');
+    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' }));
+    node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
+    expect(node.query('keys')).to.deep.equal(['a']);
+  });
+
   it('is seen by later commands at once, and by all else only when it is applied', async () => {
     const leader = TestLeader.start(app);
     const before = await leader.snapshot();

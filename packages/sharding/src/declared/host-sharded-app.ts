@@ -56,7 +56,7 @@ export function hostShardedApp<A extends DeclaredApp>(
     workers,
     samples,
     onError: errorHook(options.onError, log),
-    incidents: new Incidents(options.folder),
+    incidents: new Incidents(options.folder, log),
   };
   const appOf = (group: string): ShardableApp => {
     const { shard, shardable } = createGroup(app, { ...shared, log: (line) => log(`group ${group}: ${line}`) });

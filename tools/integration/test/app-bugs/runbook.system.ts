@@ -28,12 +28,12 @@ async function indexOf(service: Service, name: 'loop' | 'allocate', line: string
   return indexes[0]!;
 }
 
-async function followRunbook({ cluster }: Service, index: string): Promise<void> {
+async function followRunbook({ cluster }: Service, index: string, group = 'main'): Promise<void> {
   const env = { ...process.env, RAFTCTL_ENDPOINTS: cluster.addresses.join() };
   const functions = `raftctl() { "${process.execPath}" "${RAFTCTL}" "$@"; }; systemctl() { echo "systemctl $1"; }`;
   for (const { text } of BLOCKS.filter(({ language }) => language === 'sh'))
     for (const { id, dataDir } of cluster.nodes.slice(0, text.startsWith('# on each node') ? undefined : 1)) {
-      const script = text.replace('57', index).replaceAll('/var/lib/shop', dataDir);
+      const script = text.replace('INDEX', index).replace('GROUP', group).replaceAll('/var/lib/shop', dataDir);
       const { stdout } = await promisify(execFile)('bash', ['-ec', `${functions}\n${script}`], {
         env,
         timeout: 120_000,
@@ -59,6 +59,7 @@ describe('the runbook for a bad command in a log of calls', function () {
     await service.client.commands.add();
     const index = await indexOf(service, 'allocate', CRASHES);
     await until(() => !service.cluster.node('n1').process!.isRunning, 'the replay crashes too');
+    expect(await failure(followRunbook(service, index, 'shard-2'))).to.include('use --group main');
     await followRunbook(service, index);
     expect(await service.client.commands.add()).to.equal(2);
   });
