@@ -130,6 +130,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    {
+      project: 'packages/app',
+      only: /^(key-clock|changes\/memory)\b/,
+      sources: /\/(idempotency|key-clock|json-copy|requests|evaluate|member-watch|growth|working-state)\./,
+    },
     { project: 'packages/app', only: /^bugs\b/, sources: /\/(guard\/|evaluator)/ },
     OPERATING_CHANGES,
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },

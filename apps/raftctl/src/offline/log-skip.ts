@@ -1,4 +1,4 @@
-import { open, readFile, rm, stat } from 'node:fs/promises';
+import { open, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { dependsOnState, Incidents } from '@lolraft/app/internal';
 import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';

@@ -84,7 +84,8 @@ export class Incidents {
     const last = stored.pop();
     this.deleteFile();
     // The restart may have taken longer than the incident counts.
-    this.earlier = this.#all = last === undefined ? [] : [...stored, { ...last, date: Date.now() }];
+    this.earlier = last === undefined ? [] : [...stored, { ...last, date: Date.now() }];
+    for (const incident of this.earlier) this.add(incident);
     if (last !== undefined) this.#log?.(`${describeEnd(last)}. If that recurs, see docs/bugs.md`);
     return last;
   }
