@@ -59,6 +59,16 @@ describe('the rewrite of a database', function () {
     expect(() => db.exec('DELETE FROM b')).to.throw('watched');
   });
 
+  it('removes deleted words from an FTS5 index whose last levels are empty', async () => {
+    const insert = (words: number) => `INSERT INTO f VALUES ('${'kept '.repeat(words)}');`;
+    db.exec(`CREATE VIRTUAL TABLE f USING fts5(v); INSERT INTO f (rowid, v) VALUES (9, '${TEXT}'); ${insert(20_000)}`);
+    // Each merge adds a level, and a larger segment then draws the others to the first one.
+    db.exec(`${insert(1)} INSERT INTO f (f) VALUES ('optimize');`.repeat(3));
+    db.exec(`BEGIN; ${DELETE}; ${insert(80_000)} COMMIT`);
+    await erase();
+    expect(db.all("SELECT rowid FROM f('kept')")).to.have.length(5);
+  });
+
   for (const [options, remove] of [
     ['prefix = 2', DELETE],
     ['detail = none', DELETE],
