@@ -130,6 +130,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    { project: 'packages/sharding', only: /^declared\/group\b/, sources: /\/shard-replica/ },
     {
       project: 'packages/app',
       only: /^(key-clock|changes\/memory)\b/,

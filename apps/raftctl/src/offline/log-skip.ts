@@ -51,7 +51,7 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const incidents = new Incidents(path.join(directory, STATE_FOLDER, DEFAULT_GROUP), (line) =>
     terminal.note(`raftctl: ${line}`),
   );
-  refuseOtherGroup(incidents, group, index);
+  refuseOtherEntry(incidents, group, index);
   for (const line of WARNING) terminal.note(`raftctl: ${line}`);
   if (options.yes !== true && !(await call.confirm(`skip entry ${index} of group ${group}? [y/N] `, '--yes'))) {
     terminal.note('raftctl: nothing was changed');
@@ -91,12 +91,13 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   return EXIT.ok;
 }
 
-/** Each group has an entry with this index, and that of another group is an acknowledged write. */
-function refuseOtherGroup(incidents: Incidents, group: GroupId, index: number): void {
+/** An earlier entry, or that of another group with the same index, is an acknowledged write. */
+function refuseOtherEntry(incidents: Incidents, group: GroupId, index: number): void {
   const last = incidents.read().at(-1);
-  if (last?.index === index && last.group !== undefined && last.group !== group)
+  if (last?.group !== undefined && (last.group === group ? index < last.index : index === last.index))
     throw new InvalidArgumentError(
-      `this node has stopped at entry ${index} of group ${last.group}, not of ${group}: use --group ${last.group}`,
+      `this node has stopped during ${last.what}: skip entry ${last.index} with --group ${last.group}. ` +
+        `To skip another one anyway, delete ${String(incidents.file)}`,
     );
 }
 

@@ -198,6 +198,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     const spent = running === 0 ? 0 : measure();
     if (running !== serial) {
       if (call !== undefined) record(call, undefined, print);
+      if (call?.subject.limit === Infinity && elapsed >= REPORT_AFTER) print(call, 'has ended, so it was only slow');
       session?.disconnect();
       [serial, elapsed, call, session] = [running, 0, undefined, undefined];
     } else if (running === 0) sleepIfIdle();

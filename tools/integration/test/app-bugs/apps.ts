@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { sqlite } from '@lolraft/app-sqlite';
 import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
 
@@ -22,6 +23,9 @@ export const calls = defineApp({
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
     allocate: fillHeap,
+    waitForFile(_, file: string) {
+      while (!existsSync(file));
+    },
     signalLater: () => void setImmediate(() => process.kill(process.pid, 'SIGCONT')),
     print: (_, step: number) => countTo(step, () => console.log(step === 0 ? '' : 'still printing')),
     useLater: ({ parents }) => void setTimeout(() => parents.delete('a')),

@@ -57,9 +57,14 @@ describe('the runbook for a bad command in a log of calls', function () {
   it('leads from a node that crashes at each start to a serving one', async () => {
     await using service = await startService('calls');
     await service.client.commands.add();
+    const slow = service.client.commands.waitForFile(`${service.cluster.folder}/go`);
+    await service.logged(/waitForFile at index \d+ has blocked/);
+    service.cluster.file('go', '');
+    await Promise.all([slow, service.logged(/waitForFile at index \d+ has ended/)]);
     const index = await indexOf(service, 'allocate', CRASHES);
     await until(() => !service.cluster.node('n1').process!.isRunning, 'the replay crashes too');
-    expect(await failure(followRunbook(service, index, 'shard-2'))).to.include('use --group main');
+    expect(await failure(followRunbook(service, index, 'shard-2'))).to.include('with --group main');
+    expect(await failure(followRunbook(service, String(Number(index) - 1)))).to.include(`skip entry ${index} with`);
     await followRunbook(service, index);
     expect(await service.client.commands.add()).to.equal(2);
   });
