@@ -64,6 +64,10 @@ export class LeaderEvaluator implements Evaluator {
     return evaluated.payload;
   }
 
+  waitsForApply(term: number, appliedIndex: number): boolean {
+    return this.#working === undefined && term === this.#term && this.#lastIndex > appliedIndex;
+  }
+
   placeholder(payload: Uint8Array): Uint8Array {
     // The cluster version may not allow an entry with changes yet.
     if (!isMessage(payload) || !this.#machine.replicatesChanges) return payload;

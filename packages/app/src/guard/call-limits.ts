@@ -7,7 +7,7 @@ import { trackCallbacks } from './callback-origins.js';
 import type { Incidents } from './incidents.js';
 import { type Excess, type RunningCall, STUCK_GRACE, Watchdog } from './watchdog.js';
 import { endProcess, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
-import { type CheckedTimeLimits, hasLimits } from './time-limits.js';
+import type { CheckedTimeLimits } from './time-limits.js';
 import type { Schemas } from '../declaration.js';
 import { schemaLimits } from '../schema.js';
 
@@ -60,8 +60,8 @@ export class CallLimits {
   }
 
   /** See `RaftApp.runCalls`. */
-  runCalls(loop: () => void): void {
-    if (hasLimits(this.#deps.limits)) this.#watchdog.interruptible(loop);
+  runCalls(kind: 'command' | 'query', loop: () => void): void {
+    if (this.#deps.limits[kind] !== Infinity) this.#watchdog.interruptible(loop);
     else loop();
   }
 

@@ -52,8 +52,8 @@ interface Findings {
 /**
  * Watches the calls of all apps of this process from another thread, and interrupts endless ones.
  *
- * The timeout of `node:vm` starts a thread at each use, which costs a single call a fifth of its rate. An evaluation of
- * the inspector also stops a termination, at a sixth of that cost. It opens no port.
+ * The timeout of `node:vm` starts a thread at each use, and may strike in lol's own code. An evaluation of the
+ * inspector also stops a termination, at a half to a sixth of that cost. It opens no port.
  */
 export class Watchdog {
   static #instance: Watchdog | undefined;

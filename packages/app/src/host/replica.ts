@@ -205,7 +205,7 @@ export class Replica {
       },
       prepareEntry: (payload) => requests.prepare(payload),
       ...(this.#evaluator && { entryEvaluator: this.#evaluator }),
-      ...(hasLimits(machine.latest.timeLimits) && { runCalls: (loop) => requests.runCalls(loop) }),
+      ...(hasLimits(machine.latest.timeLimits) && { runCalls: (kind, loop) => this.#runner.runCalls(kind, loop) }),
       describeCode: () =>
         description({
           oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,

@@ -193,11 +193,6 @@ export class Requests {
     return operation;
   }
 
-  /** See `RaftApp.runCalls`. */
-  runCalls(loop: () => void): void {
-    this.#runner.runCalls(loop);
-  }
-
   /** See `RaftApp.query`. @throws {RaftError} */
   query(payload: Uint8Array, timeLeft?: () => number, reads?: ReadSet): Uint8Array | Promise<Uint8Array> {
     if (!isMessage(payload)) return this.#classApp().query(payload);

@@ -250,7 +250,7 @@ export class LiveQueries {
 
   #runInterruptibly(index: number, end: number): boolean {
     let isUnfinished = false;
-    this.#requests.runCalls(() => {
+    this.#machine.runner.runCalls('query', () => {
       if (this.#current !== undefined) this.#run(this.#current, index, false);
       isUnfinished = this.#runSlice(index, end);
     });

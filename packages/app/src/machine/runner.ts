@@ -227,9 +227,9 @@ export class Runner {
   }
 
   /** See `RaftApp.runCalls`. */
-  runCalls(loop: () => void): void {
+  runCalls(kind: 'command' | 'query', loop: () => void): void {
     if (this.limits === undefined) loop();
-    else this.limits.runCalls(loop);
+    else this.limits.runCalls(kind, loop);
   }
 
   /** The call fails anyway, and an engine stops its group by itself if it must. */

@@ -159,7 +159,7 @@ export interface RaftApp {
    * @internal Runs a loop that calls `query` or `entryEvaluator`. To end an endless call, the app may abandon the loop
    * within that call, without any `finally` block. It then runs `loop` again, which must first repeat that call.
    */
-  runCalls?(loop: () => void): void;
+  runCalls?(kind: 'command' | 'query', loop: () => void): void;
 
   /** @internal For an app whose entries hold what a command has changed. It needs `prepareEntry` too. */
   readonly entryEvaluator?: Evaluator;

@@ -51,7 +51,7 @@ describe('a backup of shards whose migration has failed in some', function () {
       await cluster.service.untilMap('it is split', ({ cuts, moves }) => cuts?.length === 0 && moves.length === 0);
       expect(await client.status()).to.include({ timers: 4, version: 1 });
       const groups = () => [...cluster.service.node('h1').host.groups.values()].filter(({ id }) => id !== 'directory');
-      await cluster.service.until(() => groups().every((group) => group.status().clusterVersion === 8), 'version 8');
+      await cluster.service.until(() => groups().every((group) => group.status().clusterVersion === 10), 'version 10');
       await cluster.deploy(version2());
       for (const owner of owners) expect(await client.queries.cents(owner), owner).to.equal(500);
     });

@@ -212,7 +212,7 @@ export class GroupReads {
     if (ready.length === 0) return;
     let started = 0;
     let taken: PendingRead | undefined;
-    runCalls(app, () => {
+    runCalls(app, 'query', () => {
       for (let read = ready[started]; read !== undefined; read = ready[started]) {
         if (read === taken || this.#queue.takeRunning(read)) this.#queryOrDefer((taken = read));
         taken = undefined;
