@@ -10,7 +10,7 @@ const MAX_ISSUES = 5;
 /** @limit Characters of the message of one issue in the data of `INVALID_INPUT`. */
 const MAX_ISSUE_MESSAGE = 500;
 
-/** By the error of `checkInput`: the promise that its schema has returned. It rejects with what the schema has thrown. */
+/** By the error of `checkInput`: the promise of its schema. It rejects with what the schema has thrown. */
 export const schemaResults = new WeakMap<object, Promise<unknown>>();
 
 type SchemaLimit = (name: string, text: string, check: () => unknown) => unknown;

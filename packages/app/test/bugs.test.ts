@@ -114,7 +114,10 @@ describe('a time limit', () => {
     function work(): void {
       for (const start = process.cpuUsage(); process.cpuUsage(start).user < 200_000; );
     }
-    const scoped = () => [AsyncResource.bind(work)(), loop()];
+    const scoped = () => {
+      AsyncResource.bind(work)();
+      loop();
+    };
     await using cluster = new AppCluster(defineApp({ ...changes, commands: { scoped } }), 1);
     cluster.replicaOptions = { incidents: new Incidents(undefined) };
     await cluster.start();

@@ -1,7 +1,8 @@
+import { AsyncResource } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
 import { checkRuntime, isDeclaredApp } from '@lolraft/app/internal';
 import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
-import { detached } from '@lolraft/raft-core/internal';
+import { captureRootContext, detached } from '@lolraft/raft-core/internal';
 import { type AppNode, startClassApp, type StartOptions } from './legacy/class-app/node.js';
 import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
@@ -11,6 +12,8 @@ import { isFactory, type RaftAppFactory, refuseClass } from './raft-app/factory.
 import { type RaftAppNode, type RaftAppStartOptions, startRaftApp } from './raft-app/node.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
+
+captureRootContext(AsyncResource);
 
 type ClassApp<A> = A extends App ? A : App;
 type OptionsFor<A, Dev> = A extends DeclaredApp

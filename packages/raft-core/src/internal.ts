@@ -65,7 +65,7 @@ export { encodeErrorWithData } from './node/app/app-responses.js';
 export { durationText } from './internal/duration-text.js';
 export { sizeText } from './internal/size-text.js';
 export { waitAtMost } from './node/wait-for.js';
-export { detached, detachedClock } from './internal/detached.js';
+export { captureRootContext, detached, detachedClock } from './internal/detached.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';

@@ -19,8 +19,9 @@ function batches(files, limit) {
 
 function jobsOf(project, isSelected) {
   const sources = testSources(project);
-  const { first = [], alone: isAlone = false } = readManifest(project).tests ?? {};
-  const slow = first.map((name) => path.normalize(name));
+  const { first = [], alone = false } = readManifest(project).tests ?? {};
+  const single = Array.isArray(alone) ? alone.map((name) => path.normalize(name)) : [];
+  const slow = [...first.map((name) => path.normalize(name)), ...single];
   const unknown = slow.filter((name) => !sources.includes(name));
   if (unknown.length > 0) throw new Error(`tests.first in ${project}/package.json lists unknown files: ${unknown}`);
   const selected = sources.filter((file) => isSelected(path.join(project, file)));
@@ -30,7 +31,7 @@ function jobsOf(project, isSelected) {
     ...TIERS.flatMap((tier, rank) =>
       batches(ofTier(tier), FILES_PER_JOB[tier]).map((files) => ({ files, weight: 100 * rank + files.length })),
     ),
-  ].map((job) => ({ ...job, project, isAlone }));
+  ].map((job) => ({ ...job, project, isAlone: alone === true || single.includes(job.files[0]) }));
 }
 
 /**

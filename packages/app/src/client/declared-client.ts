@@ -41,7 +41,8 @@ type Method<Input, Options, Result> = undefined extends Input
  *   stack.
  * - `TIME_LIMIT_EXCEEDED`: The call has run for too long or has nearly filled the heap, now or a short while ago.
  *   Correct it, split its work, or raise `timeLimits` of the app.
- * - `FUNCTION_SUSPENDED`: Other calls of this function have lately ended the node's process. Correct it, or retry later.
+ * - `FUNCTION_SUSPENDED`: Other calls of this function have lately ended the node's process. Correct it, or
+ *   retry later.
  * - `INVALID_INPUT`: The schema has refused the input, has thrown, or is asynchronous.
  * - `INVALID_VALUE`, `INVALID_KEY`: A value or the key of a row cannot be stored. The message says which.
  * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a

@@ -1,6 +1,7 @@
+import { AsyncResource } from 'node:async_hooks';
 import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { detached, toMilliseconds } from '@lolraft/raft-core/internal';
+import { captureRootContext, detached, toMilliseconds } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
@@ -8,6 +9,8 @@ import { historyOf } from '../calls/versions.js';
 import { checkEncoded } from '../schema.js';
 import { CallCounts } from './call-counts.js';
 import { parseCron } from './cron-pattern.js';
+
+captureRootContext(AsyncResource);
 
 /** One attempt of an effect or of a cron run. */
 export interface Run {

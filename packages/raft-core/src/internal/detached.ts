@@ -6,27 +6,23 @@ interface AsyncResource {
   runInAsyncScope<T>(run: () => T): T;
 }
 
-interface Platform {
-  readonly process?: {
-    getBuiltinModule?(id: string): { readonly AsyncResource: new (type: string) => AsyncResource } | undefined;
-  };
-}
-
-function captureContext(): <T>(run: () => T) => T {
-  // eslint-disable-next-line no-restricted-globals, no-restricted-properties -- a browser has no such context.
-  const hooks = (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks');
-  if (hooks === undefined) return (run) => run();
-  const create = (): AsyncResource => new hooks.AsyncResource('lol');
-  const root = create();
-  // Before Node 24, `enterWith` changes the current resource for good, so each run gets its own.
-  return (run) => root.runInAsyncScope(create).runInAsyncScope(run);
-}
+let runDetached: (<T>(run: () => T) => T) | undefined;
 
 /**
- * Calls `run` in the async context in which lol was loaded, because Node offers no empty one. Do not use it within code
- * that a time limit may terminate: Node aborts if its stack of contexts is not unwound.
+ * A package for Node calls this while it is loaded, because the core knows no platform, and Node offers no empty
+ * context. Only the first call counts.
  */
-export const detached = captureContext();
+export function captureRootContext(Resource: new (type: string) => AsyncResource): void {
+  const create = (): AsyncResource => new Resource('lol');
+  const root = create();
+  // Before Node 24, `enterWith` changes the current resource for good, so each run gets its own.
+  runDetached ??= (run) => root.runInAsyncScope(create).runInAsyncScope(run);
+}
+
+/** Calls `run` in the async context of `captureRootContext`, if any. A time limit cannot interrupt across it. */
+export function detached<T>(run: () => T): T {
+  return runDetached === undefined ? run() : runDetached(run);
+}
 
 /** The same clock, with `detached` callbacks. */
 export function detachedClock(clock: Clock): Clock {

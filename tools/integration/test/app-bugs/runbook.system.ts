@@ -15,17 +15,25 @@ const [HANGS = '', CRASHES = ''] = BLOCKS.find(({ language }) => language === 't
 
 type Service = Awaited<ReturnType<typeof startService<'calls'>>>;
 
-/** Sends a bad command, and stops its client once each node has printed the line of the page. Returns its index. */
+/** Sends a bad command, and stops its client once a majority has printed the line of the page. Returns its index. */
 async function indexOf(service: Service, name: 'loop' | 'allocate', line: string): Promise<string> {
   await using caller = connect(calls, service.cluster.addresses, { timeout: 120_000 });
   void failure(name === 'loop' ? caller.commands.loop(0) : caller.commands.allocate());
-  const named = service.cluster.nodes.map(async ({ id }) => {
-    const pattern = new RegExp(line.replace('n1', id).replace('plan', name).replace('57', '(\\d+)'));
-    return (await service.logged(pattern, id))[1]!;
-  });
-  const indexes = await service.supervise(Promise.all(named));
+  const { cluster } = service;
+  const patternOf = (id: string) => new RegExp(line.replace('n1', id).replace('plan', name).replace('57', '(\\d+)'));
+  const named = () => cluster.nodes.flatMap(({ id }) => patternOf(id).exec(cluster.log(id))?.[1] ?? []);
+  // The last node may never learn that the entry is committed.
+  await service.supervise(until(() => named().length > cluster.nodes.length / 2, service.output));
+  const indexes = named();
   expect(new Set(indexes).size).to.equal(1);
   return indexes[0]!;
+}
+
+/** As the page says, such a member needs no change. */
+function unlessLogEndsEarlier(error: unknown): { stdout: string } {
+  const [, last, index] = /holds entries \d+ to (\d+), not (\d+)/.exec((error as { stderr: string }).stderr) ?? [];
+  if (Number(last) < Number(index)) return { stdout: '' };
+  throw error;
 }
 
 async function followRunbook({ cluster }: Service, index: string, group = 'main'): Promise<void> {
@@ -37,7 +45,7 @@ async function followRunbook({ cluster }: Service, index: string, group = 'main'
       const { stdout } = await promisify(execFile)('bash', ['-ec', `${functions}\n${script}`], {
         env,
         timeout: 120_000,
-      });
+      }).catch(unlessLogEndsEarlier);
       if (stdout.includes('systemctl kill')) await cluster.kill(id);
       if (stdout.includes('systemctl start')) await cluster.launch(id);
     }
@@ -46,7 +54,7 @@ async function followRunbook({ cluster }: Service, index: string, group = 'main'
 describe('the runbook for a bad command in a log of calls', function () {
   this.timeout(300_000);
 
-  it('leads from three hanging nodes to a serving cluster', async () => {
+  it('leads from hanging nodes to a serving cluster', async () => {
     await using service = await startService('calls', ['n1', 'n2', 'n3']);
     await service.client.commands.add();
     await followRunbook(service, await indexOf(service, 'loop', HANGS));
