@@ -99,21 +99,23 @@ export class Archiver {
   /** It first stores the last entries, unless that takes long. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    this.#switchBackup.drop();
     this.#term?.stop.abort();
     const member = this.#member;
     const history = member?.check.history;
     const isSameEra = member?.key === historyOf(this.#host?.clusterId ?? '', member?.group.log.lastTerm ?? 0);
     if (isSameEra && history !== undefined && this.#options.app.saveShards === undefined) {
-      const upload = new LogUpload({ ...this.#depsOf(member.group, member.stop), history }, this.#tail);
+      const deps = { ...this.#depsOf(member.group, member.stop), history };
+      const upload = new LogUpload(deps, this.#tail);
       let err: unknown = new Error('the archive responds too slowly');
       const flushing = upload.flush(this.#term?.upload?.end).then(
         () => (err = undefined),
         (error: unknown) => (err = error),
       );
-      await waitAtMost(systemClock(), flushing, FLUSH_TIMEOUT);
+      const storing = flushing.then(() => this.#switchBackup.step(deps, upload.end !== undefined));
+      await waitAtMost(systemClock(), storing, FLUSH_TIMEOUT);
       if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
     }
+    this.#switchBackup.drop();
     member?.stop.abort();
   }
 
@@ -134,9 +136,11 @@ export class Archiver {
       this.#term = leads ? this.#lead(member as MemberWork, history, key as string) : undefined;
     }
     const term = this.#term;
-    // The upload outlasts the term, because no other node has that state.
-    if (leads && term?.upload?.end !== undefined)
-      void this.#switchBackup.store({ ...this.#depsOf(group, (member as MemberWork).stop), history });
+    // The upload outlasts the term, because the views of other nodes may be later.
+    if (member !== undefined && history !== undefined && this.#switchBackup.isDue) {
+      const deps = { ...this.#depsOf(member.group, member.stop), history };
+      void this.#switchBackup.step(deps, term?.upload?.end !== undefined);
+    }
     if (term !== undefined)
       this.report.checkDates(this.#options.schedule, performance.now() - term.startedAt, term.upload !== undefined);
     this.report.logNew();

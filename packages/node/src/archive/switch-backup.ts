@@ -9,38 +9,46 @@ import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import { throttled } from './backups.js';
 import type { ArchiveDeps } from './deps.js';
-import { type Backup, newBackup } from './parts.js';
+import { type Backup, listBackups, newBackup } from './parts.js';
 
 /** Milliseconds for which a view waits for the archive. It keeps old rows alive meanwhile. */
 const MAX_WAIT = 60_000;
+/** Milliseconds between two listings of a node that waits with a view. */
+const LIST_INTERVAL = 500;
 
 interface View {
   readonly backup: Pick<Backup, 'index' | 'date' | 'version'>;
   readonly state: SnapshotSource;
   readonly read: () => AsyncIterable<Uint8Array>;
   readonly timer: NodeJS.Timeout;
+  /** Only the leader of that time warns, so that a failure gives one line. */
+  readonly isOfLeader: boolean;
 }
 
 /**
  * Backs up the very state at which an app begins to replicate changes. An ordinary backup follows some entries later,
- * and a restore to those would need the code that has logged calls.
+ * and a restore to those would need the code that has logged calls. Each node keeps a view until the archive has
+ * one, because the move is part of a deploy, in which any node may stop.
  */
 export class SwitchBackup {
   readonly #app: AppParts;
   readonly #log: Log;
   #logsCalls = false;
   #view: View | undefined;
+  #lastStep = Promise.resolve();
+  /** A time of `performance.now`. */
+  #dueAt = 0;
 
   constructor(app: AppParts, log: Log) {
     this.#app = app;
     this.#log = log;
   }
 
-  /** Call it after each batch. A leader writes changes only after it has applied the switch, so that batch has none. */
+  /** Call it after each batch. A leader writes changes only after it has applied the switch, so its batch has none. */
   onApplied(group: RaftGroup, cluster: ClusterId): void {
     const hasLoggedCalls = this.#logsCalls;
     this.#logsCalls = this.#app.replicatesChanges?.() === false;
-    if (!hasLoggedCalls || this.#logsCalls || !group.isLeader || group.status().divergence !== undefined) return;
+    if (!hasLoggedCalls || this.#logsCalls || group.status().divergence !== undefined) return;
     try {
       const { app } = this.#app.group(group.id);
       const { header, sessions } = group.describeApplied();
@@ -50,14 +58,42 @@ export class SwitchBackup {
         state,
         read: () => encodeResource({ ...header, cluster }, encodeSessions(sessions), state.read()),
         timer: setTimeout(() => this.drop(), MAX_WAIT).unref(),
+        isOfLeader: group.isLeader,
       };
     } catch (error) {
       this.#warn(error);
     }
   }
 
-  /** Stores the view, if there is one. The history must be known to have this node's log. It never rejects. */
-  async store({ archive, history, signal }: ArchiveDeps): Promise<void> {
+  get isDue(): boolean {
+    return this.#view !== undefined && performance.now() >= this.#dueAt;
+  }
+
+  /**
+   * Releases the view if the archive has as early a backup, or else stores it. It never rejects.
+   * @param mayStore whether the history is known to have this node's log.
+   */
+  step(deps: ArchiveDeps, mayStore: boolean): Promise<void> {
+    this.#dueAt = Infinity;
+    return (this.#lastStep = this.#lastStep.then(() => this.#step(deps, mayStore)));
+  }
+
+  async #step(deps: ArchiveDeps, mayStore: boolean): Promise<void> {
+    if (this.#view === undefined) return;
+    const { archive, history, signal } = deps;
+    const { backup, isOfLeader } = this.#view;
+    try {
+      const stored = isOfLeader && mayStore ? [] : await listBackups(archive, history, signal);
+      if (stored.some(({ index, version }) => index <= backup.index && version === backup.version))
+        this.#take()?.state.release?.();
+      else if (mayStore) await this.#store(deps);
+    } catch (err) {
+      this.#log.debug({ err }, 'the backups cannot be listed');
+    }
+    this.#dueAt = performance.now() + LIST_INTERVAL;
+  }
+
+  async #store({ archive, history, signal }: ArchiveDeps): Promise<void> {
     const view = this.#take();
     if (view === undefined) return;
     try {
@@ -72,7 +108,7 @@ export class SwitchBackup {
   drop(): void {
     const view = this.#take();
     view?.state.release?.();
-    if (view !== undefined) this.#warn(new Error('this node has not reached the archive as the leader'));
+    if (view?.isOfLeader === true) this.#warn(new Error('this node has not reached the archive as the leader'));
   }
 
   #take(): View | undefined {
@@ -85,7 +121,7 @@ export class SwitchBackup {
   #warn(err: unknown): void {
     this.#log.warn(
       { err },
-      'the move to a log of changes has no backup, so the points up to the next one need previous',
+      'this node has not backed up the move to a log of changes: points up to the next backup may need previous',
     );
   }
 }
