@@ -10,6 +10,7 @@ import { AppCluster } from './support/cluster.js';
 import { rejection, TestLog, thrown } from './support/log.js';
 import { z } from 'zod';
 import { AsyncResource } from 'node:async_hooks';
+import { BugReports } from '../src/guard/bug-reports.js';
 
 const BUG = new Error('unexpected state');
 
@@ -70,6 +71,13 @@ describe('an unexpected error', () => {
       expect(lines).to.have.length(1);
       expect(lines[0]).to.include(BUG.stack);
     });
+
+  it('is logged without its values, if it is a plain object', () => {
+    const lines: string[] = [];
+    const deps = { log: (line: string) => void lines.push(line), isOwn: () => true, appliedIndex: () => 1 };
+    new BugReports({ ...deps, onError: undefined }).ofCall('query', 'find', { email: 'private' });
+    expect(lines.join()).to.include('email').and.not.include('private');
+  });
 
   it('of a schema or of a dropped promise reaches the hook', async () => {
     const errors: unknown[] = [];

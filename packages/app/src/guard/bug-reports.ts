@@ -1,6 +1,5 @@
-import { inspect } from 'node:util';
 import { bugError, errorMessage, errorStack, isUnexpected } from '../errors.js';
-import { type FailureLog, failureLog } from '../host/failure-log.js';
+import { type FailureLog, failureLog } from './failure-log.js';
 import type { CommandInfo } from '../machine/context.js';
 import { LIMIT_EXCEEDED, refusals } from './call-limits.js';
 import type { ErrorHook, FailedCall } from './error-hook.js';
@@ -77,7 +76,7 @@ export class BugReports {
 /** The other properties of an error may have private data. Never throws. */
 function describe(error: unknown): string {
   try {
-    if (isPlainObject(error)) return errorMessage(inspect(error, { depth: 0 }));
+    if (isPlainObject(error)) return errorMessage(`an object with ${Object.keys(error).join(', ')}: throw an Error`);
     const cause = error instanceof Error ? error.cause : undefined;
     return errorStack(error) + (cause === undefined ? '' : `\ncaused by ${errorStack(cause)}`);
   } catch {

@@ -17,7 +17,7 @@ import {
   type ThreadData,
   type WatchedCall,
 } from './watchdog-thread.js';
-import { oldSpaceBytes } from '../host/heap-size.js';
+import { oldSpaceBytes } from './heap-size.js';
 
 /** @limit Milliseconds beyond its time limit after which a call that cannot be interrupted ends the process. */
 export const STUCK_GRACE = 5_000;

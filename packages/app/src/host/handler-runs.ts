@@ -6,7 +6,7 @@ import type { Settlement } from '../machine/messages.js';
 import { runKey } from '../machine/task-entries.js';
 import { queueOf, type Task } from '../machine/tasks.js';
 import { encodeKey } from '../state/keys.js';
-import type { FailureLog } from './failure-log.js';
+import type { FailureLog } from '../guard/failure-log.js';
 import { type Leader, waitForTrustedClock, writeEntry } from './leader.js';
 import type { Handler } from './workers.js';
 

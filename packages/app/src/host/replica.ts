@@ -19,7 +19,7 @@ import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/stored-state.js';
 import { type AppReport, type MemoryUse, sumTaskCounts } from '../status.js';
 import { CommandReporter } from './command-reporter.js';
-import { oldSpaceBytes } from './heap-size.js';
+import { oldSpaceBytes } from '../guard/heap-size.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { MemberWatch, type Sample } from './member-watch.js';

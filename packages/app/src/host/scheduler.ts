@@ -9,7 +9,7 @@ import { cronId } from '../machine/task-entries.js';
 import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '../machine/tasks.js';
 import { checkEncoded } from '../schema.js';
 import { CronJobs } from './cron-jobs.js';
-import { type FailureLog, failureLog } from './failure-log.js';
+import { type FailureLog, failureLog } from '../guard/failure-log.js';
 import { HandlerRuns, SUSPECT_STARTS } from './handler-runs.js';
 import { type Leader, writeEntry } from './leader.js';
 import { ParkedTasks } from './parked-tasks.js';

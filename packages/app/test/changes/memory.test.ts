@@ -1,6 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
-import { oldSpaceBytes } from '../../src/host/heap-size.js';
+import { oldSpaceBytes } from '../../src/guard/heap-size.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { memoryLimitOf, memoryProblem, memoryUsedBy } from '../../src/machine/memory.js';
 import { combineReports } from '../../src/status.js';
