@@ -13,6 +13,9 @@ import type { Runner } from '../machine/runner.js';
 
 /** An entry of this leader in decoded form. The committed state then shares its rows with the working state. */
 export interface OwnEntry {
+  readonly term: number;
+  /** See `baseAfter`. */
+  readonly base: string;
   readonly entry: Entry;
   readonly changes: Evaluated;
   readonly state: StateChanges | undefined;
@@ -28,8 +31,8 @@ function staleResponse(): Uint8Array {
 /** Applies a log of changes. It runs no code of the app. */
 export class ChangeLog {
   readonly migrations: MigrationLog;
-  /** By `baseAfter`: those that are in flight. `LeaderEvaluator` adds and deletes them. */
-  readonly ownEntries = new Map<string, OwnEntry>();
+  /** By index, in order: those that are in flight. `LeaderEvaluator` adds and deletes them. */
+  readonly ownEntries = new Map<number, OwnEntry>();
   readonly #machine: ReplicatedState;
   readonly #runner: Pick<Runner, 'bugs'>;
 
@@ -48,14 +51,13 @@ export class ChangeLog {
   }
 
   apply(command: AppliedCommand): Uint8Array {
-    const base = baseAfter(command);
-    const own = this.ownEntries.size === 0 ? undefined : this.ownEntries.get(base);
-    if (own !== undefined) return this.#store(own.entry, own.changes, command.index, base, own);
+    const own = this.ownEntries.get(command.index);
+    if (own?.term === command.term) return this.#store(own.entry, own.changes, command.index, own.base, own);
     const { header: entry, input } = decodeMessage<Entry>(command.payload);
     if (isMigrationEntry(entry)) return this.migrations.apply(entry, input, command);
     // A call may have entered the log right after the entry that has ended the log of calls.
     if (!hasChanges(command.payload)) return staleResponse();
-    return this.#store(entry, decodeChanges(input).changes, command.index, base);
+    return this.#store(entry, decodeChanges(input).changes, command.index, baseAfter(command));
   }
 
   #store(entry: Entry, changes: Changes, index: number, base: string, own?: OwnEntry): Uint8Array {

@@ -3,7 +3,7 @@ import type { EntrySlot, Evaluator } from '@lolraft/raft-core/internal';
 import type { Machine } from '../machine/machine.js';
 import { decodeMessage, type Entry, isMessage, isMigrationEntry } from '../machine/messages.js';
 import type { Runner } from '../machine/runner.js';
-import { baseAfter, encodeChanges } from './entry.js';
+import { encodeChanges } from './entry.js';
 import { WorkingState } from './working-state.js';
 
 /** The entries of a log of calls that a leader may still repeat after the switch. They have no effect then. */
@@ -23,8 +23,8 @@ export class LeaderEvaluator implements Evaluator {
   #term = 0;
   /** The index of the last entry of this term that may change the state. */
   #lastIndex = 0;
-  /** The slots of the working state's entries that are not known to be applied, in order. */
-  #inFlight: EntrySlot[] = [];
+  /** The applied index at the last look for a skipped entry. */
+  #followed = 0;
 
   /** @param mayRun whether this build may run commands on the committed state. */
   constructor(machine: Machine, runner: Runner, mayRun: () => boolean) {
@@ -59,8 +59,7 @@ export class LeaderEvaluator implements Evaluator {
       throw error;
     }
     this.#lastIndex = slot.index;
-    this.#inFlight.push(slot);
-    this.#machine.changes.ownEntries.set(baseAfter(slot), evaluated);
+    this.#machine.changes.ownEntries.set(slot.index, evaluated);
     return evaluated.payload;
   }
 
@@ -82,7 +81,6 @@ export class LeaderEvaluator implements Evaluator {
 
   /** Also call it when the term ends, and when the machine gets another state. */
   drop(): void {
-    this.#inFlight = [];
     this.#machine.changes.ownEntries.clear();
     this.#dropWorkingState();
   }
@@ -100,11 +98,16 @@ export class LeaderEvaluator implements Evaluator {
       this.#term = term;
       this.#lastIndex = 0;
     }
-    if (!isIdle || (this.#inFlight[0]?.index ?? Infinity) > appliedIndex) return;
-    const count = this.#inFlight.findLastIndex(({ index }) => index <= appliedIndex) + 1;
-    const applied = this.#inFlight.splice(0, count).map(baseAfter);
-    for (const base of applied) this.#machine.changes.ownEntries.delete(base);
-    if (applied.at(-1) !== this.#machine.meta.base) this.drop();
+    if (!isIdle || appliedIndex === this.#followed) return;
+    this.#followed = appliedIndex;
+    const { ownEntries } = this.#machine.changes;
+    let base: string | undefined;
+    for (const [index, own] of ownEntries) {
+      if (index > appliedIndex) break;
+      ownEntries.delete(index);
+      ({ base } = own);
+    }
+    if (base !== undefined && base !== this.#machine.meta.base) this.drop();
   }
 
   #newWorkingState({ appliedIndex, isIdle }: EntrySlot): WorkingState | undefined {

@@ -46,12 +46,20 @@ function applyEdit(old: string | undefined, edit: Edit): string {
   return old.slice(0, head) + middle + old.slice(old.length - tail);
 }
 
-function partsByName({ parts, isSplit }: Fields): Map<string, Part> {
-  return new Map(parts.map((part) => [isSplit ? (part.names[0] as string) : '', part]));
+function partsByName({ parts, isSplit }: Fields, from = 0): Map<string, Part> {
+  const byName = new Map<string, Part>();
+  for (const part of parts.slice(from)) byName.set(isSplit ? (part.names[0] as string) : '', part);
+  return byName;
 }
 
 function encodeParts(before: Fields, after: Fields): EncodedParts | undefined {
-  const [old, parts] = [partsByName(before), partsByName(after)];
+  // A changed part moves to the end.
+  const from = Math.max(
+    0,
+    before.parts.findIndex((part, at) => part !== after.parts[at]),
+  );
+  const old = partsByName(before, from);
+  const parts = partsByName(after, from);
   const edits: [string, Edit | null][] = [];
   for (const name of old.keys()) if (!parts.has(name)) edits.push([name, null]);
   for (const [name, { text }] of parts)

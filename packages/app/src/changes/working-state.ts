@@ -85,7 +85,7 @@ export class WorkingState implements Target, Commands {
     };
     this.#base = baseAfter(slot);
     const payload = encodeChanges(entry, changes, run.stateText, keepsInput ? input : '');
-    return { entry, changes, state: run.state, statements: run.statements, payload };
+    return { term: slot.term, base: this.#base, entry, changes, state: run.state, statements: run.statements, payload };
   }
 
   /** The running command never returns. */

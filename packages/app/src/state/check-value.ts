@@ -22,6 +22,10 @@ export function showLazyState(this: object): object {
   return Object.fromEntries(Object.entries(this));
 }
 
+function isJsonPrimitive(value: unknown): boolean {
+  return typeof value === 'string' || typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0));
+}
+
 /** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
 export class ValueCheck {
   #hasDates = false;
@@ -52,13 +56,9 @@ export class ValueCheck {
 
   /** @throws {AppError} `INVALID_VALUE`, with the path of the part that cannot be restored. */
   visit(value: unknown): void {
+    if (isJsonPrimitive(value)) return;
     switch (typeof value) {
-      case 'string':
-      case 'boolean':
-        return;
       case 'number':
-        if (!Number.isFinite(value) || Object.is(value, -0)) this.#hasOthers = true;
-        return;
       case 'undefined':
       case 'bigint':
         this.#hasOthers = true;
@@ -118,14 +118,15 @@ export class ValueCheck {
   }
 
   #visitProperties(object: object): void {
-    const keys = Reflect.ownKeys(object);
-    if (keys.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
+    // `Reflect.ownKeys` takes six times as long as the two lists.
+    const symbols = Object.getOwnPropertySymbols(object);
+    if (symbols.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
       this.#visitProperties(showLazyState.call(object));
       return;
     }
-    for (const key of keys) {
-      if (typeof key === 'symbol') this.#refuse('has a symbol as a key, which cannot be stored');
+    for (const key of Object.getOwnPropertyNames(object)) {
       const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
+      if (property.enumerable === true && key !== '__proto__' && isJsonPrimitive(property.value)) continue;
       this.#path.push(key);
       if (key === '__proto__') this.#refuse('is not allowed as a key: use a Map or a Table');
       if (!('value' in property)) this.#refuse('is a getter or setter, which cannot be stored: use a query');
@@ -133,6 +134,7 @@ export class ValueCheck {
       this.visit(property.value);
       this.#path.pop();
     }
+    if (symbols.length > 0) this.#refuse('has a symbol as a key, which cannot be stored');
   }
 
   #visitArray(array: readonly unknown[]): void {
@@ -152,9 +154,10 @@ export class ValueCheck {
   }
 
   #visitItems(object: object, kind: string, items: readonly unknown[]): void {
-    const [property] = Object.keys(object);
+    const property = Object.keys(object)[0];
     if (property !== undefined)
       this.#refuse(`is a ${kind} with the property ${JSON.stringify(property)}, which cannot be stored`);
+    if (items.length === 0) return;
     this.#path.push(`(in the ${kind})`);
     for (const item of items) this.visit(item);
     this.#path.pop();

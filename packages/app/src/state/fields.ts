@@ -116,7 +116,8 @@ export class Fields {
    * @throws {AppError} `INVALID_VALUE`
    */
   with(replaced: readonly Part[], values: FieldValues, owners: Owners, names = this.names): Fields {
-    const old = new Map(replaced.map((part) => [part.names[0], part]));
+    const old = new Map<string | undefined, Part>();
+    for (const part of replaced) old.set(part.names[0], part);
     const parts = this.parts.filter((part) => !old.has(part.names[0]));
     for (const group of this.isSplit ? groupsOf(values) : [values]) {
       const text = encode(group, stateName, owners);

@@ -47,6 +47,7 @@ export class Rows {
   /** Keys that may have been deleted. */
   #deletedKeys: Set<string> | undefined;
   #wasCleared = false;
+  #hasDecoded = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -116,6 +117,7 @@ export class Rows {
   /** The value of a row that the tree has for `key`. */
   decode(key: string, row: Row | undefined): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
+    this.#hasDecoded = true;
     const value =
       row && (this.#access === undefined || this.#access.mode === 'write' ? decodeRow(row.text) : decodeCached(row));
     // A command may change the object in place, and any call may compare it by identity.
@@ -127,6 +129,7 @@ export class Rows {
     this.#checkWritable();
     if (!this.#decoded.has(key)) this.#pendingKeys.push(key);
     this.#decoded.set(key, value);
+    this.#deletedKeys?.delete(key);
   }
 
   delete(key: string): boolean {
@@ -157,30 +160,44 @@ export class Rows {
     return this.#access === undefined || this.#wasCleared ? null : this.#name;
   }
 
-  /**
-   * Encodes the rows that may have changed, and yields those that have, in small groups. A group may be stored before
-   * the next one is read.
-   * @throws {AppError} `INVALID_VALUE`
-   */
-  *changes(field: string, owners: Owners): Generator<RowChange[], void, undefined> {
-    const tree = this.#readable();
-    const stored = this.source === null ? undefined : this.#stored;
+  /** Encodes the rows that may have changed, and returns those that have. @throws {AppError} `INVALID_VALUE` */
+  changes(field: string, owners: Owners): RowChange[] {
+    const changes: RowChange[] = [];
+    const add = (_: unknown, key: string): void => {
+      const change = this.#changeOf(key, field, owners);
+      if (change !== undefined) changes.push(change);
+    };
+    this.#readable();
+    this.#deletedKeys?.forEach(add);
+    this.#decoded.forEach(add);
+    return changes;
+  }
+
+  /** Like `changes`, in small groups. A group may be stored before the next one is read. */
+  *changesInSteps(field: string, owners: Owners): Generator<RowChange[], void, undefined> {
     const step = new Step();
-    for (const key of this.#deletedKeys ?? []) {
-      const isDeleted = stored?.has(key) === true && !tree.has(key) && !this.#decoded.has(key);
-      if (step.add(key, isDeleted ? [key, undefined] : undefined)) yield step.take();
-    }
-    for (const [key, value] of this.#decoded) {
-      const old = stored?.get(key);
-      const name = (): string => rowName(field, key);
-      if (old !== undefined && this.#access?.mode === 'evaluate' && isUnchanged(old, value)) {
-        new ValueCheck(name, owners).visit(value);
-        continue;
+    this.#readable();
+    for (const keys of [this.#deletedKeys ?? [], this.#decoded.keys()])
+      for (const key of keys) {
+        const change = this.#changeOf(key, field, owners);
+        if (step.add((change?.[1] ?? this.#stored.get(key))?.text ?? key, change)) yield step.take();
       }
-      const text = (this.#access?.mode === 'evaluate' ? encodeRow : encode)(value, name, owners);
-      if (step.add(text, old?.text === text ? undefined : [key, newRow(key, text, value), old])) yield step.take();
-    }
     yield step.take();
+  }
+
+  #changeOf(key: string, field: string, owners: Owners): RowChange | undefined {
+    const old = this.source === null ? undefined : this.#stored.get(key);
+    const value = this.#decoded.get(key);
+    if (value === undefined && !this.#decoded.has(key))
+      return old === undefined || this.#tree.has(key) ? undefined : [key, undefined];
+    const name = (): string => rowName(field, key);
+    const isEvaluated = this.#access?.mode === 'evaluate';
+    if (isEvaluated && this.#hasDecoded && old !== undefined && isUnchanged(old, value)) {
+      new ValueCheck(name, owners).visit(value);
+      return undefined;
+    }
+    const text = (isEvaluated ? encodeRow : encode)(value, name, owners);
+    return old?.text === text ? undefined : [key, newRow(key, text, value), old];
   }
 }
 

@@ -145,11 +145,11 @@ export class Draft {
 
   /** @param isComplete whether this draft has all tables of the state. */
   changes(isComplete = true): StateChanges {
-    const tables = this.#tables.map(([name, table]) => {
-      const rows: RowChange[] = [];
-      for (const step of table.changes(name, this.#owners)) rows.push(...step);
-      return { name, source: table.source, rows };
-    });
+    const tables = this.#tables.map(([name, table]) => ({
+      name,
+      source: table.source,
+      rows: table.changes(name, this.#owners),
+    }));
     this.#refuseCycle();
     return { fields: this.#fields, tables, isComplete };
   }
@@ -159,7 +159,7 @@ export class Draft {
     const tables = this.#tables.map(([name, { source }]) => ({ name, source, rows: [] }));
     yield { fields: this.#fields, tables, isComplete: true };
     for (const [name, table] of this.#tables)
-      for (const rows of table.changes(name, this.#owners)) yield { tables: [{ name, source: name, rows }] };
+      for (const rows of table.changesInSteps(name, this.#owners)) yield { tables: [{ name, source: name, rows }] };
     this.#refuseCycle();
   }
 

@@ -29,7 +29,7 @@ export class Transaction {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads };
-    if (tables.size > 0) this.state = new Proxy<FieldValues>({ [INSPECT]: showLazyState }, new Traps(this));
+    if (tables.size > 0) this.state = new Proxy<FieldValues>(newTarget(), new Traps(this));
     else if (fields.isSplit || reads !== undefined) this.state = this.expand({});
     else {
       this.#getters = new Map();
@@ -153,6 +153,13 @@ export class Transaction {
   end(): void {
     this.#access.mode = 'ended';
   }
+}
+
+/** V8 has no fast path for a literal with a computed key. */
+function newTarget(): FieldValues {
+  const target: Record<string | symbol, unknown> = {};
+  target[INSPECT] = showLazyState;
+  return target;
 }
 
 class Traps implements ProxyHandler<object> {

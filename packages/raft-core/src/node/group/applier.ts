@@ -314,9 +314,10 @@ export class Applier {
   }
 
   *#withComparison(steps: Steps<readonly Uint8Array[]>): Steps<readonly Uint8Array[]> {
-    const responses = yield* { [Symbol.iterator]: () => steps };
-    yield* this.#deps.comparison?.prepare(responses) ?? [];
-    return responses;
+    let step = steps.next();
+    for (; step.done !== true; step = steps.next()) yield;
+    yield* this.#deps.comparison?.prepare(step.value) ?? [];
+    return step.value;
   }
 
   #finish(

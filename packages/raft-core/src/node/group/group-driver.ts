@@ -597,15 +597,15 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   }
 
   #propose(writes: GroupWrites): void {
-    this.#perform(
-      writes.propose(
-        (proposals) => this.#stepConsensus({ type: 'propose', now: this.host.now(), proposals }),
-        this.#failure,
-      ),
+    const effects = writes.propose(
+      (proposals) => this.#stepConsensus({ type: 'propose', now: this.host.now(), proposals }),
+      this.#failure,
     );
+    // This turn still flushes the effects and runs the app, so only the remaining writes need another one.
+    this.#perform(effects, writes.hasQueued);
   }
 
-  #perform(effects: readonly Effect[]): void {
+  #perform(effects: readonly Effect[], needsTurn = true): void {
     if (effects.length === 0) return;
     const host = this.host;
     for (const effect of effects) {
@@ -689,7 +689,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           break;
       }
     }
-    host.wake(this);
+    if (needsTurn) host.wake(this);
   }
 
   /** Until consensus knows the connection of a member, its messages do not say whether it knows its store (rule 22). */

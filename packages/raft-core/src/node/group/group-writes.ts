@@ -169,7 +169,7 @@ export class GroupWrites {
     if (overCapacity !== undefined) return overCapacity;
     const prepared = this.#prepare(payload, options);
     if (prepared instanceof RaftError) return this.#refusalOfAttempt(prepared, session, sequence);
-    const noSpace = this.#takeSpace(prepared);
+    const noSpace = this.#takeSpace(prepared.length);
     if (noSpace !== undefined) return noSpace;
     const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
     this.#append(proposal, options, acknowledge, caller);
@@ -210,7 +210,7 @@ export class GroupWrites {
 
   #refuseEvaluated(evaluated: Uint8Array, before: Uint8Array): RaftError | undefined {
     if (evaluated.length <= before.length) return undefined;
-    return this.#refuseAnywhere(evaluated, {}, undefined) ?? this.#takeSpace(evaluated.subarray(before.length));
+    return this.#refuseAnywhere(evaluated, {}, undefined) ?? this.#takeSpace(evaluated.length - before.length);
   }
 
   /** Opens, keeps or closes a session, through the log. */
@@ -234,7 +234,7 @@ export class GroupWrites {
       const { type: _, ...info } = await forward(request, options);
       return info;
     }
-    const refused = this.#refuseHere(payload) ?? this.#takeSpace(payload);
+    const refused = this.#refuseHere(payload) ?? this.#takeSpace(payload.length);
     if (refused !== undefined) throw refused;
     const overCapacity = operation === 'open' ? this.sessionRoom.refuseSession() : undefined;
     if (overCapacity !== undefined) throw overCapacity;
@@ -335,9 +335,9 @@ export class GroupWrites {
   }
 
   /** Call it once for an entry: on a full disk, it counts against a budget. */
-  #takeSpace(payload: Uint8Array): StorageFullError | undefined {
+  #takeSpace(bytes: number): StorageFullError | undefined {
     const { host, consensus } = this.#deps;
-    if (host.admitToDisk(payload.length, needsReserve(consensus.state))) return undefined;
+    if (host.admitToDisk(bytes, needsReserve(consensus.state))) return undefined;
     return host.diskFull() ? this.#refuseForSpace() : new StorageFullError(PEERS_FULL_MESSAGE);
   }
 
