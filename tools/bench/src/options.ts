@@ -14,10 +14,12 @@ export type WritesPart = (typeof WRITES_PARTS)[number];
 
 const GOALS_PARTS = [
   'realistic',
+  'older',
   'scan',
   'strings',
   'sqlite',
   'kvs',
+  'latency',
   'archive',
   'postgres',
   'unused',
@@ -153,7 +155,8 @@ export const USAGE = `npm run bench -- [options]
   --archive-days DAYS        continuous backup after DAYS of steady writes: objects, requests, blocks, write rate
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
-  --goals PARTS              ratios: all, or a list of ${GOALS_PARTS.join(', ')}
+  --goals PARTS              ratios: all, or a list of these:
+    ${GOALS_PARTS.join(', ')}
   --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
   --links [PARTS]            long and slow links: all, or a list of ${LINKS_PARTS.join(', ')}
   --sides LIST               with --links: all, or a list of ${LINK_SIDES.join(', ')}

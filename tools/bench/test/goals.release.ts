@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { findPostgres } from '../src/goals/postgres.js';
 import { watchCosts } from '../src/goals/watches.js';
 import { type BenchOptions, parseOptions } from '../src/options.js';
+import { etcdVersion } from '../src/etcd/etcd-cluster.js';
 
 const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const REPO = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -22,9 +23,14 @@ describe('--goals', function () {
 
   it('compares the realistic app with a built checkout, and leaves no data', () => {
     const { path: data } = makeDataFolder(undefined, 'goals');
-    const output = bench('--goals', 'realistic', '--against', REPO, '--data', data);
+    const output = bench('--goals', 'older', '--against', REPO, '--data', data);
     expect(output).to.match(/^\|---\|---\|---\|---\|\n\| writes\/s, concurrency 256( \| [\d.,]+){3} \|$/m);
     expect(readdirSync(data)).to.deep.equal([]);
+  });
+
+  it('compares the latency at a fixed rate with etcd, over several snapshots', function () {
+    if (etcdVersion() === undefined) this.skip();
+    expect(bench('--goals', 'latency').match(/, p99 over [23] snapshots( \| [\d.,]+){3} \|$/gm)).to.have.length(2);
   });
 
   it('measures the floors', () => {

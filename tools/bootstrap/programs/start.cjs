@@ -140,10 +140,13 @@ const SERVER_MODULES = ['crypto', 'fs/promises', 'http', 'https', 'os', 'perf_ho
 const HEAP_FLAG = '--heap-growing-percent=200';
 
 /**
- * Node 20 optimizes a function only after it has run for a long time, which takes minutes on a lightly loaded server.
- * Newer versions have a mid-tier compiler. Set after startup, so that code that runs once is not optimized.
+ * V8 fully optimizes a function only after it has run for a long time, which takes minutes on a lightly loaded server.
+ * Set after startup, so that code that runs once is not optimized. V8 prints an error for a flag that it lacks.
  */
-const BUDGET_FLAG = '--interrupt-budget=20000';
+function optimizerFlags(major = Number.parseInt(process.versions.node, 10)) {
+  if (major === 20) return '--interrupt-budget=20000';
+  return major >= 22 && major <= 26 ? '--invocation-count-for-maglev=50 --invocation-count-for-turbofan=300' : undefined;
+}
 
 /** Runs a server with tuned V8 flags. @param run must load its bundle synchronously. */
 function runServer(run) {
@@ -153,7 +156,8 @@ function runServer(run) {
   setFlagsFromString(HEAP_FLAG);
   const running = run();
   // Fires after the code cache is saved, because that timer was set first.
-  if (process.versions.node.startsWith('20.')) setTimeout(setFlagsFromString, STARTED_MS, BUDGET_FLAG).unref();
+  const flags = optimizerFlags();
+  if (flags !== undefined) setTimeout(setFlagsFromString, STARTED_MS, flags).unref();
   return running;
 }
 

@@ -71,6 +71,14 @@ export function targetSide(target: TargetName): Side {
   };
 }
 
+/** The sides alternate each second, because V8 drops optimized code in a process that is idle for long. */
+export async function warmUp(loads: readonly Load[], options: BenchOptions, concurrency: number): Promise<void> {
+  for (let left = options.warmup; left > 0; left--)
+    for (const load of loads)
+      if (load.needsWarmup || left <= CLIENT_WARMUP)
+        await sample(load, { ...options, duration: Math.min(1, left) }, concurrency);
+}
+
 /** One comparison for each concurrency. Both sides run throughout, and get the load in turn, or at once. */
 export function compare(
   sides: readonly [lol: Side, other: Side],
@@ -80,12 +88,9 @@ export function compare(
 ): Promise<(Comparison & { concurrency: number; leaderCpu: Comparison })[]> {
   return withCleanups(async (defer) => {
     const [lol, other] = [await sides[0](options, defer), await sides[1](options, defer)];
-    for (const load of [lol, other]) {
-      const duration = load.needsWarmup ? options.warmup : Math.min(options.warmup, CLIENT_WARMUP);
-      await sample(load, { ...options, duration }, Math.max(...options.concurrency));
-    }
     const results = [];
     for (const concurrency of options.concurrency) {
+      await warmUp([lol, other], options, concurrency);
       const pairs: (readonly [Sample, Sample])[] = [];
       const sampleOf = (load: Load): Promise<Sample> => sample(load, options, concurrency);
       for (let round = 0; round < options.rounds; round++) {

@@ -13,6 +13,7 @@ import { machine, machineLine } from '../report/report.js';
 import { median } from '../report/summary.js';
 import { markdownTable, significant } from '../report/table.js';
 import { logProgress, print } from './output.js';
+import { compareLatency, FIXED_RATE } from '../goals/latency.js';
 
 /** The first three column titles of a table. */
 type Titles = readonly [string, string, string];
@@ -57,11 +58,29 @@ const shortened = (options: BenchOptions): BenchOptions => ({
 });
 
 const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
-  realistic: (options) => againstOlder('writes/s', 'shop', { ...options, concurrency: [256] }),
+  realistic: (options) =>
+    againstEtcd('realistic app', moduleSide('shop-changes'), { ...options, concurrency: [256, 1] }),
+  older: (options) => againstOlder('writes/s', 'shop', { ...options, concurrency: [256] }),
   scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
-  strings: (options) => againstEtcd('app with strings', targetSide('app'), { ...options, concurrency: [64, 256] }),
+  strings: (options) => againstEtcd('app with strings', moduleSide('strings'), { ...options, concurrency: [256, 1] }),
   sqlite: (options) => againstEtcd('app on SQLite', targetSide('sqlite'), { ...options, concurrency: [256] }),
-  kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [1, 64, 256] }),
+  kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
+  async latency(options) {
+    if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
+    const titles = [`milliseconds at ${FIXED_RATE} writes/s`, 'lol', 'etcd'] as const;
+    const rows: Row[] = [];
+    for (const [name, side] of Object.entries({
+      'realistic app': moduleSide('shop-changes'),
+      kvs: targetSide('kvs'),
+    })) {
+      const { lol, other, snapshots } = await compareLatency([side, targetSide('etcd')], options);
+      for (const at of ['p50', 'p99'] as const) {
+        const what = `${name}, ${at} over ${snapshots} snapshots`;
+        rows.push({ titles, what, lol: lol[at], other: other[at], ratios: [lol[at] / other[at]] });
+      }
+    }
+    return rows;
+  },
   async postgres(options) {
     const bin = findPostgres();
     if (bin === undefined) return skip('PostgreSQL', 'postgresql');
