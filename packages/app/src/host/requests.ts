@@ -145,10 +145,8 @@ export class Requests {
     const { name } = request;
     let lacking: string | undefined;
     try {
-      const hasSchema = Object.hasOwn(app.input, name);
-      // A log of calls must get no damaged input.
-      const input = hasSchema || !this.#machine.replicatesChanges ? decode(text) : undefined;
-      if (!hasSchema) return text;
+      const input = decode(text);
+      if (!Object.hasOwn(app.input, name)) return text;
       const output = this.#runner.checkInput(app, name, input, text);
       if (!this.build.isOlder(request) && missingPaths(input, output).length > 0)
         lacking = this.build.lacksFields(request, droppedBySchema(app.input, name, text));

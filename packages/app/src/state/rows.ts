@@ -47,6 +47,7 @@ export class Rows {
   /** Keys that may have been deleted. */
   #deletedKeys: Set<string> | undefined;
   #wasCleared = false;
+  /** A command that only sets rows need not look for them in the cache of decoded ones. */
   #hasDecoded = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
@@ -129,7 +130,6 @@ export class Rows {
     this.#checkWritable();
     if (!this.#decoded.has(key)) this.#pendingKeys.push(key);
     this.#decoded.set(key, value);
-    this.#deletedKeys?.delete(key);
   }
 
   delete(key: string): boolean {
@@ -163,13 +163,12 @@ export class Rows {
   /** Encodes the rows that may have changed, and returns those that have. @throws {AppError} `INVALID_VALUE` */
   changes(field: string, owners: Owners): RowChange[] {
     const changes: RowChange[] = [];
-    const add = (_: unknown, key: string): void => {
-      const change = this.#changeOf(key, field, owners);
-      if (change !== undefined) changes.push(change);
-    };
     this.#readable();
-    this.#deletedKeys?.forEach(add);
-    this.#decoded.forEach(add);
+    for (const key of this.#deletedKeys ?? []) if (this.#isDeleted(key)) changes.push([key, undefined]);
+    for (const [key, value] of this.#decoded) {
+      const change = this.#changeOf(key, value, field, owners);
+      if (change !== undefined) changes.push(change);
+    }
     return changes;
   }
 
@@ -177,19 +176,21 @@ export class Rows {
   *changesInSteps(field: string, owners: Owners): Generator<RowChange[], void, undefined> {
     const step = new Step();
     this.#readable();
-    for (const keys of [this.#deletedKeys ?? [], this.#decoded.keys()])
-      for (const key of keys) {
-        const change = this.#changeOf(key, field, owners);
-        if (step.add((change?.[1] ?? this.#stored.get(key))?.text ?? key, change)) yield step.take();
-      }
+    for (const key of this.#deletedKeys ?? [])
+      if (step.add(key, this.#isDeleted(key) ? [key, undefined] : undefined)) yield step.take();
+    for (const [key, value] of this.#decoded) {
+      const change = this.#changeOf(key, value, field, owners);
+      if (step.add((change?.[1] ?? this.#stored.get(key))?.text ?? key, change)) yield step.take();
+    }
     yield step.take();
   }
 
-  #changeOf(key: string, field: string, owners: Owners): RowChange | undefined {
+  #isDeleted(key: string): boolean {
+    return this.source !== null && this.#stored.has(key) && !this.#tree.has(key) && !this.#decoded.has(key);
+  }
+
+  #changeOf(key: string, value: unknown, field: string, owners: Owners): RowChange | undefined {
     const old = this.source === null ? undefined : this.#stored.get(key);
-    const value = this.#decoded.get(key);
-    if (value === undefined && !this.#decoded.has(key))
-      return old === undefined || this.#tree.has(key) ? undefined : [key, undefined];
     const name = (): string => rowName(field, key);
     const isEvaluated = this.#access?.mode === 'evaluate';
     if (isEvaluated && this.#hasDecoded && old !== undefined && isUnchanged(old, value)) {

@@ -81,7 +81,7 @@ export const DEFAULT_CONSENSUS_OPTIONS: ConsensusOptions = {
   logCacheBytes: 16 * 1024 * 1024,
   snapshotPatience: 30_000,
   commitNoticeDelay: 10,
-  appendDelay: 5,
+  appendDelay: 10,
   rest: false,
   checkInterval: 1_000,
   repair: true,

@@ -13,14 +13,7 @@ export function majority(size: number): number {
 
 function majorityValue(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
   if (members.length === 0) return Infinity;
-  // An insertion sort: a leader calls this several times for each write, and `sort` is slow for so few values.
-  const descending: number[] = [];
-  for (const { id } of members) {
-    const own = value(id);
-    let at = descending.length;
-    for (; at > 0 && (descending[at - 1] as number) < own; at--) descending[at] = descending[at - 1] as number;
-    descending[at] = own;
-  }
+  const descending = members.map(({ id }) => value(id)).sort((a, b) => b - a);
   return descending[majority(members.length) - 1] as number;
 }
 
