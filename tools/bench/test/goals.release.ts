@@ -13,7 +13,7 @@ const REPO = fileURLToPath(new URL('../../../..', import.meta.url));
 const BRIEFLY = ['--duration', '1', '--warmup', '0', '--rounds', '1'];
 
 function bench(...args: string[]): string {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args, ...BRIEFLY], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...BRIEFLY, ...args], { encoding: 'utf8' });
   expect(status, stderr).to.equal(0);
   return stdout;
 }
@@ -30,7 +30,11 @@ describe('--goals', function () {
 
   it('compares the latency at a fixed rate with etcd, over several snapshots', function () {
     if (etcdVersion() === undefined) this.skip();
-    expect(bench('--goals', 'latency').match(/, p99 over [23] snapshots( \| [\d.,]+){3} \|$/gm)).to.have.length(2);
+    expect(
+      bench('--goals', 'latency', '--rounds', '6', '--duration', '0.2').match(
+        /, p99 over 2 snapshots( \| [\d.,]+){3} \|$/gm,
+      ),
+    ).to.have.length(2);
   });
 
   it('measures the floors', () => {

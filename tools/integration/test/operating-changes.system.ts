@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import type { Database } from '@lolraft/app-sqlite';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { defineApp, Table } from 'lolraft';
+import { defineApp, start, Table } from 'lolraft';
 import { describe, it } from 'mocha';
 import {
   type Listed,
@@ -21,6 +21,7 @@ import {
   notes,
   raftctl,
   recentLog,
+  restored,
   select,
   stopArchived,
   useCluster,
@@ -31,6 +32,37 @@ describe('operating an app that replicates changes', function () {
   useCluster();
 
   itRestoresAnyPoint('memory');
+
+  it('backs up the move from calls, also if its leader has not', async () => {
+    const ids = ['n1', 'n2', 'n3'];
+    await listen(...ids);
+    const previous = notes('memory');
+    const moving = notes('memory', [], { previous });
+    await Promise.all(ids.map((id) => deploy(previous, id)));
+    await cluster.stop('n1');
+    const withoutArchive = cluster.adopt(await start({ ...cluster.options('n1'), app: moving }));
+    await withoutArchive.commands.add(1);
+    await deploy(moving, 'n2');
+    await cluster.stop('n3');
+    await until(
+      () =>
+        raftctl('transfer', 'n1').then(
+          () => true,
+          () => false,
+        ),
+      'n1 leads',
+    );
+    await deploy(moving, 'n3');
+    await cluster.logged('replicates changes now');
+    await withoutArchive.commands.add(2);
+    await cluster.stop('n1');
+    const isOfMove = (name: string): boolean => /-0-\d+$/.test(name);
+    await until(() => backups().some(isOfMove), 'the backup of the move');
+    await until(async () => (await archivedLog()).some(({ input }) => input === 2), 'the last command is archived');
+    for (const id of ids) await cluster.stop(id);
+    for (const file of backups()) if (!isOfMove(file)) rmSync(file);
+    expect(await restored(notes('memory', []))).to.deep.equal([0, 1, 2]);
+  });
 
   it('exports all fields, keys and names of a state in memory', async () => {
     await listen('n1');

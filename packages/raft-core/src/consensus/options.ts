@@ -54,7 +54,8 @@ export interface ConsensusOptions {
   readonly commitNoticeDelay: number;
   /**
    * How long a busy leader batches entries for a follower outside its fastest majority. If that follower is needed
-   * after all, a write is delayed by at most this much. With 0, all followers get each entry immediately.
+   * after all, a write is delayed by at most this much. A leader is busy if its commits are less than this apart. With
+   * 0, all followers get each entry immediately.
    */
   readonly appendDelay?: number;
   /**

@@ -8,15 +8,15 @@ import type { BenchOptions } from '../options.js';
 
 /** Calls a second. */
 export const FIXED_RATE = 200;
-/** A round has this many parts of `--duration`, in which the sides alternate. */
-const PARTS_PER_ROUND = 5;
+/** A round takes this multiple of `--duration`, so that a snapshot ends before the other side's turn. */
+const DURATION_FACTOR = 5;
 /** At this rate, the default settings would give a snapshot only every few minutes. */
-const SNAPSHOTS = 3;
+const ROUNDS_PER_SNAPSHOT = 3;
 
 interface LatencyComparison {
   readonly lol: LatencySummary;
   readonly other: LatencySummary;
-  /** Those that lol's leader has taken meanwhile. */
+  /** The fewest that a node of lol has taken meanwhile. */
   readonly snapshots: number;
 }
 
@@ -27,23 +27,29 @@ export function compareLatency(sides: readonly [Side, Side], options: BenchOptio
     const endpoints = (lol.cluster as Cluster).nodes.map(({ address }) => address);
     const admin = new RaftClient({ transport: new WsClientTransport(), endpoints });
     defer(() => admin.close());
-    const takeSnapshots = (): Promise<unknown> => Promise.all(endpoints.map((node) => admin.takeSnapshot(node)));
-    const [parts, calls] = [options.rounds * PARTS_PER_ROUND, Math.ceil(options.duration * FIXED_RATE)];
+    // A requested snapshot is written without pauses, so the rounds make one due instead.
+    const snapshotAfter = async (entries: number): Promise<void> => {
+      const settings = new Map(Object.entries({ 'compaction.entries': entries, 'compaction.growth': 0 }));
+      for (const node of endpoints) await admin.tune(settings, { node });
+    };
+    const indexes = new Map(endpoints.map((node) => [node, new Set<unknown>()]));
+    const noteSnapshots = async (): Promise<void> => {
+      for (const [node, seen] of indexes) seen.add((await admin.status(node)).snapshotIndex);
+    };
     // The first load fills the state.
-    for (const concurrency of [256, 1]) {
-      await warmUp([lol, other], { ...options, warmup: options.warmup / (concurrency === 1 ? 1 : 4) }, concurrency);
-      await takeSnapshots();
-    }
-    const entries = Math.ceil((parts * calls) / (SNAPSHOTS + 0.5));
-    const settings = new Map(Object.entries({ 'compaction.entries': entries, 'compaction.growth': 0 }));
-    for (const node of endpoints) await admin.tune(settings, { node });
-    const indexes = new Set([(await admin.status()).snapshotIndex]);
+    await warmUp([lol, other], { ...options, warmup: options.warmup / 4 }, 256);
+    for (const node of endpoints) await admin.takeSnapshot(node);
+    await warmUp([lol, other], options, 1);
+    await noteSnapshots();
+    const calls = Math.ceil(DURATION_FACTOR * options.duration * FIXED_RATE);
     const [own, others] = [new Latencies(), new Latencies()];
-    for (let part = 0; part < parts; part++) {
+    for (let round = 1; round <= options.rounds; round++) {
+      await snapshotAfter(round % ROUNDS_PER_SNAPSHOT === 0 ? 2 * calls : Infinity);
       await fixedRate(lol.call, FIXED_RATE, calls, own);
       await fixedRate(other.call, FIXED_RATE, calls, others);
-      indexes.add((await admin.status()).snapshotIndex);
+      await noteSnapshots();
     }
-    return { lol: own.summary(), other: others.summary(), snapshots: indexes.size - 1 };
+    const snapshots = Math.min(...Array.from(indexes.values(), ({ size }) => size - 1));
+    return { lol: own.summary(), other: others.summary(), snapshots };
   });
 }

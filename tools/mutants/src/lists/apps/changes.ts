@@ -22,8 +22,8 @@ export const CHANGES: readonly Mutant[] = [
     'working-state-outlives-a-skipped-entry',
     BASE,
     'changes/evaluator',
-    'applied.at(-1) !== this.#machine.meta.base',
-    'applied.length === 0',
+    'base !== this.#machine.meta.base',
+    "base === ''",
   ),
   app(
     'working-state-keeps-refused-changes',

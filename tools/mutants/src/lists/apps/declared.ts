@@ -60,7 +60,7 @@ export const DECLARED: readonly Mutant[] = [
     "['command', 'schedule', 'fire',",
   ),
   app('shard-refused-command-keeps-its-rows', ATOMIC, 'shards/shard-runner', 'tree.adopt(copy)', 'copy.adopt(tree)'),
-  app('negative-zero-is-json', EXACT, 'state/check-value', ' || Object.is(value, -0)', ''),
+  app('negative-zero-is-json', EXACT, 'state/check-value', ' && !Object.is(value, -0)', ''),
   app(
     'snapshot-sees-later-commands',
     'a snapshot is a view',
