@@ -47,8 +47,6 @@ export class Rows {
   /** Keys that may have been deleted. */
   #deletedKeys: Set<string> | undefined;
   #wasCleared = false;
-  /** A command that only sets rows need not look for them in the cache of decoded ones. */
-  #hasDecoded = false;
 
   constructor(tree: RowTree = newRowTree(), access?: Access, name = '') {
     this.#name = name;
@@ -118,7 +116,6 @@ export class Rows {
   /** The value of a row that the tree has for `key`. */
   decode(key: string, row: Row | undefined): unknown {
     if (this.#decoded.has(key)) return this.#decoded.get(key);
-    this.#hasDecoded = true;
     const value =
       row && (this.#access === undefined || this.#access.mode === 'write' ? decodeRow(row.text) : decodeCached(row));
     // A command may change the object in place, and any call may compare it by identity.
@@ -193,7 +190,7 @@ export class Rows {
     const old = this.source === null ? undefined : this.#stored.get(key);
     const name = (): string => rowName(field, key);
     const isEvaluated = this.#access?.mode === 'evaluate';
-    if (isEvaluated && this.#hasDecoded && old !== undefined && isUnchanged(old, value)) {
+    if (isEvaluated && old !== undefined && isUnchanged(old, value)) {
       new ValueCheck(name, owners).visit(value);
       return undefined;
     }

@@ -18,6 +18,8 @@ const LIST_INTERVAL = 500;
 
 interface View {
   readonly backup: Pick<Backup, 'index' | 'date' | 'version'>;
+  /** The log time of its entry. */
+  readonly time: number;
   readonly state: SnapshotSource;
   readonly read: () => AsyncIterable<Uint8Array>;
   readonly timer: NodeJS.Timeout;
@@ -55,6 +57,7 @@ export class SwitchBackup {
       const state = app.snapshot?.() as SnapshotSource;
       this.#view = {
         backup: { index: header.index, date: Date.now(), version: String(app.comparison?.version?.()) },
+        time: header.time,
         state,
         read: () => encodeResource({ ...header, cluster }, encodeSessions(sessions), state.read()),
         timer: setTimeout(() => this.drop(), MAX_WAIT).unref(),
@@ -80,11 +83,13 @@ export class SwitchBackup {
 
   async #step(deps: ArchiveDeps, mayStore: boolean): Promise<void> {
     if (this.#view === undefined) return;
-    const { archive, history, signal } = deps;
-    const { backup, isOfLeader } = this.#view;
+    const { archive, group, history, signal } = deps;
+    const { backup, time, isOfLeader } = this.#view;
+    // A node that catches up may apply an old move, whose backup would get a wrong date.
+    const isOld = group.consensusState.log.lastTime - time > MAX_WAIT;
     try {
       const stored = isOfLeader && mayStore ? [] : await listBackups(archive, history, signal);
-      if (stored.some(({ index, version }) => index <= backup.index && version === backup.version))
+      if (isOld || stored.some(({ index, version }) => index <= backup.index && version === backup.version))
         this.#take()?.state.release?.();
       else if (mayStore) await this.#store(deps);
     } catch (err) {
