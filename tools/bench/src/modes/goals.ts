@@ -67,7 +67,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
   async latency(options) {
     if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
-    const titles = [`milliseconds at ${FIXED_RATE} writes/s`, 'lol', 'etcd'] as const;
+    const titles = [`milliseconds at ${FIXED_RATE} writes/s, lower is better`, 'lol', 'etcd'] as const;
     const rows: Row[] = [];
     for (const [name, side] of Object.entries({
       'realistic app': moduleSide('shop-changes'),
