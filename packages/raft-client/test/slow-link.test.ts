@@ -156,3 +156,23 @@ describe('a slow dial', () => {
     expect(cluster.dialing).to.equal(0);
   });
 });
+
+describe('a former leader that forwards calls', () => {
+  for (const [what, reachable, expected] of [
+    ['is left for the new one', 'abc', { a: [], b: ['x'] }],
+    ['is kept while the new one cannot be reached', 'a', { a: ['x'], b: [] }],
+  ] as const)
+    it(what, async () => {
+      const cluster = new FakeCluster('a', 'b', 'c');
+      const [a, b] = [cluster.node('a'), cluster.node('b')];
+      cluster.route = (address) =>
+        cluster.nodes.find((node) => node.address === address && reachable.includes(address));
+      const { clock, client } = await connected({}, cluster);
+      a.script = (request) => (request.type === 'status' ? a.play(request) : SILENCE);
+      cluster.elect('b');
+      await clock.settle();
+      watch(client.write(payload('x'), { idempotent: true }));
+      await clock.settle();
+      expect({ a: a.writes, b: b.writes }).to.eql(expected);
+    });
+});

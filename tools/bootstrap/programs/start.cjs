@@ -145,7 +145,9 @@ const HEAP_FLAG = '--heap-growing-percent=200';
  */
 function optimizerFlags(major = Number.parseInt(process.versions.node, 10)) {
   if (major === 20) return '--interrupt-budget=20000';
-  return major >= 22 && major <= 26 ? '--invocation-count-for-maglev=50 --invocation-count-for-turbofan=300' : undefined;
+  return major >= 22 && major <= 26
+    ? '--invocation-count-for-maglev=50 --invocation-count-for-turbofan=300'
+    : undefined;
 }
 
 /** Runs a server with tuned V8 flags. @param run must load its bundle synchronously. */

@@ -1,6 +1,6 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import { invalidValue } from '../errors.js';
-import type { RowChange, StateChanges } from './changes.js';
+import type { StateChanges } from './changes.js';
 import { isPlainObject, type Owners, ValueCheck } from './check-value.js';
 import { hashText } from './digest.js';
 import { Fields, type FieldValues, type Part } from './fields.js';

@@ -86,7 +86,7 @@ export class SwitchBackup {
     const { archive, group, history, signal } = deps;
     const { backup, time, isOfLeader } = this.#view;
     // A node that catches up may apply an old move, whose backup would get a wrong date.
-    const isOld = group.consensusState.log.lastTime - time > MAX_WAIT;
+    const isOld = group.log.lastTime - time > MAX_WAIT;
     try {
       const stored = isOfLeader && mayStore ? [] : await listBackups(archive, history, signal);
       if (isOld || stored.some(({ index, version }) => index <= backup.index && version === backup.version))

@@ -295,16 +295,22 @@ export class LeaderSearch {
     const watch = { link, end: new AbortController() };
     this.#watch = watch;
     this.#watchStartedAt = this.#options.clock.now();
-    const { group, addresses } = this.#options;
+    const { group } = this.#options;
     const request = { type: 'watchStatus', group, interval: WATCH_INTERVAL_MS } as const;
     try {
       for await (const item of link.stream(request, { signal: watch.end.signal }))
-        if (item.type === 'status' && item.status.clusterId === this.#cluster?.id)
-          addresses.learnMembers(item.status.membership);
+        if (item.type === 'status' && item.status.clusterId === this.#cluster?.id) this.#onWatched(item.status);
     } catch {
       // The link's liveness check or the next call reports a broken connection.
     }
     if (this.#watch === watch) this.#watch = undefined;
+  }
+
+  /** A former leader that forwards calls refuses none. The client leaves it once the new one has responded. */
+  #onWatched({ membership, role, term, leaderAddress }: NodeStatus): void {
+    this.#options.addresses.learnMembers(membership);
+    const isReplaced = this.leader !== undefined && role !== 'leader' && term > this.#leaderTerm;
+    if (isReplaced && leaderAddress !== undefined) void this.#probe(leaderAddress);
   }
 
   /**

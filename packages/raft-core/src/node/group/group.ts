@@ -365,7 +365,7 @@ export class RaftGroup {
   }
 
   /** @internal */
-  get log(): Readonly<Pick<RaftLog, 'baseIndex' | 'lastIndex' | 'lastTerm' | 'cached'>> {
+  get log(): Readonly<Pick<RaftLog, 'baseIndex' | 'lastIndex' | 'lastTerm' | 'lastTime' | 'cached'>> {
     return this.consensusState.log;
   }
 
