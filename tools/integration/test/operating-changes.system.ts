@@ -33,6 +33,19 @@ describe('operating an app that replicates changes', function () {
 
   itRestoresAnyPoint('memory');
 
+  it('has its first state when init returns', async () => {
+    await listen('n1');
+    // A migration takes many turns of the event loop for this.
+    const state = () => ({ rows: new Table(Array.from({ length: 50_000 }, (_, n) => [n, n] as const)) });
+    const starting = start({ ...cluster.options('n1'), app: notes('memory', [], { state }), bootstrap: 'manual' });
+    try {
+      await raftctl('init');
+      expect(await raftctl('status')).not.to.include('not healthy');
+    } finally {
+      cluster.adopt(await starting);
+    }
+  });
+
   it('backs up the move from calls, also if its leader has not', async () => {
     const ids = ['n1', 'n2', 'n3'];
     await listen(...ids);

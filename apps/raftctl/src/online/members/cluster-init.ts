@@ -60,6 +60,8 @@ export class ClusterInit {
   /** Why the command is not finished. */
   #problem: RaftError | undefined;
   #hasNoted = false;
+  /** Whether a node of the new cluster lacks its app's first state, for which `status` would fail. */
+  #isMigrating = false;
   /** The nodes at which the last search has found a cluster. */
   holders: readonly string[] = [];
 
@@ -76,7 +78,7 @@ export class ClusterInit {
       // A last search follows the timeout, because a request may have been under way.
       const isLast = this.#signal.aborted;
       await this.#findCluster();
-      if (this.#result?.leader !== undefined) return this.#result;
+      if (this.#result?.leader !== undefined && !this.#isMigrating) return this.#result;
       if (isLast) return this.#afterTimeout();
       if (this.#result === undefined && !this.#hasMap) await this.#send(request);
       problemSince = this.#result === undefined ? undefined : (problemSince ?? performance.now());
@@ -138,6 +140,9 @@ export class ClusterInit {
       await Promise.all(answers.flatMap((each) => ('error' in each ? this.#checkWaiting(each.endpoint, status) : [])));
     const restored = own?.restored ?? (creator === undefined ? lastIndex >= RESTORE_GAP : creator.restored !== '');
     this.#found({ clusterId, created, restored, leader, members: membership.members.map(({ id }) => id) }, status.id);
+    this.#isMigrating = created && statuses.some(({ problems }) => problems?.some(({ kind }) => kind === 'migrating'));
+    if (this.#isMigrating && leader !== undefined)
+      this.#problem = new UnavailableError(`the app of cluster ${clusterId} is preparing its state`, 'not_applied');
   }
 
   /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
