@@ -289,12 +289,12 @@ describe('the watches of a store', function () {
       reader.watch = hub.begin(reader.terms, reader);
       return reader;
     }) as [Reader, Reader, Reader];
-    await turn();
+    while (late.oldest === undefined || first.watch!.revision < store.revision) await turn();
     expect([late.oldest, first.oldest, coming.oldest]).to.deep.equal([11, undefined, undefined]);
     expect(first.lines).to.have.length(11);
     for (let i = 20; i < 40; i++) execute(store, put('a', String(i)));
     hub.changed();
-    await turn();
+    while (coming.watch!.revision < store.revision) await turn();
     expect(coming.lines[0]).to.equal(JSON.stringify([30, 'a', '28@30', '27@29']));
     expect(coming.lines).to.have.length(12);
   });
