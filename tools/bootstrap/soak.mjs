@@ -1,16 +1,17 @@
 // npm run soak: runs the tests that are too slow for every change. Continues after a failure, and then exits with 1.
 // `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` records them in docs/reference/soak.md.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
+import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
-import { report } from './soak-report.mjs';
+import { PAGE, report, testedCommit } from './soak-report.mjs';
 
 const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--help]';
+const SEED = String(Date.now() % 1e9);
 
 /** `resultLines` matches the output lines with a step's result. `prepare` resolves to more variables. */
 function steps(scale) {
@@ -180,7 +181,7 @@ function steps(scale) {
       name: 'runbooks',
       what: 'all runbooks in random order under load, on kvs, lock and declared apps, also with shards or SQLite',
       command: npm('tools/integration', '--grep', 'days of an operator'),
-      env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: String(Date.now() % 1e9) },
+      env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: SEED },
       resultLines: /^\d+\) .*seed \d+|passed,|FAILED/,
     },
     {
@@ -194,14 +195,14 @@ function steps(scale) {
       name: 'chaos-sqlite',
       what: 'an app in SQLite under kills, pauses, cuts and the loss of its file',
       command: npm('tools/chaos', '--grep', 'SQLite under faults'),
-      env: { LOL_CHAOS_SECONDS: count(900), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
+      env: { LOL_CHAOS_SECONDS: count(900), LOL_CHAOS_SEED: SEED },
       resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },
     {
       name: 'chaos-changes',
       what: 'nondeterministic apps that replicate changes, in memory and in SQLite, under kills, pauses and cuts',
       command: npm('tools/chaos', '--grep', 'replicates changes under faults'),
-      env: { LOL_CHAOS_SECONDS: count(450), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
+      env: { LOL_CHAOS_SECONDS: count(450), LOL_CHAOS_SEED: SEED },
       resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },
     {
@@ -253,7 +254,7 @@ function steps(scale) {
       env: {
         LOL_DIFFERENTIAL_ETCD: '3.7.1',
         LOL_DIFFERENTIAL_REQUESTS: count(20_000),
-        LOL_DIFFERENTIAL_SEED: String(Date.now() % 1e9),
+        LOL_DIFFERENTIAL_SEED: SEED,
       },
       resultLines: /skipped|methods|with seed|passed,|FAILED/,
     },
@@ -308,6 +309,18 @@ function steps(scale) {
       resultLines: /installs|passed,|FAILED/,
     },
     {
+      name: 'mutants',
+      what: 'the mutants; below scale 1, a random share of them',
+      command: ['node', 'tools/mutants/dist/src/main.js', ...(scale < 1 ? ['--random', count(countMutants())] : [])],
+      resultLines: /mutants killed|^SURVIVED/,
+    },
+    {
+      name: 'coverage',
+      what: "the coverage of the packages and apps by their own tests in CI, against .c8rc.json's thresholds",
+      command: ['node', 'tools/bootstrap/coverage.mjs', '--tiers=test,system'],
+      resultLines: /^All files|passed,|FAILED/,
+    },
+    {
       name: 'load',
       what: 'three kvs processes at full load; no node may start an election',
       command: [
@@ -323,6 +336,16 @@ function steps(scale) {
       resultLines: /puts|terms|min:/,
     },
   ];
+}
+
+function countMutants() {
+  return Object.keys(JSON.parse(readFileSync(path.join(root, 'tools/mutants/record.json'), 'utf8'))).length;
+}
+
+/** 1 for a step that `--scale` does not change. */
+function scaleOf({ name, command, env }, scale) {
+  const full = steps(1).find((step) => step.name === name);
+  return isDeepStrictEqual([command, env], [full.command, full.env]) ? 1 : scale;
 }
 
 /** Builds a commit, and returns the variables that name its programs. */
@@ -390,19 +413,20 @@ if (!(scale > 0) || unknown.length > 0) {
 installIfNeeded();
 const built = build();
 if (built !== 0) process.exit(built);
+const file = path.join(root, PAGE);
+const commit = testedCommit(root);
+const machine = `Node ${process.version}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
+const all = steps(scale).map(({ name }) => name);
 const results = [];
 for (const step of chosen) {
   console.log(`\n=== ${step.name}: ${step.what}`);
   const env = { ...step.env, ...(await step.prepare?.()) };
-  results.push({ ...step, ...(await run({ ...step, env })) });
+  const when = `${new Date().toISOString().slice(0, 10)}, ${machine}`;
+  const result = { name: step.name, scale: scaleOf(step, scale), commit, when, ...(await run({ ...step, env })) };
+  results.push(result);
+  // After each step, so that an interrupted run keeps its results.
+  if (values.write) writeFileSync(file, report(all, [result], readFileSync(file, 'utf8')));
 }
-const file = path.join(root, 'docs/reference/soak.md');
-const when =
-  `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ` +
-  `${Math.round(totalmem() / 2 ** 30)} GiB`;
-const all = steps(scale).map(({ name }) => name);
 const ran = results.map(({ name }) => name);
-console.log(`\n${report(ran, results, scale, when, '')}`);
-if (values.write)
-  writeFileSync(file, report(all, results, scale, when, existsSync(file) ? readFileSync(file, 'utf8') : ''));
+console.log(`\n${report(ran, results, '')}`);
 process.exit(results.every(({ code }) => code === 0) ? 0 : 1);
