@@ -24,7 +24,7 @@ export class LeaderEvaluator implements Evaluator {
   /** The index of the last entry of this term that may change the state. */
   #lastIndex = 0;
   /** The applied index at the last look for a skipped entry. */
-  #followed = 0;
+  #checkedIndex = 0;
 
   /** @param mayRun whether this build may run commands on the committed state. */
   constructor(machine: Machine, runner: Runner, mayRun: () => boolean) {
@@ -98,8 +98,8 @@ export class LeaderEvaluator implements Evaluator {
       this.#term = term;
       this.#lastIndex = 0;
     }
-    if (!isIdle || appliedIndex === this.#followed) return;
-    this.#followed = appliedIndex;
+    if (!isIdle || appliedIndex === this.#checkedIndex) return;
+    this.#checkedIndex = appliedIndex;
     const { ownEntries } = this.#machine.changes;
     let base: string | undefined;
     for (const [index, own] of ownEntries) {
