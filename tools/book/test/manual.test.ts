@@ -30,8 +30,8 @@ describe('the docs', () => {
   const read = (...files: string[]): string => files.map((file) => repository.read(file)).join('\n');
   const manual = filesOf(MANUAL);
 
-  it('have a manual of at most 30,000 words', () => {
-    expect(countWords(read(...manual))).to.be.at.most(30_000);
+  it('have a manual of at most 27,600 words', () => {
+    expect(countWords(read(...manual))).to.be.at.most(27_600);
   });
 
   it('explain deploys on two screens', () => {

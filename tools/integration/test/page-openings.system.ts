@@ -13,7 +13,7 @@ const SELF_CONTAINED = [
   'docs/reference/class-apps.md',
   'apps/kvs/README.md',
   'docs/operations.md',
-  'docs/comparison.md',
+  'docs/reference/differing-results.md',
   'docs/sharding.md',
   'docs/reference/sharding.md',
   'packages/sharding/README.md',

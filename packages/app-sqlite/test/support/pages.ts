@@ -4,8 +4,8 @@ import { transformSync } from 'esbuild';
 import { ROOT } from './binding.js';
 
 /** Of two programs with one name, the first counts. */
-export const pages = ['docs/sqlite.md', 'docs/reference/sqlite.md', 'docs/reference/calls.md']
-  .map((page) => readFileSync(ROOT + page, 'utf8'))
+export const pages = ['sqlite', 'reference/sqlite', 'reference/calls', 'reference/automatic-bootstrap']
+  .map((page) => readFileSync(`${ROOT}docs/${page}.md`, 'utf8'))
   .join('');
 
 /** Runs the declarations for which the chapter shows no program. */

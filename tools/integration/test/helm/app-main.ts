@@ -1,4 +1,4 @@
-// The program of an app's image, as in docs/kubernetes.md.
+// The program of an app's image, as in docs/kubernetes.md, with the credential that version 0.2.0 needs.
 import { readFileSync } from 'node:fs';
 import { type NodeOptions, start } from 'lolraft';
 import { shardedTally, tally } from '../runbooks/app.js';
