@@ -19,6 +19,11 @@ const GOALS_PARTS = [
   'strings',
   'sqlite',
   'kvs',
+  'api',
+  'large',
+  'reads',
+  'restarts',
+  'storage',
   'latency',
   'archive',
   'postgres',
@@ -55,6 +60,8 @@ export interface BenchOptions {
   readonly clients: number | undefined;
   /** How often each measurement is repeated; targets alternate within each round. */
   readonly rounds: number;
+  /** A comparison of concurrent writes adds rounds until lol's leader has taken this many snapshots. */
+  readonly snapshots: number;
   /** The number of distinct keys. */
   readonly keys: number;
   /** Where the servers keep their data; undefined: a folder for temporary files. */
@@ -102,7 +109,7 @@ export interface BenchOptions {
   readonly overview: boolean;
   /** If set, measures these costs of writes, as ratios to etcd. */
   readonly writes: readonly WritesPart[] | undefined;
-  /** If set, makes these comparisons in short alternating rounds. */
+  /** If set, makes these comparisons in alternating rounds. */
   readonly goals: readonly GoalsPart[] | undefined;
   /** The older build of those comparisons: a commit, or the folder of a built checkout. */
   readonly against: string;
@@ -129,10 +136,11 @@ export const USAGE = `npm run bench -- [options]
   --value-size BYTES         size of a value (256)
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
-  --duration SECONDS         length of the measurement (10); with --writes 3, with --goals 0.7
-  --warmup SECONDS           load before it, with at least 64 outstanding (2; --app, --module, --writes, --goals: 15)
+  --duration SECONDS         length of the measurement (10); with --writes 3
+  --warmup SECONDS           load before it (2; with --app, --module or --writes 15, with --goals 25)
   --clients N                connections of the client (kvs 1, etcd 8)
-  --rounds N                 repetitions; targets alternate within each (2); with --goals or --archive-days 9, --links 3
+  --rounds N                 repetitions; targets alternate within each (2); with --goals or --links 3, --archive-days 9
+  --snapshots N              with --goals, --writes or --archive-days: adds rounds until lol has taken N snapshots (1)
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
@@ -156,7 +164,8 @@ export const USAGE = `npm run bench -- [options]
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --goals PARTS              ratios: all, or a list of these:
-    ${GOALS_PARTS.join(', ')}
+    ${GOALS_PARTS.slice(0, 9).join(', ')},
+    ${GOALS_PARTS.slice(9).join(', ')}
   --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
   --links [PARTS]            long and slow links: all, or a list of ${LINKS_PARTS.join(', ')}
   --sides LIST               with --links: all, or a list of ${LINK_SIDES.join(', ')}
@@ -178,6 +187,7 @@ const OPTIONS = {
   warmup: { type: 'string' },
   clients: { type: 'string' },
   rounds: { type: 'string' },
+  snapshots: { type: 'string' },
   keys: { type: 'string' },
   data: { type: 'string' },
   json: { type: 'boolean' },
@@ -228,10 +238,10 @@ function partsOf<T extends string>(option: string, text: string, parts: readonly
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
-  'archive-days': ['concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
-  goals: ['against', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  'archive-days': ['snapshots', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  goals: ['snapshots', 'against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   links: ['sides', 'rounds', 'data', 'json'],
-  writes: ['sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  writes: ['snapshots', 'sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
 function checkCombination(names: readonly string[]): void {
@@ -269,8 +279,12 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
   const links = values.links === undefined ? undefined : partsOf('--links', values.links, LINKS_PARTS);
   if (values.sides !== undefined && links === undefined) throw new UsageError('--sides needs --links');
-  const [duration, rounds] =
-    goals === undefined ? [writes === undefined ? 10 : 3, days === undefined ? 2 : 9] : [0.7, 9];
+  if (values.snapshots !== undefined && (goals ?? writes ?? days) === undefined)
+    throw new UsageError('--snapshots needs --goals, --writes or --archive-days');
+  const duration = writes === undefined ? 10 : 3;
+  const rounds = (goals ?? links) !== undefined ? 3 : days === undefined ? 2 : 9;
+  // `start` sets no flags of V8, unlike kvs, so V8 takes longer to optimize its code.
+  const warmup = goals !== undefined ? 25 : isApp || writes !== undefined ? 15 : 2;
   if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size or sqlite-restore');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
@@ -291,13 +305,13 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     reads: number('reads', values.reads, 0, { min: 0, max: 1 }),
     readLevel: level,
     duration: number('duration', values.duration, duration, { min: 0.1, max: 86_400 }),
-    // `start` sets no flags of V8, unlike kvs, so Node 20 takes longer to optimize its code.
-    warmup: number('warmup', values.warmup, isApp || (writes ?? goals) !== undefined ? 15 : 2, { min: 0, max: 3_600 }),
+    warmup: number('warmup', values.warmup, warmup, { min: 0, max: 3_600 }),
     clients:
       values.clients === undefined
         ? undefined
         : numberIn('--clients', values.clients, { min: 1, max: 1_000, whole: true }),
-    rounds: number('rounds', values.rounds, links === undefined ? rounds : 3, { min: 1, max: 1_000, whole: true }),
+    rounds: number('rounds', values.rounds, rounds, { min: 1, max: 1_000, whole: true }),
+    snapshots: number('snapshots', values.snapshots, 1, { min: 0, max: 1_000, whole: true }),
     keys: number('keys', values.keys, 10_000, { min: 1, max: 10_000_000, whole: true }),
     data: values.data,
     json: values.json === true,

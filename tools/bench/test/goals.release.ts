@@ -12,8 +12,15 @@ const MAIN = fileURLToPath(new URL('../src/main.js', import.meta.url));
 const REPO = fileURLToPath(new URL('../../../..', import.meta.url));
 const BRIEFLY = ['--duration', '1', '--warmup', '0', '--rounds', '1'];
 
+/** A row with both figures, their ratio, both p99, and then `rest`. */
+function row(what: string, rest = String.raw`\d+ / \d+`): RegExp {
+  return new RegExp(String.raw`^\| ${what}( \| [\d.,]+){3}( \(.+\))? \| [\d.,]+ / [\d.,]+ \| ${rest} \|$`, 'gm');
+}
+
 function bench(...args: string[]): string {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...BRIEFLY, ...args], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...BRIEFLY, '--snapshots', '0', ...args], {
+    encoding: 'utf8',
+  });
   expect(status, stderr).to.equal(0);
   return stdout;
 }
@@ -24,17 +31,22 @@ describe('--goals', function () {
   it('compares the realistic app with a built checkout, and leaves no data', () => {
     const { path: data } = makeDataFolder(undefined, 'goals');
     const output = bench('--goals', 'older', '--against', REPO, '--data', data);
-    expect(output).to.match(/^\|---\|---\|---\|---\|\n\| writes\/s, concurrency 256( \| [\d.,]+){3} \|$/m);
+    expect(output).to.match(row('writes/s, concurrency 256'));
+    expect(output).to.include(` with Node ${process.version}`);
     expect(readdirSync(data)).to.deep.equal([]);
   });
 
   it('compares the latency at a fixed rate with etcd, over several snapshots', function () {
     if (etcdVersion() === undefined) this.skip();
-    expect(
-      bench('--goals', 'latency', '--rounds', '6', '--duration', '0.2').match(
-        /, p99 over 2 snapshots( \| [\d.,]+){3} \|$/gm,
-      ),
-    ).to.have.length(2);
+    const output = bench('--goals', 'latency', '--rounds', '2', '--duration', '2');
+    expect(output.match(row('.+, defaults', '0 / 0')), output).to.have.length(2);
+    expect(output.match(row('.+, forced snapshots', '2 / 0')), output).to.have.length(2);
+  });
+
+  it('runs until the default settings have caused a snapshot', function () {
+    if (etcdVersion() === undefined) this.skip();
+    const output = bench('--goals', 'large', '--snapshots', '1', '--rounds', '2', '--duration', '4');
+    expect(output).to.match(row('kvs with 16 KiB, concurrency 16', String.raw`[1-9]\d* / \d+`));
   });
 
   it('measures the floors', () => {
@@ -42,11 +54,15 @@ describe('--goals', function () {
   });
 
   it('compares a log of changes with one of calls', () => {
-    expect(bench('--goals', 'changes').match(/^\| (realistic app|Drizzle|plain SQL) \|/gm)).to.have.length(6);
+    expect(
+      bench('--goals', 'changes').match(
+        row('(realistic app|Drizzle|plain SQL)', String.raw`\d+ / \d+ \| [\d.,]+ / [\d.,]+`),
+      ),
+    ).to.have.length(3);
   });
 
   it('compares kvs with and without continuous backup', () => {
-    expect(bench('--goals', 'archive')).to.match(/^\| kvs, concurrency 256( \| [\d.,]+){3} \|$/m);
+    expect(bench('--goals', 'archive')).to.match(row('kvs, concurrency 256'));
   });
 
   it('finds that an aged archive is merged, and that idle nodes only list it', () => {
@@ -58,7 +74,7 @@ describe('--goals', function () {
 
   it('compares SQLite with PostgreSQL', function () {
     if (findPostgres() === undefined) this.skip();
-    expect(bench('--goals', 'postgres')).to.match(/^\| app on SQLite, concurrency 64( \| [\d.,]+){3} \|$/m);
+    expect(bench('--goals', 'postgres')).to.match(row('app on SQLite, concurrency 64', String.raw`\d+ / -`));
   });
 
   it('measures the delay of watches, and their idle runs', async () => {

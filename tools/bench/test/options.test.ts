@@ -32,7 +32,15 @@ describe('options', () => {
 
   it('select comparisons and their older build', () => {
     const options = parse('--goals', 'scan,kvs', '--against', 'main');
-    expect(options).to.deep.include({ goals: ['scan', 'kvs'], against: 'main', rounds: 9, duration: 0.7 });
+    expect(options).to.deep.include({
+      goals: ['scan', 'kvs'],
+      against: 'main',
+      rounds: 3,
+      duration: 10,
+      warmup: 25,
+      snapshots: 1,
+    });
+    expect(() => parse('--snapshots', '2')).to.throw(UsageError, 'needs --goals');
     expect(() => parse('--goals', 'redis')).to.throw(UsageError, 'a list of realistic');
     expect(() => parse('--against', 'main')).to.throw(UsageError, 'needs --goals');
   });

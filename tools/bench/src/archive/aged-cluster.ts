@@ -9,7 +9,7 @@ import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { start } from 'lolraft';
 import { store } from '../app/store.js';
 import { BenchError } from '../errors.js';
-import { compare, type Comparison, type Side, targetSide } from '../load/pairs.js';
+import { compare, type LoadComparison, type Side, targetSide } from '../load/pairs.js';
 import type { BenchOptions } from '../options.js';
 import type { AgedArchive } from './aged-archive.js';
 import { CountingArchive, type Requests } from './counting-archive.js';
@@ -84,7 +84,7 @@ export function writeRates(
   { aged, restore, retention }: AgedSetup,
   folder: string,
   options: BenchOptions,
-): Promise<(Comparison & { concurrency: number })[]> {
+): Promise<LoadComparison[]> {
   const side = targetSide('app');
   const plain: Side = (each, defer) => side({ ...each, startOptions: { restore } }, defer);
   const archiving: Side = async (each, defer) => {

@@ -22,6 +22,15 @@ export interface ClusterLayout {
   readonly advertise?: (address: string) => Promise<string>;
 }
 
+export interface SnapshotWindow {
+  /** The node whose snapshots count. */
+  readonly id: string;
+  /** Milliseconds. */
+  readonly duration: number;
+  /** The window lasts up to this many milliseconds longer, while any node is still writing a snapshot. */
+  readonly grace: number;
+}
+
 /** Three servers on this machine, started for one measurement. */
 export interface Cluster {
   readonly target: TargetName;
@@ -32,6 +41,8 @@ export interface Cluster {
   logTail?(id: string): string;
   /** One view per node, in the order of `nodes`. Undefined for a node that does not respond. */
   views(): Promise<readonly (NodeView | undefined)[]>;
+  /** Waits until the window ends, and returns how many snapshots the node has completed in it. */
+  countSnapshots(window: SnapshotWindow): Promise<number>;
   /** Stops one node and waits for its exit. Keeps its data. */
   end(id: string, signal: 'SIGTERM' | 'SIGKILL'): Promise<void>;
   /** Restarts a stopped node in a new process, with the same id, address and data. */

@@ -1,5 +1,5 @@
 import type { TargetName } from '../options.js';
-import type { Cluster, ClusterNode, NodeView } from './cluster.js';
+import type { Cluster, ClusterNode, NodeView, SnapshotWindow } from './cluster.js';
 import type { Servers } from './servers.js';
 
 /** Base class for the clusters of all targets: the server processes, and a status connection to each. */
@@ -17,6 +17,8 @@ export abstract class ServerCluster<C extends { close(): Promise<void> }> implem
   }
 
   abstract views(): Promise<readonly (NodeView | undefined)[]>;
+
+  abstract countSnapshots(window: SnapshotWindow): Promise<number>;
 
   protected abstract connect(address: string): Promise<C>;
 

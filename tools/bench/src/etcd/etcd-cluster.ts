@@ -1,5 +1,7 @@
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Cluster, ClusterLayout, ClusterNode, NodeView } from '../cluster/cluster.js';
 import { ServerCluster } from '../cluster/server-cluster.js';
 import { Servers } from '../cluster/servers.js';
@@ -29,6 +31,7 @@ export async function startEtcd(data: string | undefined, layout: ClusterLayout 
     }),
   );
   const initial = members.map(({ id, publicPeer }) => `${id}=${publicPeer}`).join(',');
+  const logOf = (id: string): string => path.join(folder.path, `${id}.log`);
   const launch = (id: string): Promise<ServerProcess> => {
     const {
       client = '',
@@ -48,7 +51,7 @@ export async function startEtcd(data: string | undefined, layout: ClusterLayout 
       ['--initial-cluster-state', 'new'],
       flags,
     ].flat();
-    return ServerProcess.start(`etcd ${id}`, 'etcd', args, path.join(folder.path, `${id}.log`));
+    return ServerProcess.start(`etcd ${id}`, 'etcd', args, logOf(id));
   };
   const servers = await Servers.start({
     members: members.map(({ id, client }) => ({ id, address: client })),
@@ -57,17 +60,25 @@ export async function startEtcd(data: string | undefined, layout: ClusterLayout 
     signal: 'SIGKILL',
     onStopped: () => folder.remove(),
   });
-  return new EtcdCluster(servers, 'etcd');
+  const saved = (id: string): number => readFileSync(logOf(id), 'latin1').match(/saved snapshot/g)?.length ?? 0;
+  // etcd's state is already in its database, so its snapshots are brief and need no grace period.
+  return new EtcdCluster(servers, 'etcd', async ({ id, duration }) => {
+    const before = saved(id);
+    await pause(duration);
+    return saved(id) - before;
+  });
 }
 
 /** Three nodes of any server that implements etcd's API. */
 export class EtcdCluster extends ServerCluster<EtcdClient> {
   readonly target: TargetName;
+  readonly countSnapshots: Cluster['countSnapshots'];
   readonly #ids = new Map<bigint, string>();
 
-  constructor(servers: Servers, target: TargetName) {
+  constructor(servers: Servers, target: TargetName, countSnapshots: Cluster['countSnapshots']) {
     super(servers);
     this.target = target;
+    this.countSnapshots = countSnapshots;
   }
 
   protected connect(address: string): Promise<EtcdClient> {

@@ -1,55 +1,63 @@
 import { RaftClient } from '@lolraft/raft-client';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import type { Cluster } from '../cluster/cluster.js';
+import { agreedLeader, type Cluster } from '../cluster/cluster.js';
 import { fixedRate } from '../load/fixed-rate.js';
-import { Latencies, type LatencySummary } from '../load/latencies.js';
-import { type Side, warmUp, withCleanups } from '../load/pairs.js';
+import { Latencies } from '../load/latencies.js';
+import { type Load, type Pair, type Side, SNAPSHOT_GRACE_MS, warmUp, withCleanups } from '../load/pairs.js';
 import type { BenchOptions } from '../options.js';
 
 /** Calls a second. */
 export const FIXED_RATE = 200;
-/** A round takes this multiple of `--duration`, so that a snapshot ends before the other side's turn. */
-const DURATION_FACTOR = 5;
-/** At this rate, the default settings would give a snapshot only every few minutes. */
-const ROUNDS_PER_SNAPSHOT = 3;
 
-interface LatencyComparison {
-  readonly lol: LatencySummary;
-  readonly other: LatencySummary;
-  /** The fewest that a node of lol has taken meanwhile. */
-  readonly snapshots: number;
-}
+/** Milliseconds over the calls of all rounds, and the snapshots that each leader has completed in them. */
+type LatencyComparison = Readonly<Record<'p50' | 'p99' | 'snapshots', Pair>>;
 
-/** The latencies of both sides at `FIXED_RATE`, over all rounds. */
-export function compareLatency(sides: readonly [Side, Side], options: BenchOptions): Promise<LatencyComparison> {
+/** The latencies of both sides at `FIXED_RATE`: with default settings, and with a snapshot of lol in each round. */
+export function compareLatency(
+  sides: readonly [Side, Side],
+  options: BenchOptions,
+): Promise<Record<'defaults' | 'forced snapshots', LatencyComparison>> {
   return withCleanups(async (defer) => {
     const [lol, other] = [await sides[0](options, defer), await sides[1](options, defer)];
     const endpoints = (lol.cluster as Cluster).nodes.map(({ address }) => address);
     const admin = new RaftClient({ transport: new WsClientTransport(), endpoints });
     defer(() => admin.close());
-    // A requested snapshot is written without pauses, so the rounds make one due instead.
-    const snapshotAfter = async (entries: number): Promise<void> => {
-      const settings = new Map(Object.entries({ 'compaction.entries': entries, 'compaction.growth': 0 }));
-      for (const node of endpoints) await admin.tune(settings, { node });
-    };
-    const indexes = new Map(endpoints.map((node) => [node, new Set<unknown>()]));
-    const noteSnapshots = async (): Promise<void> => {
-      for (const [node, seen] of indexes) seen.add((await admin.status(node)).snapshotIndex);
+    // A requested snapshot is written without pauses, so a round makes one due instead.
+    const snapshotIn = async (calls: number): Promise<void> => {
+      for (const node of endpoints) {
+        const { appliedIndex, snapshotIndex } = await admin.status(node);
+        const entries = appliedIndex - snapshotIndex + calls;
+        await admin.tune(new Map(Object.entries({ 'compaction.entries': entries, 'compaction.growth': 0 })), { node });
+      }
     };
     // The first load fills the state.
     await warmUp([lol, other], { ...options, warmup: options.warmup / 4 }, 256);
     for (const node of endpoints) await admin.takeSnapshot(node);
     await warmUp([lol, other], options, 1);
-    await noteSnapshots();
-    const calls = Math.ceil(DURATION_FACTOR * options.duration * FIXED_RATE);
-    const [own, others] = [new Latencies(), new Latencies()];
-    for (let round = 1; round <= options.rounds; round++) {
-      await snapshotAfter(round % ROUNDS_PER_SNAPSHOT === 0 ? 2 * calls : Infinity);
-      await fixedRate(lol.call, FIXED_RATE, calls, own);
-      await fixedRate(other.call, FIXED_RATE, calls, others);
-      await noteSnapshots();
-    }
-    const snapshots = Math.min(...Array.from(indexes.values(), ({ size }) => size - 1));
-    return { lol: own.summary(), other: others.summary(), snapshots };
+    const calls = Math.ceil(options.duration * FIXED_RATE);
+    const measure = async (isForced: boolean): Promise<LatencyComparison> => {
+      const [own, others] = [new Latencies(), new Latencies()];
+      const snapshots = { lol: 0, other: 0 };
+      for (let round = 0; round < options.rounds; round++) {
+        // Early enough to end within the round, and late enough that no second one becomes due.
+        if (isForced) await snapshotIn(Math.ceil(calls / 4));
+        snapshots.lol += await runRound(lol, calls, own);
+        snapshots.other += await runRound(other, calls, others);
+      }
+      const at = (name: 'p50' | 'p99'): Pair => ({ lol: own.summary()[name], other: others.summary()[name] });
+      return { p50: at('p50'), p99: at('p99'), snapshots };
+    };
+    return { defaults: await measure(false), 'forced snapshots': await measure(true) };
   });
+}
+
+/** @returns the snapshots that the leader has completed meanwhile. */
+async function runRound(load: Load, calls: number, latencies: Latencies): Promise<number> {
+  const cluster = load.cluster as Cluster;
+  const { id } = await agreedLeader(cluster);
+  const [snapshots] = await Promise.all([
+    cluster.countSnapshots({ id, duration: (1_000 * calls) / FIXED_RATE, grace: SNAPSHOT_GRACE_MS }),
+    fixedRate(load.call, FIXED_RATE, calls, latencies),
+  ]);
+  return snapshots;
 }

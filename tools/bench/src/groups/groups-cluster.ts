@@ -120,6 +120,7 @@ export class GroupsCluster {
     );
     return {
       writes: written.reduce((sum, each) => sum + (each?.writes ?? 0), 0),
+      p99: Math.max(...written.map((each) => each?.p99 ?? 0)),
       errors: written.reduce<Record<string, number>>((all, each) => {
         for (const [code, count] of Object.entries(each?.errors ?? {})) all[code] = (all[code] ?? 0) + count;
         return all;

@@ -36,6 +36,8 @@ export interface NodeStatus {
 
 export interface Written {
   readonly writes: number;
+  /** Milliseconds. For a cluster, the highest of its nodes. */
+  readonly p99: number;
   /** Writes that failed, by the codes of their errors. */
   readonly errors: Readonly<Record<string, number>>;
 }

@@ -5,6 +5,7 @@ import { RaftError, RaftHost, type RaftGroup } from '@lolraft/raft-core';
 import { WalStorage } from '@lolraft/storage-wal';
 import { WsTransport } from '@lolraft/transport-ws';
 import { emptyApp } from '../core/empty-app.js';
+import { Latencies } from '../load/latencies.js';
 import type { NodeResponse, LoadJob, NodeStatus, NodeJob, NodeRequest, Written } from './messages.js';
 
 setFlagsFromString('--expose-gc');
@@ -42,13 +43,13 @@ function status(withGarbage: boolean): NodeStatus {
 async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Written> {
   const value = new Uint8Array(valueBytes);
   const end = performance.now() + duration;
-  let writes = 0;
+  const latencies = new Latencies();
   const errors: Record<string, number> = {};
   const write = async (group: RaftGroup): Promise<void> => {
-    while (performance.now() < end) {
+    for (let now = performance.now(); now < end; now = performance.now()) {
       try {
         await group.write(value);
-        writes++;
+        latencies.record(performance.now() - now);
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         errors[error.code] = (errors[error.code] ?? 0) + 1;
@@ -60,7 +61,7 @@ async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Wr
   const busy = Array.from({ length: groups }, (_, i) => host?.group(nameOf(i)) ?? []).flat();
   const calls = busy.filter(serves).flatMap((group) => Array.from({ length: open }, () => group));
   await Promise.all(calls.map(write));
-  return { writes, errors };
+  return { writes: latencies.count, p99: latencies.summary().p99, errors };
 }
 
 async function handle(request: NodeRequest): Promise<NodeResponse> {

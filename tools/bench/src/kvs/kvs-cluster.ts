@@ -2,13 +2,14 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_GROUP, type ClientConnection, type ClientTransport } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import type { ClusterLayout, NodeView } from '../cluster/cluster.js';
+import type { ClusterLayout, NodeView, SnapshotWindow } from '../cluster/cluster.js';
 import { ServerCluster } from '../cluster/server-cluster.js';
-import { Servers } from '../cluster/servers.js';
+import { Servers, type ServersOptions } from '../cluster/servers.js';
 import { EtcdCluster } from '../etcd/etcd-cluster.js';
 import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
 import type { StorageName } from '../options.js';
 import { profilingFlags } from '../profile/flags.js';
+import { countSnapshots } from './count-snapshots.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 /** The command, as npm links it. */
@@ -38,19 +39,20 @@ export function profileFile(folder: string, id: string): string {
 
 /** Three processes of `kvs serve` at its default settings. */
 export async function startKvs(options: KvsClusterOptions, transport?: ClientTransport): Promise<KvsCluster> {
-  return new KvsCluster(await startServers(options), 'kvs', transport);
+  return new KvsCluster((await startServers(options)).servers, 'kvs', transport);
 }
 
 /** Like `startKvs`, but clients use etcd's API. */
 export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdCluster> {
-  return new EtcdCluster(await startServers(options, await freePorts(IDS.length)), 'kvs-api');
+  const { servers, members } = await startServers(options, await freePorts(IDS.length));
+  return new EtcdCluster(servers, 'kvs-api', (window) => countSnapshots(new WsClientTransport(), members, window));
 }
 
 /** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
   { data, profile, storage, longTurns, archive, scheme = 'ws', signal = 'SIGTERM', layout = {} }: KvsClusterOptions,
   etcdPorts?: readonly number[],
-): Promise<Servers> {
+): Promise<{ servers: Servers; members: ServersOptions['members'] }> {
   const folder = makeDataFolder(data, 'kvs');
   const { ids = IDS, flags = [], advertise } = layout;
   const ports = await freePorts(ids.length);
@@ -73,7 +75,8 @@ async function startServers(
     return ServerProcess.start(`kvs ${id}`, process.execPath, args, path.join(folder.path, `${id}.log`));
   };
   const clientEndpoints = etcdPorts === undefined ? members : etcd;
-  return Servers.start({ members: clientEndpoints, launch, signal, onStopped: () => folder.remove() });
+  const servers = await Servers.start({ members: clientEndpoints, launch, signal, onStopped: () => folder.remove() });
+  return { servers, members };
 }
 
 /** Nodes of lol: of kvs, of a declared app, or of the baseline. */
@@ -93,6 +96,10 @@ export class KvsCluster extends ServerCluster<ClientConnection> {
 
   protected connect(address: string): Promise<ClientConnection> {
     return this.#transport.connect(address);
+  }
+
+  countSnapshots(window: SnapshotWindow): Promise<number> {
+    return countSnapshots(this.#transport, this.nodes, window);
   }
 
   views(): Promise<readonly (NodeView | undefined)[]> {

@@ -5,8 +5,8 @@ import { store } from '../app/store.js';
 import { keyName } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { median } from '../report/summary.js';
-import { significant, table } from '../report/table.js';
-import { print } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable } from './output.js';
 
 const FEW_ROWS = 1_000;
 const FILL_BATCH = 1_000;
@@ -59,11 +59,8 @@ export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows
     folder.remove();
   }
   const lines = results.map(({ rows, command, longestTurn }) => [rows, command, longestTurn].map(significant));
-  print(
-    json
-      ? JSON.stringify(results, undefined, 2)
-      : table(['rows', 'us of CPU for a command', 'longest turn of a snapshot, ms of CPU'], lines, 0),
-  );
+  if (json) print(JSON.stringify(results, undefined, 2));
+  else printTable(['rows', 'µs of CPU for a command', 'longest turn of a snapshot, ms of CPU'], lines);
 }
 
 /**

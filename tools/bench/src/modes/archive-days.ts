@@ -6,10 +6,10 @@ import { makeDataFolder } from '@lolraft/tool-process-kit';
 import { AgedArchive } from '../archive/aged-archive.js';
 import { emptyBackup, hourlyRequests, writeRates } from '../archive/aged-cluster.js';
 import type { BenchOptions } from '../options.js';
-import { machine, machineLine } from '../report/report.js';
-import { median } from '../report/summary.js';
+import { machine } from '../report/report.js';
+import { pairText, ratioText } from '../report/comparison.js';
 import { markdownTable, significant } from '../report/table.js';
-import { logProgress, print } from './output.js';
+import { logProgress, print, printTables } from './output.js';
 
 /** Prints what an archive costs after this many days of steady writes, all of which it retains. */
 export async function archiveDays(options: BenchOptions, days: number): Promise<void> {
@@ -36,10 +36,10 @@ export async function archiveDays(options: BenchOptions, days: number): Promise<
     ['objects in the archive', significant(objects), 'under 5,000'],
     ['requests to restore the worst point', significant(restoreRequests), 'under 500'],
     ['longest block of the event loop, in ms of processor time', significant(longestBlock), 'under 20'],
-    ...rates.map(({ concurrency, ratios }) => [
-      `write rate against no archive, concurrency ${concurrency}`,
-      `${significant(median(ratios))} (${[Math.min(...ratios), Math.max(...ratios)].map(significant).join(' to ')})`,
-      'at least 0.95',
+    ...rates.flatMap((rate) => [
+      [`write rate against no archive, concurrency ${rate.concurrency}`, ratioText(rate), 'at least 0.95'],
+      ['p99 ms with / without the archive', pairText(rate.p99), ''],
+      ['snapshots with / without the archive', pairText(rate.snapshots, String), ''],
     ]),
   ];
   const requests = Object.entries(hourly).map(([load, counts]) => [
@@ -50,5 +50,5 @@ export async function archiveDays(options: BenchOptions, days: number): Promise<
     markdownTable([`after ${days} days of steady writes`, 'measured', 'goal'], costs),
     markdownTable([`requests of three nodes in ${days} days`, ...Object.keys(hourly.busy)], requests),
   ];
-  print([machineLine(on), ...tables].join('\n\n'));
+  printTables(tables, on);
 }

@@ -5,8 +5,8 @@ import { keyValueCall, Lanes } from '../load/closed-loop.js';
 import { Operations } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { failOver, type FailOver, type Failure } from '../outage/fail-over.js';
-import { significant, table } from '../report/table.js';
-import { print, logProgress } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable, logProgress } from './output.js';
 
 const FAILURES: readonly Failure[] = ['SIGKILL', 'SIGSTOP'];
 /** Load before each failure. It is longer than the election timeout, in which a restarted node refuses votes. */
@@ -47,5 +47,5 @@ export async function failover(options: BenchOptions, times: number): Promise<vo
   }
   const rows = FAILURES.map((failure) => row(failure, results));
   if (options.json) print(JSON.stringify(results, undefined, 2));
-  else print(table(['leader', 'split votes', 'ms p50', 'p90', 'max'], rows, 1));
+  else printTable(['leader', 'split votes', 'p50 ms', 'p90 ms', 'longest ms'], rows);
 }

@@ -7,22 +7,16 @@ import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { moduleSide } from '../goals/module-side.js';
 import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
 import { watchCosts } from '../goals/watches.js';
-import { compare, type Comparison, type Side, targetSide } from '../load/pairs.js';
+import { compare, type LoadComparison, type Side, targetSide } from '../load/pairs.js';
 import type { BenchOptions, GoalsPart } from '../options.js';
-import { machine, machineLine } from '../report/report.js';
-import { median } from '../report/summary.js';
-import { markdownTable, significant } from '../report/table.js';
-import { logProgress, print } from './output.js';
+import { type ComparisonRow as Row, comparisonTables, type Titles } from '../report/comparison.js';
+import { machine } from '../report/report.js';
+import { logProgress, print, printTables } from './output.js';
+import { outages } from './overview.js';
 import { compareLatency, FIXED_RATE } from '../goals/latency.js';
 
-/** The first three column titles of a table. */
-type Titles = readonly [string, string, string];
-
-interface Row extends Comparison {
-  readonly titles: Titles;
-  readonly what: string;
-}
-
+/** The larger state of the part `restarts`. etcd takes minutes to store a million keys. */
+const RESTART_KEYS = 200_000;
 /** Seconds. A scan and a watch run little code, which V8 optimizes soon. */
 const SHORT_WARMUP = 3;
 
@@ -31,14 +25,22 @@ function skip(program: string, debianPackage: string): Row[] {
   return [];
 }
 
+function rateRows(titles: Titles, name: string, results: readonly LoadComparison[]): Row[] {
+  return results.map((result) => ({
+    ...result,
+    titles,
+    what: `${name}, concurrency ${result.concurrency}`,
+    leaderCpu: undefined,
+  }));
+}
+
 async function rates(titles: Titles, name: string, sides: [Side, Side], options: BenchOptions): Promise<Row[]> {
-  const results = await compare(sides, options);
-  return results.map((result) => ({ titles, what: `${name}, concurrency ${result.concurrency}`, ...result }));
+  return rateRows(titles, name, await compare(sides, options));
 }
 
 async function againstEtcd(name: string, side: Side, options: BenchOptions): Promise<Row[]> {
   if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
-  return rates(['writes/s', 'lol', 'etcd'], name, [side, targetSide('etcd')], options);
+  return rates([options.reads > 0 ? 'reads/s' : 'writes/s', 'lol', 'etcd'], name, [side, targetSide('etcd')], options);
 }
 
 async function againstOlder(name: string, module: string, options: BenchOptions, own = module): Promise<Row[]> {
@@ -55,6 +57,7 @@ async function againstOlder(name: string, module: string, options: BenchOptions,
 const shortened = (options: BenchOptions): BenchOptions => ({
   ...options,
   warmup: Math.min(options.warmup, SHORT_WARMUP),
+  snapshots: 0,
 });
 
 const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
@@ -65,19 +68,43 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   strings: (options) => againstEtcd('app with strings', moduleSide('strings'), { ...options, concurrency: [256, 1] }),
   sqlite: (options) => againstEtcd('app on SQLite', targetSide('sqlite'), { ...options, concurrency: [256] }),
   kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
+  api: (options) => againstEtcd("kvs over etcd's API", targetSide('kvs-api'), { ...options, concurrency: [256] }),
+  large: (options) =>
+    againstEtcd('kvs with 16 KiB', targetSide('kvs'), {
+      ...options,
+      keys: 1_000,
+      valueBytes: 16 * 1024,
+      concurrency: [16],
+    }),
+  async reads(options) {
+    const [side, load] = [targetSide('kvs'), { ...options, reads: 1, snapshots: 0 }];
+    return [
+      ...(await againstEtcd('kvs, linearizable', side, { ...load, concurrency: [256, 1] })),
+      ...(await againstEtcd('kvs, local', side, { ...load, readLevel: 'local', concurrency: [256] })),
+    ].map((row) => ({ ...row, snapshots: undefined }));
+  },
+  async restarts(options) {
+    if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
+    const titles = ['lower is better', 'kvs', 'etcd'] as const;
+    const rows = await outages(['kvs', 'etcd'], options, RESTART_KEYS);
+    return rows.map(({ what, kvs = NaN, peer = NaN }) => ({ titles, what, lol: kvs, other: peer, ratios: [] }));
+  },
+  storage(options) {
+    const wal = targetSide('kvs');
+    const rocksdb: Side = (each, defer) => wal({ ...each, storage: 'rocksdb' }, defer);
+    return rates(['writes/s', '`wal`', '`rocksdb`'], 'kvs', [wal, rocksdb], { ...options, concurrency: [256] });
+  },
   async latency(options) {
     if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
-    const titles = [`milliseconds at ${FIXED_RATE} writes/s, lower is better`, 'lol', 'etcd'] as const;
+    const titles = [`p50 ms at ${FIXED_RATE} writes/s`, 'lol', 'etcd'] as const;
     const rows: Row[] = [];
     for (const [name, side] of Object.entries({
       'realistic app': moduleSide('shop-changes'),
       kvs: targetSide('kvs'),
     })) {
-      const { lol, other, snapshots } = await compareLatency([side, targetSide('etcd')], options);
-      for (const at of ['p50', 'p99'] as const) {
-        const what = `${name}, ${at} over ${snapshots} snapshots`;
-        rows.push({ titles, what, lol: lol[at], other: other[at], ratios: [lol[at] / other[at]] });
-      }
+      const results = await compareLatency([side, targetSide('etcd')], options);
+      for (const [policy, { p50, ...details }] of Object.entries(results))
+        rows.push({ titles, what: `${name}, ${policy}`, ...p50, ratios: [], ...details });
     }
     return rows;
   },
@@ -107,10 +134,8 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
         concurrency: [256],
         startOptions: module === 'shop' ? {} : { sqlite: SQLITE_BINDING },
       };
-      for (const { leaderCpu, ...rate } of await compare(sides, load)) {
-        rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...rate });
-        rows.push({ titles: ['microseconds of CPU, leader', 'changes', 'calls'], what, ...leaderCpu });
-      }
+      for (const result of await compare(sides, load))
+        rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...result });
     }
     return rows;
   },
@@ -118,15 +143,14 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     const plain = targetSide('kvs');
     const archiving: Side = (each, defer) => plain({ ...each, archive: true }, defer);
     const titles = ['writes/s', 'with continuous backup', 'without'] as const;
-    // The difference is smaller than the machine's noise, so both get the load at once. A round spans several uploads.
-    const long = { ...options, duration: 15 * options.duration, concurrency: [1, 256] };
-    const results = await compare([archiving, plain], long, 'rate', true);
-    return results.map((result) => ({ titles, what: `kvs, concurrency ${result.concurrency}`, ...result }));
+    // The difference is smaller than the machine's noise, so both get the load at once.
+    const results = await compare([archiving, plain], { ...options, concurrency: [256, 1] }, 'rate', true);
+    return rateRows(titles, 'kvs', results);
   },
   async unused(options) {
     const titles = ['`count++`', 'beside 100 tables and a Map of 100,000 entries', 'alone'] as const;
     const sides = [moduleSide('large-counter'), moduleSide('counter')] as const;
-    const results = await compare(sides, { ...options, concurrency: [256] }, 'cpu');
+    const results = await compare(sides, { ...options, concurrency: [256], snapshots: 0 }, 'cpu');
     return results.map((result) => ({ titles, what: 'microseconds of CPU, all nodes', ...result }));
   },
   async watches(options) {
@@ -139,28 +163,24 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   },
 };
 
-function cells({ what, lol, other, ratios }: Row): string[] {
-  const range = [Math.min(...ratios), Math.max(...ratios)].map(significant).join(' to ');
-  const ratio = ratios.length === 0 ? '' : significant(median(ratios));
-  return [what, significant(lol), significant(other), ratios.length > 1 ? `${ratio} (${range})` : ratio];
-}
+const SQLITE_PARTS: readonly GoalsPart[] = ['sqlite', 'postgres', 'changes'];
 
-/** Prints a table for each comparison. A part that fails sets the exit code, and the others still run. */
+/** Prints the table of each part when it ends. A part that fails sets the exit code, and the others still run. */
 export async function goals(options: BenchOptions, parts: readonly GoalsPart[]): Promise<void> {
   const on = machine(etcdVersion());
   const rows: Row[] = [];
   for (const part of parts) {
     logProgress(`measuring ${part}`);
     try {
-      rows.push(...(await PARTS[part](options)));
+      const own = await PARTS[part](options);
+      rows.push(...own);
+      if (!options.json && own.length > 0)
+        printTables(comparisonTables(own), on, SQLITE_PARTS.includes(part) ? [SQLITE_BINDING] : []);
     } catch (error) {
       if (error instanceof UsageError) throw error;
       logProgress(`${part} failed: ${failureText(error)}`);
       process.exitCode = 1;
     }
   }
-  const tables = [...new Map(rows.map(({ titles }) => [titles.join(), titles]))].map(([key, titles]) =>
-    markdownTable([...titles, 'ratio'], rows.filter((row) => row.titles.join() === key).map(cells)),
-  );
-  print(options.json ? JSON.stringify({ machine: on, rows }, undefined, 2) : [machineLine(on), ...tables].join('\n\n'));
+  if (options.json) print(JSON.stringify({ machine: on, rows }, undefined, 2));
 }

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupsCluster } from '../groups/groups-cluster.js';
 import type { BenchOptions } from '../options.js';
-import { significant, table } from '../report/table.js';
-import { print, logProgress } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable, logProgress } from './output.js';
 
 /** Groups that are busy at once, at most. */
 const BUSY = 1_000;
@@ -35,6 +35,7 @@ interface Figures {
 interface Writes {
   readonly groups: number;
   readonly perSecond: number;
+  readonly p99: number;
   /** CPU microseconds per write, summed over all nodes. */
   readonly cpu: number;
   readonly errors: Readonly<Record<string, number>>;
@@ -88,13 +89,13 @@ async function write(cluster: GroupsCluster, options: BenchOptions, groups: numb
   const load = { groups, open, valueBytes: options.valueBytes };
   await cluster.load({ ...load, duration: options.warmup * 1000 });
   const before = sum(cpuOf(cluster));
-  const { writes, errors } = await cluster.load({ ...load, duration });
+  const { writes, p99, errors } = await cluster.load({ ...load, duration });
   const used = sum(cpuOf(cluster)) - before;
   const perSecond = (writes * 1000) / duration;
   logProgress(
     `${groups} busy, ${open} open calls each: ${significant(perSecond)} writes/s, errors: ${JSON.stringify(errors)}`,
   );
-  return { groups, perSecond, cpu: (used * 1e6) / Math.max(1, writes), errors };
+  return { groups, perSecond, p99, cpu: (used * 1e6) / Math.max(1, writes), errors };
 }
 
 async function killOne(cluster: GroupsCluster): Promise<Figures['death']> {
@@ -112,6 +113,7 @@ async function killOne(cluster: GroupsCluster): Promise<Figures['death']> {
 function writeRows(what: string, one: Writes, many: Writes): string[][] {
   return [
     [`writes/s, ${what}`, significant(one.perSecond), significant(many.perSecond)],
+    ['p99 ms on the slowest node', significant(one.p99), significant(many.p99)],
     ['microseconds of processor time for a write', significant(one.cpu), significant(many.cpu)],
   ];
 }
@@ -130,7 +132,7 @@ export async function groups(options: BenchOptions, count: number): Promise<void
   const rows = [
     ['seconds until all take writes', significant(one.start), significant(many.start)],
     ['seconds of processor time for that', list(one.startCpu), list(many.startCpu)],
-    ['leaders on each node', list(one.leaders), list(many.leaders)],
+    ['leaders on each node', one.leaders.join(' / '), many.leaders.join(' / ')],
     ['% of a core of each node, idle', list(one.idle.map((x) => 100 * x)), list(many.idle.map((x) => 100 * x))],
     ['MiB of each node', list(one.rss.map((x) => x / 2 ** 20)), list(many.rss.map((x) => x / 2 ** 20))],
     ['KiB for a group on each node', '-', list(perGroup(({ rss }) => rss))],
@@ -141,5 +143,5 @@ export async function groups(options: BenchOptions, count: number): Promise<void
     ['seconds until all take writes again', '-', significant(many.death?.seconds ?? NaN)],
     ['seconds of processor time for that', '-', list(many.death?.cpu ?? [])],
   ];
-  print(table(['', '1 group', `${significant(count)} groups`], rows, 1));
+  printTable(['', '1 group', `${significant(count)} groups`], rows);
 }

@@ -2,8 +2,8 @@ import { handOver, type HandOver, type HandOverMethod } from '../handover/hand-o
 import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies, type LatencySummary } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
-import { significant, table } from '../report/table.js';
-import { print, logProgress } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable, logProgress } from './output.js';
 
 const METHODS: readonly HandOverMethod[] = ['transfer', 'SIGTERM'];
 
@@ -40,13 +40,13 @@ export async function handover(options: BenchOptions, times: number): Promise<vo
   }
   if (options.json) print(JSON.stringify(results, undefined, 2));
   else {
-    const header = ['ms', 'served p50', 'max', 'pause p50', 'max'];
+    const header = ['ms', 'served, p50', 'served, longest', 'pause, p50', 'pause, longest'];
     const rows = METHODS.map((way) =>
       row(
         way,
         results.filter((result) => result.way === way),
       ),
     );
-    print(table(header, rows, 1));
+    printTable(header, rows);
   }
 }

@@ -3,9 +3,9 @@ import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { type Figures, PARTS, resultOf } from '../links/parts.js';
 import type { BenchOptions, LinkSide, LinksPart } from '../options.js';
-import { machine, machineLine } from '../report/report.js';
+import { machine } from '../report/report.js';
 import { markdownTable, significant } from '../report/table.js';
-import { logProgress, print } from './output.js';
+import { logProgress, print, printTables } from './output.js';
 
 interface MeasuredRow {
   readonly what: string;
@@ -41,7 +41,7 @@ async function measurePart(part: LinksPart, sides: readonly LinkSide[], options:
   });
 }
 
-/** Prints how kvs and etcd do on long and slow links, as a Markdown table. */
+/** Prints how kvs and etcd do on long and slow links, as a Markdown table for each part. */
 export async function links(options: BenchOptions, parts: readonly LinksPart[]): Promise<void> {
   const version = etcdVersion();
   const sides = options.sides.filter((side) => side !== 'etcd' || version !== undefined);
@@ -49,8 +49,11 @@ export async function links(options: BenchOptions, parts: readonly LinksPart[]):
   if (sides.length === 0) throw new UsageError('nothing is left to measure');
   const on = machine(version);
   const rows: MeasuredRow[] = [];
-  for (const part of parts) rows.push(...(await measurePart(part, sides, options)));
-  const lines = rows.map((row) => [row.what, ...sides.map((side) => cell(row.figures[side])), row.goal, row.result]);
+  for (const part of parts) {
+    const own = await measurePart(part, sides, options);
+    rows.push(...own);
+    const lines = own.map((row) => [row.what, ...sides.map((side) => cell(row.figures[side])), row.goal, row.result]);
+    if (!options.json) printTables([markdownTable(['', ...sides, 'goal', 'result'], lines)], on);
+  }
   if (options.json) print(JSON.stringify({ machine: on, rows }, undefined, 2));
-  else print([machineLine(on), '', markdownTable(['', ...sides, 'goal', 'result'], lines)].join('\n'));
 }

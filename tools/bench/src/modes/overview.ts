@@ -53,6 +53,10 @@ async function loads(targets: readonly TargetName[], options: BenchOptions): Pro
           `${name}, ${concurrency} open calls`,
           values(concurrency, ({ throughput }) => throughput),
         ),
+        row(
+          `p99 ms of ${name.replace('/s', '')}, ${concurrency} open calls`,
+          values(concurrency, ({ latency }) => latency.p99),
+        ),
       );
     if (load.reads === 0)
       rows.push(
@@ -97,7 +101,12 @@ async function onEach<T>(
   return (value) => Object.fromEntries(found.map(([target, each]) => [target, value(each)]));
 }
 
-async function outages(targets: readonly TargetName[], options: BenchOptions): Promise<Row[]> {
+/** The time without writes after a killed leader and after a restart, and the memory of `manyKeys` keys. */
+export async function outages(
+  targets: readonly TargetName[],
+  options: BenchOptions,
+  manyKeys = MANY_KEYS,
+): Promise<Row[]> {
   const few = await onEach(targets, options, async (cluster) => {
     await fill(cluster, options, FEW_KEYS, options.valueBytes);
     const kills: number[] = [];
@@ -106,8 +115,8 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
     return { killed: median(kills), restarted: await restartAll(cluster) };
   });
   const many = await onEach(targets, options, async (cluster) => {
-    const { leader } = await fill(cluster, options, MANY_KEYS, SMALL_VALUE);
-    logProgress(`${cluster.target}: ${MANY_KEYS} keys are written`);
+    const { leader } = await fill(cluster, options, manyKeys, SMALL_VALUE);
+    logProgress(`${cluster.target}: ${manyKeys} keys are written`);
     return { memory: leader.rss, restarted: await restartAll(cluster) };
   });
   const keys = (count: number): string => `${count.toLocaleString('en-US')} keys`;
@@ -121,11 +130,11 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
       few(({ restarted }) => restarted),
     ),
     row(
-      `ms until a write after a restart of all, ${keys(MANY_KEYS)}`,
+      `ms until a write after a restart of all, ${keys(manyKeys)}`,
       many(({ restarted }) => restarted),
     ),
     row(
-      `MiB of the leader, ${keys(MANY_KEYS)} with ${SMALL_VALUE} B each`,
+      `MiB of the leader, ${keys(manyKeys)} with ${SMALL_VALUE} B each`,
       many(({ memory }) => memory && memory / MIB),
     ),
   ];

@@ -1,10 +1,10 @@
 import { loadavg } from 'node:os';
 import type { BenchOptions } from '../options.js';
-import { significant, table } from '../report/table.js';
+import { significant } from '../report/table.js';
 import { measureRepair, type Repair } from '../shards/repair.js';
 import { ShardedStore } from '../shards/sharded-store.js';
 import { measureSplit, type Split } from '../shards/split.js';
-import { print, logProgress } from './output.js';
+import { print, printTable, logProgress } from './output.js';
 
 const DEFAULT_SHARDS = 64;
 /** A node may hold the shard and the copy of its half at once. This is a multiple of the shard's size. */
@@ -34,7 +34,7 @@ export async function shards(options: BenchOptions): Promise<void> {
   if (options.json) print(JSON.stringify({ split, repair, load }, undefined, 2));
   else {
     const rows = [...(split ? splitRows(split) : []), ...(repair ? repairRows(repair) : [])];
-    print(table(['', `${count} shards`], [...rows, ['load of the machine in the last minute', load.toFixed(1)]], 1));
+    printTable(['', `${count} shards`], rows);
   }
 }
 

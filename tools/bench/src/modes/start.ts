@@ -6,8 +6,8 @@ import { TICKS_PER_SECOND } from '../cluster/usage.js';
 import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
-import { significant, table } from '../report/table.js';
-import { print, logProgress } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable, logProgress } from './output.js';
 
 const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 
@@ -97,7 +97,7 @@ export async function start(options: BenchOptions, times: number): Promise<void>
     }
     const bare = results[0]?.cpu ?? NaN;
     const rows = results.map(({ name, cpu, wall }) => [name, ...[cpu, cpu / bare, wall].map(significant)]);
-    print(table(['ms', 'cpu', 'of bare Node', 'wall p50'], rows, 1));
+    printTable(['command', 'ms of CPU', 'ratio to the first', 'elapsed ms, p50'], rows);
   } finally {
     await cluster.stop();
   }

@@ -3,8 +3,8 @@ import { runInNewContext } from 'node:vm';
 import { KvsApp } from '@lolraft/kvs';
 import { type Command, encodeCommand, encodeQuery, type Query } from '@lolraft/kvs-client';
 import type { BenchOptions } from '../options.js';
-import { significant, table } from '../report/table.js';
-import { print } from './output.js';
+import { significant } from '../report/table.js';
+import { print, printTable } from './output.js';
 
 /** Commands that are applied in one go. */
 const BATCH = 64;
@@ -71,7 +71,7 @@ export function state({ json }: BenchOptions, keys: number): void {
     name,
     ...[cpu, longest, heap, buffers, rss].map(significant),
   ]);
-  print(table(['', 'us each', 'longest ms', 'heap MB', 'buffers MB', 'rss MB'], rows, 1));
+  printTable([`${significant(keys)} keys`, 'µs of CPU', 'longest step, ms', 'heap MB', 'buffers MB', 'rss MB'], rows);
 }
 
 function measure(

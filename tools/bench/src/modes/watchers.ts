@@ -1,9 +1,9 @@
 import { startKvs } from '../kvs/kvs-cluster.js';
 import type { BenchOptions } from '../options.js';
-import { machine, machineLine } from '../report/report.js';
-import { significant, table } from '../report/table.js';
+import { machine } from '../report/report.js';
+import { significant } from '../report/table.js';
 import { measureWatches, type WatchMeasurement, watchScenarios } from '../watch/watch-load.js';
-import { print, logProgress } from './output.js';
+import { print, printTable, logProgress } from './output.js';
 
 /** Connections that the watchers share. */
 const CLIENTS = 100;
@@ -31,6 +31,6 @@ export async function watchers(options: BenchOptions, count: number): Promise<vo
     name,
     ...[puts, events, serverCpu, clientCpu, delay.p50, delay.p99, rss / MIB].map(significant),
   ]);
-  const header = ['', 'puts', 'events', 'servers us/put', 'client us/put', 'p50 ms', 'p99 ms', 'MiB'];
-  print([machineLine(on), '', table(header, rows, 1)].join('\n'));
+  const header = ['', 'puts', 'events', 'servers µs/put', 'client µs/put', 'p50 ms', 'p99 ms', 'MiB'];
+  printTable(header, rows);
 }

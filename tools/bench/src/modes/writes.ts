@@ -1,12 +1,13 @@
-import { UsageError } from '@lolraft/tool-process-kit';
+import { SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import type { BenchOptions, WritesPart } from '../options.js';
-import { machine, machineLine } from '../report/report.js';
-import { significant, table } from '../report/table.js';
+import { comparisonTables } from '../report/comparison.js';
+import { machine } from '../report/report.js';
+import { markdownTable, significant } from '../report/table.js';
 import { footprintRows, rateRows, type Row } from '../writes/rows.js';
 import { sqliteRestoreRows } from '../writes/sqlite-restore.js';
 import { sqliteSizeRows } from '../writes/sqlite-size.js';
-import { print } from './output.js';
+import { print, printTables } from './output.js';
 
 const SMALL = 256;
 const LARGE = 16 * 1024;
@@ -36,7 +37,20 @@ const PARTS: Readonly<Record<WritesPart, readonly Step[]>> = {
   ],
 };
 
-/** Prints what writes cost, as ratios to etcd. If a measurement fails, the rows before it are still printed. */
+function tablesOf(rows: readonly Row[]): string[] {
+  if (rows.every(({ etcd }) => etcd === undefined))
+    return [
+      markdownTable(
+        ['', 'lol'],
+        rows.map(({ what, lol }) => [what, significant(lol)]),
+      ),
+    ];
+  return comparisonTables(
+    rows.map((row) => ({ ...row, titles: ['', 'lol', 'etcd'], other: row.etcd ?? NaN, ratios: [] })),
+  );
+}
+
+/** Prints the table of each part when it ends. If a measurement fails, the rows before it are still printed. */
 export async function writes(options: BenchOptions, parts: readonly WritesPart[]): Promise<void> {
   const version = etcdVersion();
   if (version === undefined || process.platform !== 'linux')
@@ -44,10 +58,16 @@ export async function writes(options: BenchOptions, parts: readonly WritesPart[]
   const on = machine(version);
   const rows: Row[] = [];
   try {
-    for (const measureRows of parts.flatMap((part) => PARTS[part])) rows.push(...(await measureRows(options)));
+    for (const part of parts) {
+      const first = rows.length;
+      try {
+        for (const measureRows of PARTS[part]) rows.push(...(await measureRows(options)));
+      } finally {
+        if (!options.json && rows.length > first)
+          printTables(tablesOf(rows.slice(first)), on, part.startsWith('sqlite') ? [SQLITE_BINDING] : []);
+      }
+    }
   } finally {
-    const lines = rows.map(({ what, lol, etcd = NaN, ratio = NaN }) => [what, ...[lol, etcd, ratio].map(significant)]);
     if (options.json) print(JSON.stringify({ machine: on, rows }, undefined, 2));
-    else print([machineLine(on), '', table(['', 'lol', 'etcd', 'lol/etcd'], lines, 1)].join('\n'));
   }
 }

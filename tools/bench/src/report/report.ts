@@ -1,14 +1,17 @@
-import { cpus, totalmem } from 'node:os';
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpus, loadavg, totalmem } from 'node:os';
 import type { Measurement } from '../measure.js';
 import type { BenchOptions } from '../options.js';
 import { ratios, summarize, type Ratio, type Summary } from './summary.js';
 import { significant, table } from './table.js';
 
 const MIB = 1024 * 1024;
+const LOAD_AT_START = process.platform === 'linux' ? loadavg()[0] : undefined;
 
 /** The environment in which a result was measured. */
 export interface Machine {
+  /** That of the checkout. It ends with `-dirty` if a file was changed, and is `unknown` without git. */
+  readonly commit: string;
   readonly cpus: number;
   readonly cpu: string;
   readonly memoryMiB: number;
@@ -21,15 +24,18 @@ export interface Machine {
 
 export function machine(etcd: string | undefined): Machine {
   const all = cpus();
-  let load: number | undefined;
-  if (process.platform === 'linux') load = Number(readFileSync('/proc/loadavg', 'utf8').split(' ')[0]);
+  const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
+    cwd: new URL('.', import.meta.url),
+    encoding: 'utf8',
+  });
   return {
+    commit: git.status === 0 ? git.stdout.trim() : 'unknown',
     cpus: all.length,
     cpu: all[0]?.model.trim() ?? 'unknown',
     memoryMiB: Math.round(totalmem() / MIB),
     node: process.version,
     platform: `${process.platform} ${process.arch}`,
-    load,
+    load: LOAD_AT_START,
     etcd,
   };
 }
@@ -132,10 +138,12 @@ const HEADER = [
   'client',
 ];
 
-export function machineLine(on: Machine): string {
-  const etcd = on.etcd === undefined ? '' : `, ${on.etcd}`;
+/** @param programs Others that the result depends on. */
+export function machineLine(on: Machine, programs: readonly string[] = []): string {
+  const software = [`Node ${on.node}`, on.etcd?.replace(' Version:', '') ?? [], programs].flat().join(', ');
   const load = on.load === undefined ? '' : `; load average at the start ${on.load.toFixed(2)}`;
-  return `${on.cpus} x ${on.cpu}, ${on.memoryMiB} MiB, ${on.platform}, Node ${on.node}${etcd}${load}`;
+  const hardware = `${on.cpus} x ${on.cpu}, ${on.memoryMiB} MiB, ${on.platform}`;
+  return `Measured at commit ${on.commit} with ${software},\non ${hardware}${load}.`;
 }
 
 /** The result as human-readable text. */

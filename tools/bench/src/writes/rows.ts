@@ -1,8 +1,7 @@
 import type { Cluster } from '../cluster/cluster.js';
-import { compare, targetSide } from '../load/pairs.js';
+import { compare, type Pair, targetSide } from '../load/pairs.js';
 import { logProgress } from '../modes/output.js';
 import type { BenchOptions, TargetName } from '../options.js';
-import { median } from '../report/summary.js';
 import { significant } from '../report/table.js';
 import { startTarget } from '../run.js';
 import { type Footprint, measureFootprint, type Overwrites } from './footprint.js';
@@ -13,6 +12,9 @@ export interface Row {
   readonly lol: number;
   readonly etcd?: number;
   readonly ratio?: number;
+  /** Only a rate has these. */
+  readonly p99?: Pair;
+  readonly snapshots?: Pair;
 }
 
 export interface Rates {
@@ -67,10 +69,12 @@ export async function footprintRows(
 /** Puts per second of lol and etcd. */
 export async function rateRows(options: BenchOptions, { target, ...load }: Rates): Promise<Row[]> {
   const results = await compare([targetSide(target), targetSide('etcd')], { ...options, ...load });
-  return results.map(({ concurrency, lol, other, ratios }) => ({
+  return results.map(({ concurrency, lol, other, p99, snapshots }) => ({
     what: `${target}: puts/s of ${sizeText(load.valueBytes)} at concurrency ${concurrency}`,
     lol,
     etcd: other,
-    ratio: median(ratios),
+    ratio: lol / other,
+    p99,
+    snapshots,
   }));
 }
