@@ -206,6 +206,15 @@ function steps(scale) {
       resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },
     {
+      name: 'starter',
+      what:
+        'the starter with TLS, a bucket and delayed links, through kills, deploys, the loss of all disks and a ' +
+        'restore (needs Linux, and radosgw or LOL_S3_ENDPOINT)',
+      command: npm('tools/packaging/test/starter/soak.release.ts'),
+      env: { LOL_STARTER_SECONDS: count(3_600) },
+      resultLines: /^seed \d+|^restore:|^levelling:|passed,|FAILED/,
+    },
+    {
       name: 'flow',
       what: 'a restart with a log of 2 GiB, and 1 GiB past a follower that reads nothing',
       command: npm('tools/flow-control', '--timeout', '3600000'),

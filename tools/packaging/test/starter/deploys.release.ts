@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import type { Project } from '../support/project.js';
 import { emptyProject, install } from './support/chapter.js';
-import { buildOf, type Deploy, DEPLOYS, TIPS } from './support/deploys.js';
+import { buildOf, buildServer, type Deploy, DEPLOYS, TIPS } from './support/deploys.js';
 import { IDS, Nodes } from './support/nodes.js';
 import { Payer, TOP_UP } from './support/payer.js';
 
@@ -47,11 +47,6 @@ describe('ten deploys of the starter', function () {
 
   const logs = (): string => IDS.map((id) => nodes.log(id)).join('');
 
-  async function build(name: string): Promise<void> {
-    const folder = buildOf(project, name);
-    await project.sh(`node_modules/.bin/vite build; mkdir -p '${folder}'; cp -R src dist drizzle '${folder}'`);
-  }
-
   async function restart(id: string, name: string): Promise<void> {
     for (const payer of payers) if (payer.node === id) payer.mayConnect = false;
     const backup = `BACKUP_TO=${project.path('archive')}`;
@@ -82,7 +77,7 @@ describe('ten deploys of the starter', function () {
 
   async function deploy({ name, change, applies, fails, shows }: Deploy): Promise<void> {
     change(project);
-    await build(name);
+    await buildServer(project, name);
     // The order rotates, so that leaders and followers come first.
     const order = IDS.map((_, position) => IDS[(position + points.length) % IDS.length]!);
     const first = order[0]!;
@@ -106,7 +101,7 @@ describe('ten deploys of the starter', function () {
     project = emptyProject();
     nodes = await new Nodes().add(...IDS);
     await install(project);
-    await build(deployed);
+    await buildServer(project, deployed);
     await Promise.all(IDS.map((id) => restart(id, deployed)));
     for (const id of IDS) await nodes.ready(id);
     payers = nodes.nodes.flatMap(({ id, httpPort }) =>

@@ -22,8 +22,14 @@ const OWN_ROW = 'eq(users.name, user)';
 /** The folder with the sources and the server of a deploy. */
 export const buildOf = (project: Project, name: string): string => project.path(`builds/${name}`);
 
+/** Builds the server, and copies it to the folder of this deploy. */
+export async function buildServer(project: Project, name: string): Promise<void> {
+  const folder = buildOf(project, name);
+  await project.sh(`node_modules/.bin/vite build; mkdir -p '${folder}'; cp -R src dist drizzle '${folder}'`);
+}
+
 /** Writes a migration as drizzle-kit does. If its number is taken, it is from an older branch, and goes first. */
-function addMigration(project: Project, tag: string, ...statements: readonly string[]): void {
+export function addMigration(project: Project, tag: string, ...statements: readonly string[]): void {
   project.write(`drizzle/${tag}.sql`, statements.map((each) => `${each};`).join('--> statement-breakpoint\n'));
   const journal = JSON.parse(readFileSync(project.path(JOURNAL), 'utf8')) as { entries: { when: number }[] };
   const idx = Number.parseInt(tag, 10);

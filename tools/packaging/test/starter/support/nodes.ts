@@ -5,6 +5,8 @@ export const IDS = ['n1', 'n2', 'n3'];
 
 /** Processes of the built starter. The `httpPort` of each node serves the page. */
 export class Nodes extends ProcessCluster {
+  /** More options of `start`, by node. */
+  readonly options = new Map<string, object>();
   readonly #metricsPorts = new Map<string, number>();
 
   constructor() {
@@ -19,7 +21,8 @@ export class Nodes extends ProcessCluster {
   /** Runs `program` in the folder `cwd`, with the variables of production and `more`. */
   command({ id, dataDir, httpPort }: ProcessNode, cwd: string, program: string, ...more: readonly string[]): Command {
     const members = Object.fromEntries(this.nodes.map((node) => [node.id, node.address]));
-    const options = JSON.stringify({ id, members, folder: dataDir, http: this.#metricsPorts.get(id) });
+    const http = this.#metricsPorts.get(id);
+    const options = JSON.stringify({ id, members, folder: dataDir, http, ...this.options.get(id) });
     const variables = [`LOL_OPTIONS=${options}`, `LOGIN_SECRET=${SECRET}`, `PORT=${httpPort}`];
     return ['env', ...variables, ...more, 'sh', '-c', `cd "$0" && exec ${program}`, cwd];
   }

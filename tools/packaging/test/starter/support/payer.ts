@@ -29,8 +29,10 @@ export class Payer {
   mayConnect = true;
   /** Whether the node's router knows that field. */
   sendsTips = false;
-  /** Acknowledged clicks. At most one more is in flight. */
-  clicks = 0;
+  /** After this many clicks, the user reloads the page. */
+  clicksPerConnection = Infinity;
+  /** The date at which each click was acknowledged. */
+  readonly acknowledgedAt: number[] = [];
   /** Acknowledged clicks with a tip. */
   tips = 0;
   result: unknown;
@@ -47,6 +49,16 @@ export class Payer {
     this.#origin = `http://127.0.0.1:${port}`;
   }
 
+  /** Acknowledged clicks. At most one more is in flight. */
+  get clicks(): number {
+    return this.acknowledgedAt.length;
+  }
+
+  /** Clicks that were sent. */
+  get requested(): number {
+    return this.clicks + (this.#click === undefined ? 0 : 1);
+  }
+
   /** Lets `run` resolve once the last click is acknowledged, and shows in the wallet. */
   finish(): void {
     this.#isFinishing = true;
@@ -58,6 +70,7 @@ export class Payer {
 
   /** @throws if the user sees an error, or a wrong balance. */
   async run(signal: AbortSignal): Promise<void> {
+    this.#isFinishing = false;
     const origin = this.#origin;
     const body = new URLSearchParams({ name: this.name, password: PASSWORD, signUp: 'yes' });
     const response = await fetch(`${origin}/login`, { method: 'POST', body, headers: { origin }, redirect: 'manual' });
@@ -67,7 +80,13 @@ export class Payer {
       await until(() => this.mayConnect || signal.aborted, `${this.node} is back`, 600_000);
       signal.throwIfAborted();
       const socket = new WebSocket(`${origin}/trpc/${id}`, { origin, headers });
-      await once(socket, 'open');
+      try {
+        await once(socket, 'open');
+      } catch (error) {
+        if (this.mayConnect) throw error;
+        // The node was stopped during the handshake.
+        continue;
+      }
       await this.#use(socket).finally(() => socket.terminate());
     }
   }
@@ -89,11 +108,12 @@ export class Payer {
         return;
       }
       if (id !== WATCH) {
-        this.clicks++;
+        this.acknowledgedAt.push(Date.now());
         this.tips += this.#click?.tip ?? 0;
         this.result = result?.data;
         this.#click = undefined;
         await setTimeout(PAUSE);
+        if (this.clicks % this.clicksPerConnection === 0) return;
         this.#send(socket);
       } else if (result?.data !== undefined) {
         const least = Math.max(acknowledged, this.wallet?.balance ?? 0);
