@@ -25,11 +25,24 @@ export interface ApiReport {
   readonly problems: readonly string[];
 }
 
-function reportFile({ folder }: Package): string {
-  return path.join(REPORTS, `${path.basename(folder)}.api.md`);
+interface Entry {
+  /** The folder of its package. */
+  readonly folder: string;
+  readonly types: string;
+  /** The name of its report, such as `lolraft.testing.api.md`. */
+  readonly report: string;
 }
 
-function configurationOf(item: Package & { readonly types: string }): ExtractorConfig {
+function publicEntries({ folder, declarations }: Package): Entry[] {
+  return [...declarations]
+    .filter(([subpath]) => !subpath.endsWith('/internal'))
+    .map(([subpath, types]) => {
+      const name = path.posix.join(path.basename(folder), subpath).replaceAll('/', '.');
+      return { folder, types, report: `${name}.api.md` };
+    });
+}
+
+function configurationOf(item: Entry): ExtractorConfig {
   return ExtractorConfig.prepare({
     packageJsonFullPath: path.join(item.folder, 'package.json'),
     configObjectFullPath: undefined,
@@ -42,7 +55,7 @@ function configurationOf(item: Package & { readonly types: string }): ExtractorC
         enabled: true,
         reportFolder: REPORTS,
         reportTempFolder: path.join(item.folder, 'reports/api'),
-        reportFileName: path.basename(item.folder),
+        reportFileName: item.report,
         includeForgottenExports: true,
       },
       docModel: { enabled: false },
@@ -58,16 +71,15 @@ function configurationOf(item: Package & { readonly types: string }): ExtractorC
   });
 }
 
-/** Compares the public API of packages with their committed reports, or writes those. */
-export function* apiReports(packages: readonly Package[], write: boolean): Generator<[Package, ApiReport]> {
+/** Compares each public entry of these packages with its committed report, or writes that. */
+export function* apiReports(packages: readonly Package[], write: boolean): Generator<ApiReport> {
+  const entries = packages.flatMap(publicEntries);
   let compilerState: CompilerState | undefined;
-  for (const item of packages) {
-    const { types } = item;
-    if (types === undefined) continue;
-    const configuration = configurationOf({ ...item, types });
+  for (const item of entries) {
+    const configuration = configurationOf(item);
     // One program knows the types of all packages.
     compilerState ??= CompilerState.create(configuration, {
-      additionalEntryPoints: packages.flatMap((each) => each.types ?? []),
+      additionalEntryPoints: entries.map(({ types }) => types),
     });
     const problems: string[] = [];
     const result = Extractor.invoke(configuration, {
@@ -80,6 +92,6 @@ export function* apiReports(packages: readonly Package[], write: boolean): Gener
           problems.push(message.formatMessageWithLocation(root));
       },
     });
-    yield [item, { isFresh: !result.apiReportChanged, file: reportFile(item), problems }];
+    yield { isFresh: !result.apiReportChanged, file: path.join(REPORTS, item.report), problems };
   }
 }

@@ -13,6 +13,8 @@ export interface Package {
   readonly entries: readonly string[];
   /** Path of the main entry's type declarations, if it has any. */
   readonly types: string | undefined;
+  /** Maps each of `entries` to the path of its type declarations. */
+  readonly declarations: ReadonlyMap<string, string>;
 }
 
 interface Manifest {
@@ -32,15 +34,18 @@ export function publishedPackages(): Package[] {
       if (!existsSync(file)) return [];
       const manifest = JSON.parse(readFileSync(file, 'utf8')) as Manifest;
       if (manifest.private === true) return [];
-      const types = manifest.exports?.['.']?.types;
+      const declarations = new Map<string, string>();
+      for (const [entry, { types }] of Object.entries(manifest.exports ?? {}))
+        if (types !== undefined) declarations.set(entry, path.join(folder, types));
       return [
         {
           name: manifest.name,
           version: manifest.version,
           folder,
           dependencies: Object.keys(manifest.dependencies ?? {}),
-          entries: Object.entries(manifest.exports ?? {}).flatMap(([entry, target]) => (target.types ? [entry] : [])),
-          types: types === undefined ? undefined : path.join(folder, types),
+          entries: [...declarations.keys()],
+          types: declarations.get('.'),
+          declarations,
         },
       ];
     }),
