@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, wri
 import path from 'node:path';
 import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
 import { publishedManifest, publishedText } from '../bootstrap/published-form.mjs';
+import { addDeprecations } from './deprecations.mjs';
 import { publishedPackages } from './packages.mjs';
 
 const packages = publishedPackages();
@@ -94,6 +95,7 @@ export function copyPublished(name, into) {
       writeFileSync(to, readFileSync(from, 'utf8').replaceAll('](../../', ']('));
     else cpSync(from, to);
   }
+  addDeprecations(into);
   const manifest = publishedManifest(readManifest(folder));
   const files = new Set([...manifest.files, ...book.map((file) => file.split('/')[0])]);
   writeManifest(into, { ...manifest, files: [...files] });

@@ -45,7 +45,7 @@ export type { TakenSnapshot } from './node/snapshots/snapshot-waiters.js';
 // Bootstrap, membership, settings and versions.
 export type { ClusterOption, MemberOption } from './node/bootstrap/bootstrap.js';
 export { waitForInit, type Initialized, type InitOptions } from './node/bootstrap/init.js';
-export type { RestoreSource } from './node/bootstrap/restore.js';
+export { changeSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from './node/bootstrap/restore.js';
 export {
   nodeId,
   groupId,
@@ -317,7 +317,7 @@ export { compactionOptions, DEFAULT_COMPACTION } from './node/snapshots/compacti
 /** @internal */
 export { RESTORE_TERM_GAP } from './consensus/election/first-entries.js';
 /** @internal */
-export { changeSnapshot, importSnapshot, RESTORE_GAP, type RestoreChange } from './node/bootstrap/restore.js';
+export { importSnapshot } from './node/bootstrap/restore.js';
 /** @internal */
 export {
   encodeResource,
@@ -369,7 +369,19 @@ export {
   BUILD,
 } from './model/versions.js';
 /** @internal */
-export * from './model/snapshot-record.js';
+export {
+  MAX_TAG_BYTES,
+  MAX_REALM,
+  SNAPSHOT_VERSION,
+  CHECKPOINT_VERSION,
+  MANIFEST_VERSION,
+  tagged,
+  isCheckpoint,
+  sameTag,
+  sameResource,
+  encodeSnapshotRecord,
+  decodeSnapshotRecord,
+} from './model/snapshot-record.js';
 /** @internal */
 export {
   isTransfer,

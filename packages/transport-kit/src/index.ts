@@ -16,7 +16,7 @@ export { invalidAddress, type ListenAddress } from './address.js';
 
 // TLS, authentication and access control.
 export type { TlsOptions, ClientTlsOptions, DialTls, Pem } from './security/tls.js';
-export { parseAccessFile } from './security/access-file.js';
+export { formatToken, parseAccessFile } from './security/access-file.js';
 export type { AccessPolicy, CertificateRule } from './security/access-policy.js';
 export { Authenticator, type Caller, type ConnectionCredentials } from './security/authenticator.js';
 export { Gate, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
@@ -83,7 +83,7 @@ export { ServedStream, type StreamSink } from './server/served-stream.js';
 /** @internal */
 export { IdleDetector } from './connection/idle-detector.js';
 /** @internal */
-export { formatToken, narrowPolicy } from './security/access-file.js';
+export { narrowPolicy } from './security/access-file.js';
 /** @internal */
 export { checkPolicy, checkRole } from './security/access-policy.js';
 /** @internal */

@@ -1,6 +1,7 @@
 import { UsageError } from '@lolraft/tool-process-kit';
 import { SCENES } from '@lolraft/tool-playground/scenes';
 import { apiReference } from './api/reference.js';
+import { readStability } from './api/stability.js';
 import { cachedSite } from './cache.js';
 import { BookError } from './errors.js';
 import { collectPages } from './pages/collect.js';
@@ -35,7 +36,7 @@ export function buildBook(options: BuildOptions): Promise<string> {
     if (broken.length > 0) throw new BookError('BROKEN_LINK', 'these links lead to no file:', broken);
 
     console.log('Building the book. This takes a minute or two.');
-    const api = apiReference(readPackages(repository.root));
+    const api = apiReference(readPackages(repository.root), readStability(repository));
     const settings = { base, sidebar: { ...sidebar, '/api/': api.sidebar } };
     const site = await renderSite(repository, { pages: [...pages, ...api.pages], images }, settings, project);
     checkLinks(

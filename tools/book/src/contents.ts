@@ -79,6 +79,7 @@ export const REFERENCE: Parts = {
     'docs/reference/generated/errors.md': 'Error codes',
     'docs/reference/limits.md': 'Limits',
     'docs/reference/guarantees.md': 'Guarantees',
+    'docs/reference/stability.md': 'What is stable',
     'docs/reference/generated/raftctl.md': 'raftctl commands',
     'docs/reference/generated/metrics.md': 'Metrics and alerts',
     'docs/reference/generated/settings.md': 'Settings',

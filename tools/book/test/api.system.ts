@@ -5,6 +5,8 @@ import { readPackages } from '../src/pages/packages.js';
 import { useFolders } from './support/folder.js';
 
 const ENTRY = `
+/** @legacy Use \`open\`. */
+export function openOld(): void {}
 export * from './errors.js';
 export { open, Store, hiddenAtDeclaration } from './store.js';
 /** @internal */
@@ -59,18 +61,41 @@ export class FieldError extends Error { readonly code = 'FIELD'; }
 
 describe('the API reference', () => {
   const folderWith = useFolders();
+  let reference: ReturnType<typeof apiReference>;
   let page = '';
   before(() => {
-    const manifest = { name: '@lolraft/p', description: 'P.', exports: { '.': { types: './dist/src/index.d.ts' } } };
+    const [index, errors] = ['index', 'errors'].map((name) => ({ types: `./dist/src/${name}.d.ts` }));
+    const manifest = {
+      name: '@lolraft/p',
+      description: 'P.',
+      exports: { './errors': errors, '.': index, './old': index },
+    };
     const root = folderWith({
       'packages/p/package.json': JSON.stringify(manifest),
       'packages/p/src/index.ts': ENTRY,
       'packages/p/src/store.ts': STORE,
       'packages/p/src/errors.ts': ERRORS,
     });
-    page = apiReference(readPackages(root, [path.join(root, 'packages/p')])).pages.find(
-      ({ route }) => route === 'api/p',
-    )!.markdown;
+    reference = apiReference(readPackages(root, [path.join(root, 'packages/p')]), [
+      { name: '@lolraft/p', group: 'Usual', isApi: true, description: 'stores' },
+      { name: '@lolraft/p/errors', group: 'Rare', isApi: true, description: 'errors' },
+      { name: '@lolraft/p/old', group: 'Retired', isApi: false, description: '' },
+    ]);
+    page = reference.pages.find(({ route }) => route === 'api/p')!.markdown;
+  });
+
+  it('has only the entries of the API, in their groups', () => {
+    expect(reference.pages.map(({ route }) => route)).to.have.members(['api/index', 'api/p', 'api/p-errors']);
+    expect(reference.sidebar.slice(1)).to.deep.equal([
+      { text: 'Usual', collapsed: false, items: [{ text: 'p', link: '/api/p' }] },
+      { text: 'Rare', collapsed: true, items: [{ text: 'p/errors', link: '/api/p-errors' }] },
+    ]);
+  });
+
+  it('describes a legacy name only after the API', () => {
+    const [api, legacy] = page.split('## Only for old programs');
+    expect(api).to.include('## Store').and.not.include('openOld');
+    expect(legacy).to.include('### openOld').and.include('**Legacy:** Use `open`.');
   });
 
   it('omits what is internal or private', () => {

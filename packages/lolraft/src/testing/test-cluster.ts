@@ -197,7 +197,10 @@ export interface ShardedTestCluster<A extends DeclaredApp> extends Omit<TestClus
   deploy<B extends DeclaredApp>(app: AppWithKeys<B>): Promise<ShardedTestCluster<B>>;
 }
 
-/** A class app on three nodes in memory. */
+/**
+ * A class app on three nodes in memory.
+ * @legacy Use `defineApp` and `TestCluster`.
+ */
 export class ClassTestCluster<A extends App> extends AppClient<A> {
   readonly #cluster: Cluster;
 

@@ -6,4 +6,12 @@ export { METRICS_PROTO } from '../protocol/service.js';
 /** @internal */
 export { METRICS_METHODS, METRICS_SERVICE } from '../protocol/service.js';
 /** @internal */
-export * from '../protocol/limits.js';
+export {
+  MIN_INTERVAL,
+  MAX_INTERVAL,
+  DEFAULT_INTERVAL,
+  MAX_PREFIXES,
+  MAX_GROUPS,
+  MAX_PREFIX,
+  MAX_SERIES,
+} from '../protocol/limits.js';

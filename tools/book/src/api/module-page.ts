@@ -41,13 +41,16 @@ export class ModulePage {
   render(): string {
     const blocks = [this.#index()];
     const deprecated: string[] = [];
-    for (const { name, symbol, deprecation } of this.#exports) {
-      if (deprecation === undefined) blocks.push(`## ${name}`, ...this.#section(symbol));
+    const legacy: string[] = [];
+    for (const { name, symbol, deprecation, isLegacy } of this.#exports) {
+      if (isLegacy) legacy.push(`### ${name}`, ...this.#section(symbol));
+      else if (deprecation === undefined) blocks.push(`## ${name}`, ...this.#section(symbol));
       else
         deprecated.push(
           `- \`${name}\`: ${documentationOf(deprecation).replace('**Deprecated:**', '').replaceAll(/\s+/g, ' ')}`,
         );
     }
+    if (legacy.length > 0) blocks.push('## Only for old programs', ...legacy);
     if (this.#unexported.size > 0)
       blocks.push('## Other types', 'The signatures above use these types. They cannot be imported.');
     // The loop also visits the types that these sections add.
@@ -58,7 +61,9 @@ export class ModulePage {
 
   /** The sections follow the source, which has the main exports first. This list is for looking up a name. */
   #index(): string {
-    const names = this.#exports.flatMap(({ name, deprecation }) => (deprecation === undefined ? name : []));
+    const names = this.#exports.flatMap(({ name, deprecation, isLegacy }) =>
+      deprecation === undefined && !isLegacy ? name : [],
+    );
     const links = names.sort((a, b) => a.localeCompare(b, 'en')).map((name) => `[\`${name}\`](#${name})`);
     return `::: details Exports from A to Z\n${links.join(', ')}\n:::`;
   }

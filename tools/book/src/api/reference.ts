@@ -3,33 +3,46 @@
 import type { DefaultTheme } from 'vitepress';
 import type { Package } from '../pages/packages.js';
 import { type Page, routeOf } from '../pages/page.js';
+import { table } from '../reference/markdown.js';
 import { apiRoute, ModulePage } from './module-page.js';
+import { type ClassifiedEntry, STABILITY } from './stability.js';
 import { readSurface } from './surface.js';
 
-/** Generates an overview, and one page for each importable name that has public exports. */
-export function apiReference(packages: readonly Package[]): { pages: Page[]; sidebar: DefaultTheme.SidebarItem[] } {
-  const surface = readSurface(Object.fromEntries(packages.flatMap(({ entries }) => Object.entries(entries))));
-  const pages: Page[] = [];
-  const items = [{ text: 'Overview', link: '/api/' }];
+/** Generates an overview, and one page for each module of the API, in the groups and the order of `classified`. */
+export function apiReference(
+  packages: readonly Package[],
+  classified: readonly ClassifiedEntry[],
+): { pages: Page[]; sidebar: DefaultTheme.SidebarItem[] } {
+  const api = classified.filter(({ isApi }) => isApi);
+  const surface = readSurface(
+    Object.fromEntries(packages.flatMap(({ entries }) => Object.entries(entries))),
+    new Set(api.map(({ name }) => name)),
+  );
+  const pages = packages.flatMap(({ description, folder, entries }) =>
+    Object.keys(entries)
+      .filter((name) => surface.modules.has(name))
+      .map((name): Page => {
+        const head = `# ${name}\n\n${description} See [how to use it](/${routeOf(`${folder}/README.md`)}.md).`;
+        return {
+          route: apiRoute(name),
+          markdown: `${head}\n\n${new ModulePage(surface, name).render()}\n`,
+          frontMatter: { outline: 2, pageClass: 'api-page' },
+        };
+      }),
+  );
+
+  const sidebar: DefaultTheme.SidebarItem[] = [{ text: 'API reference', items: [{ text: 'Overview', link: '/api/' }] }];
   const overview = [
-    '# API reference\n',
-    'Look up the functions, classes and types of each package. Most programs import only `lolraft`.\n',
-    '| import from | what it is |\n|---|---|',
+    '# API reference',
+    'Look up the functions, classes and types of each package. Most programs import only `lolraft`.',
+    `Entries that are not listed here are [internal, or only for old programs](/${routeOf(STABILITY)}.md).`,
   ];
-  for (const { description, folder, entries } of packages) {
-    const modules = Object.keys(entries).filter((name) => surface.modules.has(name));
-    for (const name of modules) {
-      const head = `# ${name}\n\n${description} See [how to use it](/${routeOf(`${folder}/README.md`)}.md).`;
-      pages.push({
-        route: apiRoute(name),
-        markdown: `${head}\n\n${new ModulePage(surface, name).render()}\n`,
-        frontMatter: { outline: 2, pageClass: 'api-page' },
-      });
-      items.push({ text: name.replace('@lolraft/', ''), link: `/${apiRoute(name)}` });
-    }
-    const links = modules.map((name) => `[\`${name}\`](/${apiRoute(name)}.md)`);
-    if (links.length > 0) overview.push(`| ${links.join('<br>')} | ${description} |`);
+  for (const [position, text] of [...new Set(api.map(({ group }) => group))].entries()) {
+    const modules = api.filter(({ name, group }) => group === text && surface.modules.has(name));
+    const rows = modules.map(({ name, description }) => [`[\`${name}\`](/${apiRoute(name)}.md)`, description]);
+    overview.push(`## ${text}`, table(['import from', 'what it has'], rows));
+    const items = modules.map(({ name }) => ({ text: name.replace('@lolraft/', ''), link: `/${apiRoute(name)}` }));
+    sidebar.push({ text, collapsed: position > 0, items });
   }
-  pages.push({ route: 'api/index', markdown: overview.join('\n') });
-  return { pages, sidebar: [{ text: 'API reference', items }] };
+  return { pages: [...pages, { route: 'api/index', markdown: overview.join('\n\n') }], sidebar };
 }

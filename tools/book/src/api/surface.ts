@@ -7,11 +7,13 @@ export interface Export {
   readonly symbol: ts.Symbol;
   /** The export or declaration that has the tag `@deprecated`. */
   readonly deprecation?: ts.Node | undefined;
+  /** Whether it remains only for old programs, although it is no alias. */
+  readonly isLegacy: boolean;
 }
 
 export interface Surface {
   readonly checker: ts.TypeChecker;
-  /** The public exports of each importable name, in the order of its source. */
+  /** The public exports of each entry of the API, in the order of its source. */
   readonly modules: ReadonlyMap<string, readonly Export[]>;
   /** The symbols that some module exports as internal. */
   readonly internal: ReadonlySet<ts.Symbol>;
@@ -32,8 +34,8 @@ export function createProgram(files: readonly string[], entries: Entries): ts.Pr
   });
 }
 
-/** Reads the exports of these entries. */
-export function readSurface(entries: Entries): Surface {
+/** Reads the exports of these entries. `api` names those that are the API. */
+export function readSurface(entries: Entries, api: ReadonlySet<string>): Surface {
   const program = createProgram(Object.values(entries).flat(), entries);
   const checker = program.getTypeChecker();
   const modules = new Map<string, Export[]>();
@@ -48,9 +50,14 @@ export function readSurface(entries: Entries): Surface {
       const chain = exportChain(checker, exported);
       if (name.endsWith('/internal') || chain.some((node) => hasTag(node, 'internal'))) internal.add(symbol);
       else if (symbol.declarations?.some(isOwn) === true)
-        exports.push({ name: exported.name, symbol, deprecation: chain.find((node) => hasTag(node, 'deprecated')) });
+        exports.push({
+          name: exported.name,
+          symbol,
+          deprecation: chain.find((node) => hasTag(node, 'deprecated')),
+          isLegacy: chain.some((node) => hasTag(node, 'legacy')),
+        });
     }
-    if (exports.length > 0) modules.set(name, exports);
+    if (api.has(name)) modules.set(name, exports);
   }
   return { checker, modules, internal };
 }

@@ -7,7 +7,10 @@ import { rateLimited, type Warn } from './warnings.js';
 
 type ReadArguments<Q> = undefined extends Q ? [query?: Q, options?: ReadOptions] : [query: Q, options?: ReadOptions];
 
-/** A typed client of an app. It finds and follows the leader, and retries calls if that is safe. */
+/**
+ * A typed client of an app. It finds and follows the leader, and retries calls if that is safe.
+ * @legacy Use `defineApp` and `DeclaredClient`.
+ */
 export class AppClient<A extends App> implements AsyncDisposable {
   /** The underlying Raft client, for other operations such as status and membership. */
   readonly client: RaftClient;

@@ -8,11 +8,15 @@ import type { App } from './types.js';
 
 type ClassNode = Omit<RunningNode<unknown, unknown>, 'codec'>;
 
+/** @legacy Use `defineApp` and `DeclaredStartOptions`. */
 export interface StartOptions<A extends App> extends NodeOptions {
   readonly app: A;
 }
 
-/** A running node of a class app, and a client of its cluster. You can call any node. */
+/**
+ * A running node of a class app, and a client of its cluster. You can call any node.
+ * @legacy Use `defineApp` and `DeclaredNode`.
+ */
 export class AppNode<A extends App> extends AppClient<A> {
   /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<unknown, unknown>;

@@ -16,14 +16,20 @@ import { describeProblem, jsonProblem } from './json-problem.js';
 import { UndoLog } from './undo-log.js';
 import { sortedKeys } from '../../group/shard-comparison.js';
 
-/** The result of a command: the key's new value, and the response. */
+/**
+ * The result of a command: the key's new value, and the response.
+ * @legacy Use `shardApp`.
+ */
 export interface Applied<V, R> {
   /** `undefined`: the key has no value any more. */
   readonly value: V | undefined;
   readonly answer: R;
 }
 
-/** An app with one value per key, whose commands each touch one key. Values, commands and responses are JSON. */
+/**
+ * An app with one value per key, whose commands each touch one key. Values, commands and responses are JSON.
+ * @legacy Use `shardApp`.
+ */
 export interface KeyedApp<C, V, R> {
   keyOf(command: C): Key;
   /**
@@ -60,7 +66,10 @@ type Tree<V> = btree.default<Key, V>;
 const newTree = <V>(): Tree<V> =>
   new (interopDefault(btree))<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
+/**
+ * Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys.
+ * @legacy Use `shardApp`.
+ */
 export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): ShardableApp {
   const warn = warnings(options);
   let values = newTree<V>();

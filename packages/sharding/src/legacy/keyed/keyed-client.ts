@@ -14,7 +14,10 @@ import { type KeyedApp, keyedCodec, type KeyedEntries, type KeyedQuery } from '.
 /** The maximum number of values in one response. */
 const PAGE = 1_000;
 
-/** Calls a `keyedApp`. */
+/**
+ * Calls a `keyedApp`.
+ * @legacy Use `shardApp` and `connect`.
+ */
 export class KeyedClient<C, V, R> implements AsyncDisposable {
   /** For the map of shards, and calls of other kinds. */
   readonly shards: ShardClient;
