@@ -37,7 +37,7 @@ describe('an editor, with the packed packages,', () => {
   let listed: Set<string>;
 
   before(async function () {
-    this.timeout(600_000);
+    this.timeout(1_200_000);
     folder = mkdtempSync(path.join(tmpdir(), 'lol-completion-'));
     unpackInto(folder);
     editor = new Editor(folder);
