@@ -162,9 +162,19 @@ describe('an app in Python', function () {
     await refusal(app.install(stored(() => pieces('no JSON'))) as Promise<void>, 'APP_FAILED');
     await app.install(undefined);
     expect(await query(app, 'later')).to.equal('0');
-    const failed = app.apply([add(1, 'a'), add(2, 'a'), command(3, '{}'), add(4, 'a')]) as Promise<unknown>;
+    await app.install(stored(() => pieces('["damaged", null]')));
+    const failed = app.apply([add(1, 'a'), add(2, 'a'), add(3, 'damaged'), add(4, 'a')]) as Promise<unknown>;
     expect(ofClass(await refusal(failed, 'APP_FAILED'), AppFailedError).index).to.equal(3);
     expect(app.lost).to.equal(undefined);
+  });
+
+  it('rejects invalid commands with a response, and continues', async () => {
+    await using bridge = await AppBridge.open({ command: PROGRAM });
+    const app = await bridge.attach();
+    await app.install(undefined);
+    const invalid = ['no JSON', '[]', '{}', '{"name":1,"add":1}', '{"name":"a","add":"1"}', '['.repeat(20_000)];
+    const batch = [...invalid.map((payload, i) => command(i + 1, payload)), add(invalid.length + 1, 'a')];
+    expect((await app.apply(batch)).map(text)).to.deep.equal([...invalid.map(() => 'null'), '1']);
   });
 
   it('serves TCP too', async () => {

@@ -22,10 +22,16 @@ def decode(pieces: Optional[Iterator[bytes]]) -> Totals:
     return dict(json.loads(line) for line in b"".join(pieces or ()).splitlines())
 
 
-def add(totals: Totals, payload: bytes) -> int:
-    command = json.loads(payload)
-    name = command["name"]
-    totals[name] = totals.get(name, 0) + command["add"]
+def add(totals: Totals, payload: bytes) -> Optional[int]:
+    """Returns None for an invalid command. An exception would stop the group on every node."""
+    try:
+        command = json.loads(payload)
+        name, amount = command["name"], command["add"]
+        if not isinstance(name, str) or not abs(amount) < 2**53:
+            return None
+    except (ValueError, TypeError, KeyError, RecursionError):
+        return None
+    totals[name] = totals.get(name, 0) + amount
     return totals[name]
 
 
