@@ -170,13 +170,16 @@ function steps(scale) {
       prepare: () => releasedPrograms('9881a79'),
       resultLines: /upgrade|passed,|FAILED/,
     },
-    {
-      name: 'upgrade-apps',
-      what: 'rolling upgrades and downgrades of each kind of service from the released 121e1bc4, under load',
+    ...[
+      ['upgrade-apps', '121e1bc4'],
+      ['upgrade-latest', '2aeb85ef'],
+    ].map(([name, commit]) => ({
+      name,
+      what: `rolling upgrades and downgrades of each kind of service from the released ${commit}, under load`,
       command: npm('tools/compatibility/test/rolling.system.ts', 'tools/integration/test/upgrade.release.ts'),
-      prepare: () => releasedPrograms('121e1bc4'),
+      prepare: () => releasedPrograms(commit),
       resultLines: /writes|passed,|FAILED/,
-    },
+    })),
     {
       name: 'runbooks',
       what: 'all runbooks in random order under load, on kvs, lock and declared apps, also with shards or SQLite',
