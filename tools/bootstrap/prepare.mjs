@@ -1,6 +1,7 @@
 // npm runs this when it installs lol from git, which is the only chance to build it for that user. npm also runs it
 // after `npm install` in a checkout. There it does nothing, because each script builds what it needs.
 import process from 'node:process';
+import { addDeprecations } from '../packaging/deprecations.mjs';
 import { compileSources } from './compile-sources.mjs';
 import { bundlePrograms } from './programs/bundle.mjs';
 import { appFolders, publishedFolders, readManifest, root, writeManifest } from './projects.mjs';
@@ -13,6 +14,7 @@ const isCheckout = isLinked || (packed === undefined && (command === 'install' |
 if (!isCheckout) {
   const status = compileSources(publishedFolders(), { declaration: true });
   if (status !== 0) process.exit(status);
+  for (const folder of publishedFolders()) addDeprecations(folder);
   try {
     await bundlePrograms(appFolders());
   } catch (error) {
