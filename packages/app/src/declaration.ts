@@ -141,7 +141,7 @@ export interface AppDefinition<
 > {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
   readonly name: string;
-  /** A positive integer; 1 by default. Raise it if a command or the shape of the state changes. */
+  /** A positive integer; 1 by default. With a log of calls, raise it if a command or the state's shape changes. */
   readonly version?: number;
   /** Creates the state of a new cluster: a plain object. Or the result of `sqlite` of `@lolraft/app-sqlite`. */
   readonly state: () => S;
@@ -235,7 +235,7 @@ export interface ReplicationOptions<S, Mode> {
    * could drop a new field of their input. At their timeout, they fail with `VERSION_PENDING`. Default: false.
    */
   readonly waitForVersion?: boolean | undefined;
-  /** A change needs no new version. */
+  /** How long a command or a query may run. A change needs no new version. */
   readonly timeLimits?: TimeLimits | undefined;
 }
 

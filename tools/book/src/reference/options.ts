@@ -4,8 +4,11 @@ import { slug } from 'github-slugger';
 import { code, paragraph, table } from './markdown.js';
 import type { Property, Sources } from './sources.js';
 
-/** Each heading with the place of its options, and their type. */
-const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>> = {
+/** Each heading with the place of its options, and the types that declare them. */
+const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string, ...more: string[]]>> = {
+  defineApp: ['`defineApp(definition)`', 'app/AppDefinition', 'app/ReplicationOptions', 'app/TracingOptions'],
+  Idempotency: ['`idempotency` of `defineApp`', 'app/IdempotencyOptions'],
+  'Time limits': ['`timeLimits` of `defineApp`', 'app/TimeLimits'],
   start: ['`start(options)`; see [start and connect](../start.md)', 'lolraft/DeclaredStartOptions'],
   connect: ['`connect(app, addresses, options)`', 'lolraft/ConnectOptions'],
   Effects: ['`node.handle(name, handler, options)`', 'app/EffectOptions'],
@@ -38,12 +41,12 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string]>>
 /** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
 export function optionsPage(sources: Sources): string[] {
   const headings = new Map<ts.Node, string>();
-  const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type]]) => {
+  const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type, ...more]]) => {
     const files = sources.files.get(path.dirname(type)) ?? [];
     // Required options come first, and those of a lower layer last.
     const rank = ({ isOptional, node }: Property): number =>
       Number(isOptional) * (files.includes(node.getSourceFile()) ? 1 : 2);
-    const options = sources.properties(type).sort((a, b) => rank(a) - rank(b));
+    const options = [type, ...more].flatMap((each) => sources.properties(each)).sort((a, b) => rank(a) - rank(b));
     const own = options.filter(({ node }) => !headings.has(node));
     const inherited = [...new Set(options.flatMap(({ node }) => headings.get(node) ?? []))].map((other) => {
       const names = options.filter(({ node }) => headings.get(node) === other).map(({ name }) => code(name));
