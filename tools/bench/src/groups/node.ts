@@ -45,11 +45,14 @@ async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Wr
   const end = performance.now() + duration;
   const latencies = new Latencies();
   const errors: Record<string, number> = {};
+  let writes = 0;
   const write = async (group: RaftGroup): Promise<void> => {
     for (let now = performance.now(); now < end; now = performance.now()) {
       try {
         await group.write(value);
         latencies.record(performance.now() - now);
+        // The rate is divided by `duration`, and thousands of calls may still be open at its end.
+        if (performance.now() <= end) writes++;
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         errors[error.code] = (errors[error.code] ?? 0) + 1;
@@ -61,7 +64,7 @@ async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Wr
   const busy = Array.from({ length: groups }, (_, i) => host?.group(nameOf(i)) ?? []).flat();
   const calls = busy.filter(serves).flatMap((group) => Array.from({ length: open }, () => group));
   await Promise.all(calls.map(write));
-  return { writes: latencies.count, p99: latencies.summary().p99, errors };
+  return { writes, p99: latencies.summary().p99, errors };
 }
 
 async function handle(request: NodeRequest): Promise<NodeResponse> {
