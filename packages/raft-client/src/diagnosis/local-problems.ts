@@ -55,7 +55,7 @@ export function loadingProblem(node: string): Problem {
 }
 
 export function divergenceProblem(node: string, detail: string): Problem {
-  const advice = byHand('run the same deterministic code on all nodes, and read docs/comparison.md');
+  const advice = byHand('read docs/comparison.md, which says how to find the cause and choose the state to keep');
   return errorOf('diverged', `replicas differ on ${node}`, advice, { detail: withAdvice(detail), impairs: node });
 }
 

@@ -8,7 +8,7 @@ function decode(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder().decode(bytes));
   } catch (error) {
-    throw new InvalidArgumentError(`a message of a recovery is not JSON: ${errorMessage(error)}`);
+    throw new InvalidArgumentError(`an admin message is not JSON: ${errorMessage(error)}`);
   }
 }
 

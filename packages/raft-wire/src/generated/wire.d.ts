@@ -3003,8 +3003,8 @@ export namespace lol {
 
         /**
          * Requests a byte range of the resource `tag`. The response, if any, is `SnapshotChunk` or `SnapshotGone`. Several
-         * pulls may be open, and their receiver keeps no state between them. Repeat one that gets no response; lol has eight
-         * open, and first waits a second. A fetch may resume after a reconnect or restart if the tag, index, term, size and
+         * pulls may be open, and their receiver keeps no state between them. Repeat one that gets no response; lol has 8 to
+         * 128 open, and first waits a second. A fetch may resume after a reconnect or restart if the tag, index, term, size and
          * checksum of the offer are the same.
          */
         class SnapshotPull {
@@ -4844,7 +4844,7 @@ export namespace lol {
         }
 
         /**
-         * Opens, renews or closes a session. Served by the leader. Its id is the index of the entry that opened it. A close
+         * Opens, renews or closes a session. Served by the leader. The response to an open has its id. A close
          * returns as soon as it is in the leader's log, and closing an ended session changes nothing.
          */
         class SessionRequest {

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { fieldsOf, isPlainObject, missingFrom, taskError } from '@lolraft/app/internal';
+import { fieldsOf, hasDatabase, isPlainObject, missingFrom, taskError } from '@lolraft/app/internal';
 import { AppTestError } from '../errors.js';
 import type { StateCopy } from './state-copy.js';
 
@@ -38,9 +38,11 @@ function lacks(object: unknown, path: string): boolean {
  * @throws {AppTestError} `MIGRATION_FAILED`
  */
 export function checkWaitingTasks({ app, machine }: StateCopy, old: DeclaredApp | undefined): void {
+  // A migration in SQL cannot reach the tasks.
+  const advice = hasDatabase(app) ? 'drop them with "raftctl app drop"' : 'rewrite or drop them in a migration';
   for (const task of machine.tasks.values()) {
     if (task.kind === 'cron' || task.error !== undefined) continue;
-    const error = taskError(app, task, 'rewrite or drop them in a migration');
+    const error = taskError(app, task, advice);
     if (error !== undefined && (old === undefined || taskError(old, task) === undefined))
       throw new AppTestError('MIGRATION_FAILED', error);
   }
