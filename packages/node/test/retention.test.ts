@@ -36,7 +36,13 @@ describe('the retention of backups', () => {
   });
 
   it('deletes no history for a mistyped schedule, and does not fill the archive', () => {
-    for (const options of [{ every: 24 }, { every: '24s' }, { every: '24m' }, { every: '24s', retention: '7d' }]) {
+    for (const options of [
+      { every: 24 },
+      { every: 86_400 },
+      { every: '24s' },
+      { every: '24m' },
+      { every: '24s', retention: '7d' },
+    ]) {
       const backups = run(week, options, 50);
       expect(backups).to.include.members(week);
       expect(backups.length).to.be.below(week.length + 11);

@@ -1,3 +1,4 @@
+import { mayLackUnit } from '@lolraft/raft-core/internal';
 import type { BackupSchedule } from './options.js';
 import type { Backup } from './parts.js';
 
@@ -33,7 +34,8 @@ export function retainedBackups(
   const slots = backups.map((backup) => `${backup.version} ${Math.floor((THINNED_BACKUPS * backup.date) / retention)}`);
   return backups.filter(({ date, every: then = every }, position) => {
     const isFirstOfSlot = position + 1 === needed || slots[position] !== slots[position + 1];
-    if (position < recent || (position < needed && (then >= MIN_EVERY || isFirstOfSlot))) return true;
+    const isThinned = then < MIN_EVERY || mayLackUnit(then);
+    if (position < recent || (position < needed && (!isThinned || isFirstOfSlot))) return true;
     return !hasRetention && then > every && Math.abs(now - date) < (keep + 1) * then;
   });
 }
