@@ -284,7 +284,8 @@ export class FrameTransport implements Transport {
         );
       if ((tls.require ?? 'peers') !== (previous.require ?? 'peers') || tls.nodeName !== previous.nodeName)
         throw new InvalidArgumentError(
-          '`require` and `nodeName` cannot change later: set them in `tls` of the constructor of the transport',
+          '`require` and `nodeName` cannot change later: set them in `tls` of the constructor of the transport, ' +
+            'and give a node with `tlsCert` the same values as `tlsRequire` and `tlsNodeName`',
         );
     }
     // Validate before changing anything.

@@ -23,7 +23,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /**
    * The initial members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Pass the same value to each node.
    * With the automatic bootstrap, never change it: together with the name, it identifies the cluster. With the manual
-   * one, it later only lists the nodes to contact if the folder is new. To add, remove or move members, use `raftctl`.
+   * one, it later only gives this node's address, and the nodes to contact if the folder is new.
+   * To add, remove or move members, use `raftctl`.
    */
   readonly members: Readonly<Record<string, string>>;
   /**
