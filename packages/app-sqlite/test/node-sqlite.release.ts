@@ -49,8 +49,9 @@ describe('node:sqlite', function () {
     createFile(file, `${SHOP} ${SHOP_ROWS} INSERT INTO cells VALUES (-0.0, 'a' || char(0) || x'ff', 1e-7); ANALYZE`);
     const program = `
       const { importFile } = await import(${JSON.stringify(new URL('../src/plain/import-file.js', import.meta.url))});
+      const { sqlApp } = await import(${JSON.stringify(new URL('support/app.js', import.meta.url))});
       const [schema, file, folder, sqlite] = process.argv.slice(1);
-      console.log(await importFile(schema, {}, { file, folder, sqlite }));`;
+      console.log(await importFile(sqlApp(schema), { file, folder, sqlite }));`;
     const backupOf = async (node: string, sqlite: string): Promise<Buffer> => {
       const args = ['--input-type=module', '-e', program, SHOP, file, cluster.path(randomUUID()), sqlite];
       return readFileSync((await run(node, args)).stdout.trim());

@@ -120,6 +120,12 @@ describe('the recipes for frameworks', function () {
     write('likes.ts', (files.get('likes.ts') ?? '').replace('+= 1', '+= state.step').replace(': 0', ': 0, step: 10'));
   }
 
+  function expectOnlyMigrationAdvice(): void {
+    expect(output.match(/dev:.*/g)).to.deep.equal([
+      'dev: state.step got its initial value. A deployed cluster needs a migration that creates it',
+    ]);
+  }
+
   async function untilEdited(count: number): Promise<number> {
     let last = count;
     const countsTen = async (): Promise<boolean> => {
@@ -141,7 +147,7 @@ describe('the recipes for frameworks', function () {
     await stop('SIGKILL');
     serve(command);
     expect([await request('likes', 'a'), await request('likes', 'b')]).to.deep.equal([1, count + 10]);
-    expect(output).not.to.include('dev:');
+    expectOnlyMigrationAdvice();
     await stop('SIGKILL');
     serve('npx tsx server.ts', { NODE_ENV: 'production', LOL_ID: 'n1', LOL_MEMBERS: '{"n1":"ws://127.0.0.1:0"}' });
     expect(await request('likes', 'a')).to.equal(10);
@@ -164,7 +170,8 @@ describe('the recipes for frameworks', function () {
     editApp();
     const edited = await untilEdited(1);
     expect(await request('count')).to.equal(edited);
-    expect(output).not.to.match(/dev:|STORAGE_LOCKED|MaxListeners/);
+    expectOnlyMigrationAdvice();
+    expect(output).not.to.match(/STORAGE_LOCKED|MaxListeners/);
   });
 
   it('Next.js checks the types of all recipes, and connects in production', async () => {
