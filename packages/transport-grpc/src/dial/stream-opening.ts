@@ -1,9 +1,9 @@
 import { status } from '@grpc/grpc-js';
 import type { DialTls, Opening, OpeningEvents } from '@lolraft/transport-kit';
-import http2, { type ClientHttp2Session, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
-import net, { type Socket } from 'node:net';
+import http2 from 'node:http2';
+import net from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
-import tls, { type ConnectionOptions } from 'node:tls';
+import tls from 'node:tls';
 import { hostPort, type Destination } from '../address.js';
 import type { BytesMethod } from '../methods.js';
 import type { DialOptions } from '../settings.js';
@@ -51,11 +51,11 @@ export class StreamOpening implements Opening {
   readonly ended: Promise<void>;
   readonly #options: StreamOpeningOptions;
   readonly #events: OpeningEvents;
-  readonly #socket: Socket;
-  #session: ClientHttp2Session | undefined;
-  #stream: ClientHttp2Stream | undefined;
+  readonly #socket: net.Socket;
+  #session: http2.ClientHttp2Session | undefined;
+  #stream: http2.ClientHttp2Stream | undefined;
   #channel: StreamChannel | undefined;
-  #headers: IncomingHttpHeaders = {};
+  #headers: http2.IncomingHttpHeaders = {};
   #isTerminated = false;
   #isOver = false;
   #destroyTimer: NodeJS.Timeout | undefined;
@@ -107,12 +107,12 @@ export class StreamOpening implements Opening {
     let reason = DROPPED;
     const onEnd = (): void => this.#end(reason, true);
     stream.on('error', this.#onError).once('end', onEnd).once('close', onEnd);
-    stream.once('trailers', (trailers: IncomingHttpHeaders) => (reason = statusText(trailers)));
+    stream.once('trailers', (trailers: http2.IncomingHttpHeaders) => (reason = statusText(trailers)));
     stream.once('response', (headers) => this.#onResponse(headers, messages));
     if (firstFrame !== undefined) messages.write(codec.frame(firstFrame));
   }
 
-  #onResponse(headers: IncomingHttpHeaders, messages: MessageStream): void {
+  #onResponse(headers: http2.IncomingHttpHeaders, messages: MessageStream): void {
     if (this.#isTerminated || this.#isOver) return;
     this.#headers = headers;
     const httpStatus = Number(headers[':status']);
@@ -172,17 +172,17 @@ export class StreamOpening implements Opening {
 function openSocket(
   { destination, tls: { secureContext, servername } }: StreamOpeningOptions,
   onReady: () => void,
-): Socket {
+): net.Socket {
   const { host, port, secure } = destination;
   if (!secure) return net.connect({ host, port }, onReady);
-  const options: ConnectionOptions = { host, port, ALPNProtocols: ['h2'], ...(secureContext && { secureContext }) };
+  const options: tls.ConnectionOptions = { host, port, ALPNProtocols: ['h2'], ...(secureContext && { secureContext }) };
   // SNI must not be an IP address (RFC 6066), but the certificate is still checked against `host`.
   if (servername !== undefined || net.isIP(host) === 0) options.servername = servername ?? host;
   return tls.connect(options, () => process.nextTick(onReady));
 }
 
 /** Empty for the status OK. */
-function statusText({ 'grpc-status': code, 'grpc-message': message = '' }: IncomingHttpHeaders): string {
+function statusText({ 'grpc-status': code, 'grpc-message': message = '' }: http2.IncomingHttpHeaders): string {
   if (code === String(status.OK)) return '';
   return percentDecode(String(message)) || `status ${String(code)}`;
 }

@@ -249,7 +249,7 @@ export const DRIVER: readonly Mutant[] = [
     'rule 17',
     'node/group/group-writes',
     'if (host.admitToDisk(',
-    'if (payload.length >= 0 || host.admitToDisk(',
+    'if (bytes >= 0 || host.admitToDisk(',
   ),
   one(
     'an-entry-is-applied-twice',
