@@ -54,6 +54,27 @@ describe('a node whose certificate is revoked', () => {
     expect(findMember(configuration(), node.id)?.store).to.equal(node.disk.store);
   });
 
+  it('gets no notice from a member whose term is not durable yet', async () => {
+    const cluster = await withCertificates();
+    const leader = leaderOf(cluster);
+    const [removed, member] = othersOf(cluster, leader) as [SimNode, SimNode];
+    removed.crash();
+    await change(cluster, { type: 'remove', id: removed.id }, 20 * cluster.consensus.electionTimeoutMax);
+    const { term } = stateOf(member);
+    member.disk.hang();
+    restart(leader, -1_000);
+    await cluster.kernel.run(() => stateOf(member).term > term, cluster.now + 60_000);
+    expect(stateOf(member).term).to.be.above(term);
+    leader.crash();
+
+    removed.start();
+    await pass(cluster);
+    expect(removed.group(0)?.failure).to.equal(undefined);
+    member.disk.resume();
+    await pass(cluster);
+    expect(removed.group(0)?.failure?.code).to.equal('REMOVED');
+  });
+
   it('is removed after its newest certificate, even if the clock of the leader is behind', async () => {
     const cluster = await withCertificates();
     const node = othersOf(cluster, leaderOf(cluster))[0]!;

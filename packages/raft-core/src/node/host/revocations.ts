@@ -115,6 +115,8 @@ export class Revocations {
     const state = this.#groups.get(group)?.consensus.state;
     const removal = state && committedRemoval(state, node);
     if (state === undefined || state.stopped || removal === undefined) return undefined;
+    // The term must be durable first (rule 1). The peer gets the notice for its next message.
+    if (state.hardStateWrite > state.durableHardState) return undefined;
     const { generation } = removal;
     return { type: 'memberRemoved', term: state.term, ...(generation !== undefined && { generation }) };
   }

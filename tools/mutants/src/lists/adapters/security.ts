@@ -13,6 +13,13 @@ export const SECURITY: readonly Mutant[] = [
     'node) !== undefined) return false;',
     'node) !== undefined) return true;',
   ),
+  host(
+    'a-removal-notice-does-not-wait-for-the-term',
+    'rule 1',
+    'revocations',
+    'state.hardStateWrite > state.durableHardState',
+    'state.hardStateWrite < 0',
+  ),
   kit(
     'a-revoked-certificate-makes-calls',
     BREAKS,
