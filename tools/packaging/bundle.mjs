@@ -20,6 +20,6 @@ mkdirSync(target, { recursive: true });
 // Leftovers of another version would shadow the new packages.
 rmSync(path.join(target, 'node_modules'), { recursive: true, force: true });
 writeFileSync(path.join(target, 'package.json'), '{ "private": true, "type": "module" }\n');
-copyPackages(names, target);
+await copyPackages(names, target);
 // Makes the commands in node_modules/.bin. No script of a package has to run.
 npm(['rebuild', '--ignore-scripts'], target);

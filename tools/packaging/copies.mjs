@@ -4,6 +4,7 @@ import path from 'node:path';
 import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
 import { publishedManifest, publishedText } from '../bootstrap/published-form.mjs';
 import { addDeprecations } from './deprecations.mjs';
+import { mergeModules } from './merge-modules.mjs';
 import { publishedPackages } from './packages.mjs';
 
 const packages = publishedPackages();
@@ -65,8 +66,8 @@ function bookFiles(name) {
   return ['llms.txt', 'CHANGELOG.md', ...pages.map((file) => `docs/${file}`)];
 }
 
-/** The published files of a package of this repository: their paths within it. */
-export function publishedFiles(name) {
+/** The files of a package that are published or merged: their paths within it. */
+function publishedFiles(name) {
   const { folder, files } = packages.get(name);
   const present = ALWAYS.filter((file) => existsSync(path.join(folder, file)));
   const all = [...present, ...files.flatMap((entry) => matching(folder, entry))].flatMap((entry) => {
@@ -84,7 +85,7 @@ export function publishedFiles(name) {
 }
 
 /** Copies a built package of this repository into a folder, as it is published. */
-export function copyPublished(name, into) {
+export async function copyPublished(name, into) {
   const { folder } = packages.get(name);
   const book = bookFiles(name);
   for (const file of publishedFiles(name)) {
@@ -99,6 +100,7 @@ export function copyPublished(name, into) {
   const manifest = publishedManifest(readManifest(folder));
   const files = new Set([...manifest.files, ...book.map((file) => file.split('/')[0])]);
   writeManifest(into, { ...manifest, files: [...files] });
+  await mergeModules(into);
 }
 
 /** The folder that Node resolves for a package imported from `from`, or undefined. */
@@ -138,13 +140,13 @@ function copyInstalled(folder, into) {
 }
 
 /** Copies these built packages, and only their dependencies, into the `node_modules` of a folder. */
-export function copyPackages(names, target) {
+export async function copyPackages(names, target) {
   const own = new Map([...packages.values()].map(({ name, folder }) => [folder, name]));
   const destinationOf = (name) => path.join(target, 'node_modules', name);
   for (const folder of needed(names)) {
     const name = own.get(folder);
     if (name !== undefined) {
-      copyPublished(name, destinationOf(name));
+      await copyPublished(name, destinationOf(name));
       continue;
     }
     // Keep the package's location: hoisted, or nested in a package that needs a different version.

@@ -45,7 +45,7 @@ const cwd = process.env.INIT_CWD ?? process.cwd();
 const folder = path.resolve(cwd, target);
 const wanted = named.length > 0 ? named : [...packages.keys()];
 const names = withDependencies(wanted);
-const workspace = stage(names);
+const workspace = await stage(names);
 mkdirSync(folder, { recursive: true });
 // Tarballs of an earlier run would be installed with the new ones.
 for (const old of readdirSync(folder).filter((name) => OURS.test(name))) rmSync(path.join(folder, old));

@@ -11,6 +11,6 @@ if (!/^https?:\/\/./.test(registry) || !URL.canParse(registry)) {
   console.error('usage: npm run release -- --registry URL [OPTIONS OF npm publish]');
   process.exit(2);
 }
-const workspace = stage(withDependencies(publishedPackages().keys()));
+const workspace = await stage(withDependencies(publishedPackages().keys()));
 // A registry that .npmrc names for the scope would win over --registry.
 npm(['publish', '--workspaces', '--loglevel=warn', ...args, `--@lolraft:registry=${registry}`], workspace, 'inherit');

@@ -62,7 +62,7 @@ function finish(name, folder, into) {
 }
 
 /** Builds these packages, by name, and returns a workspace of them. It is removed when the process ends. */
-export function stage(names) {
+export async function stage(names) {
   buildPackages(names);
   const workspace = mkdtempSync(path.join(tmpdir(), 'lol-stage-'));
   process.once('exit', () => rmSync(workspace, { recursive: true, force: true }));
@@ -70,7 +70,7 @@ export function stage(names) {
   for (const name of names) {
     const { folder, dependencies = {} } = packages.get(name);
     const into = path.join(workspace, name);
-    copyPublished(name, into);
+    await copyPublished(name, into);
     const bundleDependencies = Object.keys(BUNDLED).filter((each) => each in dependencies);
     for (const each of bundleDependencies) bundleDependency(each, folder, into);
     if (bundleDependencies.length > 0) writeManifest(into, { ...readManifest(into), bundleDependencies });

@@ -45,7 +45,7 @@ describe('packages in an empty project', () => {
     mkdirSync(where);
     writeFileSync(path.join(where, 'package.json'), '{ "private": true, "type": "module" }\n');
     const scoped = composition.packages.map((name) => `@lolraft/${name}`);
-    copyPackages([...scoped, '@types/node'], where);
+    await copyPackages([...scoped, '@types/node'], where);
     const installed = readdirSync(path.join(where, 'node_modules/@lolraft')).map((name) => `@lolraft/${name}`);
     expect(installed).to.have.members(withDependencies(scoped));
     const source = counterSource(composition, (await freePortRange(3)) - 1);

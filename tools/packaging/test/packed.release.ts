@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { expect } from 'chai';
@@ -7,7 +7,8 @@ import { before, describe, it } from 'mocha';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { type Package, publishedPackages, root } from '../src/workspace.js';
-import { publishedFiles } from './support/scripts.js';
+import { Project } from './support/project.js';
+import { copyPublished } from './support/scripts.js';
 import { type Tarballs, tarballs } from './support/tarballs.js';
 
 /** What a package may contain. */
@@ -71,11 +72,17 @@ describe('packed packages', () => {
   for (const item of packages) {
     const { name } = item;
 
-    it(`${name} contains what users need, and nothing else`, () => {
+    it(`${name} contains what users need, and nothing else`, async () => {
       const contents = contentsOf(item).filter((file) => !BUNDLED.test(file));
       expect(contents.filter((file) => !ALLOWED.some((pattern) => pattern.test(file)))).to.deep.equal([]);
       expect(contents).to.include.members(['package.json', 'README.md', 'LICENSE']);
-      expect(publishedFiles(name), 'what copies have').to.have.members(contents);
+      using project = new Project();
+      const copy = project.path('copy');
+      await copyPublished(name, copy);
+      const copied = readdirSync(copy, { recursive: true, encoding: 'utf8' }).filter((file) =>
+        statSync(path.join(copy, file)).isFile(),
+      );
+      expect(copied, 'what copies have').to.have.members(contents);
       expect(readFileSync(path.join(item.folder, 'LICENSE'), 'utf8')).to.equal(
         readFileSync(path.join(root, 'LICENSE'), 'utf8'),
       );

@@ -75,7 +75,7 @@ function testPlatform(emulator: Emulator): void {
   before(async () => {
     project = new Project();
     node = await emulator.install(project);
-    copyPackages(['lolraft'], project.folder);
+    await copyPackages(['lolraft'], project.folder);
   });
   // A killed `lock run` would leave its command running.
   afterEach(() => Promise.all(children.map((child) => child.stop())));

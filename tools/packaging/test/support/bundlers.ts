@@ -24,9 +24,9 @@ function link(name: string, project: Project): void {
 export function testBundlers(bundlers: Record<string, string>): void {
   let installed: Project;
 
-  before(() => {
+  before(async () => {
     installed = new Project();
-    copyPackages(
+    await copyPackages(
       ['lolraft', '@lolraft/app-sqlite', '@lolraft/lock-client', '@lolraft/transport-grpc'],
       installed.folder,
     );

@@ -3,10 +3,10 @@ import { pathToFileURL } from 'node:url';
 import { root } from '../../src/workspace.js';
 
 interface Copies {
-  /** The files that npm publishes of a package of this repository: their paths within it. */
-  readonly publishedFiles: (name: string) => string[];
+  /** Copies one package of this repository into a folder, as it is published. */
+  readonly copyPublished: (name: string, into: string) => Promise<void>;
   /** Copies these packages, and what they need, and nothing else, into the `node_modules` of a folder. */
-  readonly copyPackages: (names: readonly string[], target: string) => void;
+  readonly copyPackages: (names: readonly string[], target: string) => Promise<void>;
 }
 
 interface RootManifest {
@@ -23,6 +23,6 @@ interface Packages {
 const load = (script: string): Promise<unknown> =>
   import(pathToFileURL(path.join(root, 'tools/packaging', script)).href);
 
-export const { copyPackages, publishedFiles } = (await load('copies.mjs')) as Copies;
+export const { copyPackages, copyPublished } = (await load('copies.mjs')) as Copies;
 export const { derivedFields } = (await load('root-manifest.mjs')) as RootManifest;
 export const { withDependencies } = (await load('packages.mjs')) as Packages;
