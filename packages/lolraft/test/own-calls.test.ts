@@ -93,19 +93,43 @@ describe("a node's calls to itself", () => {
     expect(await problemOf(node)).to.equal(undefined);
   });
 
-  it('need no token after it has joined, or has lost its disk', async () => {
+  async function clusterToJoin() {
     const plain = Object.entries(await freeMembers(['n1', 'n2']));
     const members = Object.fromEntries(plain.map(([id, at]) => [id, at.replace('ws:', 'wss:')]));
     const first = await startWith({ ...secure, access, members: { n1: members['n1']! }, autoRenew: true });
     await first.commands.add();
     const tls = { ca: authority.cert, ...authority.issue('n2') };
-    const join = (folder: string) =>
-      startWith({ id: 'n2', members, join: true, tls, access, folder: nodes.path(folder) });
+    return {
+      join: (folder: string) => startWith({ id: 'n2', members, join: true, tls, access, folder: nodes.path(folder) }),
+      add: () =>
+        first.client.changeMembership([{ type: 'add', id: nodeId('n2'), address: members['n2']!, role: 'learner' }]),
+    };
+  }
+  /** A call with a timeout does not wait for the node to be added. */
+  async function expectRefusal(node: Awaited<ReturnType<typeof startWith>>): Promise<void> {
+    expect((await failure(node.commands.add(undefined, { timeout: 60_000 }))).code).to.equal('PERMISSION_DENIED');
+  }
+
+  it('wait until it has joined, and need no token then, or after it has lost its disk', async () => {
+    const { join, add } = await clusterToJoin();
     const second = await join('first-disk');
-    expect((await failure(second.commands.add())).code).to.equal('PERMISSION_DENIED');
-    await first.client.changeMembership([{ type: 'add', id: nodeId('n2'), address: members['n2']!, role: 'learner' }]);
-    expect(await second.commands.add()).to.equal(2);
+    const early = second.commands.add();
+    await expectRefusal(second);
+    await add();
+    expect([await early, await second.commands.add()]).to.deep.equal([2, 3]);
     await second.close();
-    expect(await (await join('second-disk')).commands.add()).to.equal(3);
+    expect(await (await join('second-disk')).commands.add()).to.equal(4);
+  });
+
+  it('stop waiting for it to join at an abort, or when it closes', async () => {
+    const second = await (await clusterToJoin()).join('disk');
+    const abort = new AbortController();
+    const aborted = failure(second.commands.add(undefined, { signal: abort.signal }));
+    const closed = failure(second.commands.add());
+    await expectRefusal(second);
+    abort.abort();
+    expect(await aborted).to.include({ code: 'ABORTED', outcome: 'not_applied' });
+    await second.close();
+    expect(await closed).to.include({ code: 'CLOSED', outcome: 'not_applied' });
   });
 });

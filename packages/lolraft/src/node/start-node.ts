@@ -5,6 +5,7 @@ import {
   type AppCodec,
   DEFAULT_GROUP,
   type ErrorCode,
+  findMember,
   type MaybePromise,
   type RaftApp,
   RaftError,
@@ -118,5 +119,10 @@ export async function startNode<C, R, Q, A>(
   };
   onState(raft.status());
   raft.events.on('state', onState);
+  if (raft.status().membership.members.some(({ id }) => id === started.host.id)) client.releaseWrites();
+  raft.events.on('configuration', ({ configuration }) => {
+    if (findMember(configuration, started.host.id) !== undefined) client.releaseWrites();
+  });
+  raft.events.on('stopped', () => client.releaseWrites());
   return { ...started, raft, client, codec };
 }
