@@ -4,10 +4,10 @@ import { type CallEnd, SimCluster, type SimNode } from '../../src/sim/index.js';
 import { OutsideHost, outsideDisk } from '../../src/sim/outside-host.js';
 import { agreed, hold, leaderOf, othersOf, split, stateOf, write } from './support.js';
 
-async function threeNodes(autoRenew?: boolean) {
+async function threeNodes(autoRenew?: boolean, consensus = {}) {
   const cluster = new SimCluster({
     seed: 1,
-    consensus: { electionTimeoutMin: 500, electionTimeoutMax: 1_000, snapshotPatience: 3_000 },
+    consensus: { electionTimeoutMin: 500, electionTimeoutMax: 1_000, snapshotPatience: 3_000, ...consensus },
   });
   for (const node of cluster.nodes) node.autoRenew = autoRenew;
   cluster.startAll();
@@ -44,6 +44,17 @@ async function votes(cluster: SimCluster, node: SimNode): Promise<void> {
 describe('a member that returns empty', () => {
   it('is renewed, and votes again', async () => {
     const { cluster, node } = await threeNodes(true);
+    startEmpty(node);
+    await votes(cluster, node);
+  });
+
+  it('is renewed in an idle group, after its host was silent', async () => {
+    const { cluster, node } = await threeNodes(true, { rest: true, checkInterval: Infinity });
+    await cluster.pass(5_000);
+    const beats = cluster.network.hold((from) => from === node.id);
+    await cluster.pass(3_000);
+    node.crash();
+    beats.drop();
     startEmpty(node);
     await votes(cluster, node);
   });

@@ -323,7 +323,6 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
 export function onPeerUp(s: ConsensusState, l: Leadership, peer: NodeId): void {
   const p = l.peers.get(peer);
   if (p === undefined) return;
-  p.isSilent = false;
   p.toProbe(s.log.lastIndex + 1);
   p.hasState = undefined;
   replicate(s, l, peer, p);
@@ -335,6 +334,8 @@ export function onPeerDown(s: ConsensusState, l: Leadership, peer: NodeId): void
   if (p === undefined) return;
   p.rouse(s.now);
   p.isCompanion = false;
+  // Not in `onPeerUp`, which a peer with an empty disk does not reach. It needs heartbeats until it is renewed.
+  p.isSilent = false;
   p.toProbe(s.log.lastIndex + 1);
   markProbeSent(s, l, p);
 }

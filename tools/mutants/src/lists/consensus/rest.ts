@@ -124,6 +124,13 @@ export const REST: readonly Mutant[] = [
     'if (companion.isSilent || timeout > 0) return;',
   ),
   core(
+    'a-host-stays-silent-after-it-reconnects',
+    'liveness',
+    'consensus/replication/replication',
+    '  p.isSilent = false;\n',
+    '',
+  ),
+  core(
     'a-group-that-stops-is-not-named',
     'rule 9: a lost leader is detected',
     'node/group/group-driver',
