@@ -68,7 +68,7 @@ import {
   sentToAll,
 } from './replication/replication.js';
 import { beginEra } from './recovery/forced-recovery.js';
-import { rejectOtherEra } from './recovery/other-eras.js';
+import { notifyAtRecovery, notifyLostMember, rejectOtherEra } from './recovery/other-eras.js';
 import { isImpostor, seatOf, takeSeat } from './identity/seats.js';
 import { scheduleStartupElection } from './election/restart.js';
 import { onExportChanged, onSnapshotReply } from './snapshots/snapshot-offers.js';
@@ -185,12 +185,13 @@ export class Consensus {
     invariant(input.now >= s.now, () => `time went back from ${s.now} to ${input.now}`);
     s.now = input.now;
     const before = s.configurations.current;
-    const { term, leader } = s;
+    const { term, leader, commitIndex } = s;
     this.#dispatch(input);
     if (s.askedReads.size > 0 && (s.term !== term || s.leader !== leader)) failReadIndexRequests(s);
     if (s.leadership !== undefined) this.#afterLeaderStep(s.leadership, before.configuration);
     else if (s.configurations.current !== before) this.#onConfigurationChanged();
     takeSeat(s);
+    if (s.leadership === undefined) notifyAtRecovery(s, commitIndex);
     stopIfRemoved(s);
     dropStaleCompanion(s);
     return this.#takeEffects();
@@ -452,6 +453,7 @@ export class Consensus {
     s.noteOutdated(store, false);
     if (s.leadership === undefined) {
       if (this.#mayDifferInCluster(peer, store)) requestPreVote(s, peer);
+      notifyLostMember(s, peer, store);
       scheduleStartupElection(s);
       return;
     }

@@ -104,6 +104,25 @@ describe('rule 26: a forced recovery', () => {
     expectUnharmed(net, ['c', 'd', 'e']);
   });
 
+  for (const when of ['before', 'after'])
+    it(`stops a lost learner that reaches only a follower, ${when} the recovery`, () => {
+      const net = new Net(FIVE);
+      net.elect('c');
+      change(net, 'c', { type: 'demote', id: nodeId('e') });
+      write(net, 'c', 'X');
+      net.cut(['a', 'b'], ['c', 'd', 'e']);
+      const connect = (): void => {
+        net.uncut('b', 'e');
+        const build = net.node('a').state.peerBuilds.get(nodeId('b'))!;
+        net.step('b', { type: 'peerUp', now: net.now, peer: nodeId('e'), store: net.node('e').store, build });
+      };
+      if (when === 'before') connect();
+      force(net, 'a', [fence(net, 'b')]);
+      net.advance(3_000);
+      if (when === 'after') connect();
+      expectUnharmed(net, ['e']);
+    });
+
   it('is not stopped by an old majority that has removed the survivors', () => {
     const net = recovered();
     change(net, 'c', remove('a'), remove('b'));

@@ -14,7 +14,7 @@ function removedGeneration(s: ConsensusState, id: NodeId, store: StoreId): numbe
 }
 
 /** @returns Whether the peer was removed, and is notified. */
-function notifyIfRemoved(s: ConsensusState, peer: NodeId, store: StoreId): boolean {
+export function notifyIfRemoved(s: ConsensusState, peer: NodeId, store: StoreId): boolean {
   const generation = removedGeneration(s, peer, store);
   if (generation === undefined) return false;
   const isNamed = removalOf(s.configurations.at(s.commitIndex).configuration, peer)?.store === store;

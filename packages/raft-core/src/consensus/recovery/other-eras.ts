@@ -1,10 +1,13 @@
+import { findMember } from '../../model/configuration.js';
 import { eraOf } from '../../model/era.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
 import type { ConsensusMessage } from '../../model/messages.js';
 import { onStoreRefused } from '../identity/identity.js';
 import { seatOf } from '../identity/seats.js';
-import { onMemberRemoved } from '../membership/removal.js';
+import { notifyIfRemoved, onMemberRemoved } from '../membership/removal.js';
 import type { ConsensusState } from '../state.js';
+
+const eraAt = (s: ConsensusState, index: number): number => eraOf(s.log.termAt(index) ?? 0);
 
 /**
  * Rule 26. The members that a recovery has left behind may be a majority of their configuration, and may have changed
@@ -17,7 +20,7 @@ export function rejectOtherEra(s: ConsensusState, from: NodeId, store: StoreId, 
   const isCandidate = m.type === 'preVoteRequest' || m.type === 'voteRequest';
   // An empty node is of no era yet. Another candidate is of the era in which its log ends.
   if (isCandidate ? m.standing === 'none' || eraOf(m.lastTerm) >= era : eraOf(m.term) === era) return false;
-  const isRecovered = s.seated && eraOf(s.log.termAt(s.commitIndex) ?? 0) === era;
+  const isRecovered = s.seated && eraAt(s, s.commitIndex) === era;
   if (isRecovered && seatOf(s, from, store) === 'none') s.send(from, { type: 'memberRemoved', term: s.term });
   return true;
 }
@@ -29,4 +32,19 @@ function rejectLaterEra(s: ConsensusState, from: NodeId, store: StoreId, m: Cons
   if (m.type === 'storeRefused') onStoreRefused(s, from, store, m);
   // Rule 22 rejects a sender that does not know this store, without adopting its term.
   return !('seat' in m && m.seat === 'none');
+}
+
+/**
+ * After a recovery, followers notify removed members too. A lost learner sends nothing unprompted, and does not dial
+ * the new leader if the old majority has removed that.
+ */
+export function notifyLostMember(s: ConsensusState, peer: NodeId, store: StoreId): void {
+  if (eraAt(s, s.commitIndex) > 0 && peer !== s.leader && findMember(s.configuration, peer) === undefined)
+    notifyIfRemoved(s, peer, store);
+}
+
+/** Notifies the lost members that were connected before this follower committed the recovery. */
+export function notifyAtRecovery(s: ConsensusState, previousCommit: number): void {
+  if (eraOf(s.term) > 0 && eraAt(s, s.commitIndex) > eraAt(s, previousCommit))
+    for (const [peer, store] of s.peerStores) notifyLostMember(s, peer, store);
 }

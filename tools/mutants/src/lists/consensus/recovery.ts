@@ -13,6 +13,13 @@ export const RECOVERY: readonly Mutant[] = [
     "if (isRecovered && s.role === 'leader' && ",
   ),
   core(
+    'a-follower-does-not-stop-a-lost-learner',
+    'rule 26',
+    'recovery/other-eras',
+    'eraAt(s, s.commitIndex) > 0 &&',
+    'eraAt(s, s.commitIndex) < 0 &&',
+  ),
+  core(
     'a-lost-member-adopts-the-new-era',
     'rule 26',
     'recovery/other-eras',
