@@ -1,4 +1,4 @@
-import fs, { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import fs, { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -185,12 +185,17 @@ for (const storage of STORAGE_NAMES)
         expect(prompting.err.join('\n')).to.match(/on EVERY member/);
         expect((await ctl('log', 'skip', cluster.directory('n1'), index)).err).to.match(/confirmed.*--yes/);
         const before = await dump('n1', '--payload');
+        const record = path.join(cluster.directory('n2'), 'state/main/running-call.json');
+        await mkdir(path.dirname(record), { recursive: true });
+        await writeFile(record, JSON.stringify([{ cause: 'crashed', code: '', what: 'x', group: 'main', index: 1 }]));
 
         for (const id of ['n1', 'n2', 'n3']) {
           const { code, out, err } = await ctl('log', 'skip', cluster.directory(id), index, '--yes');
+          expect(err.includes('has stopped during x, which is not skipped')).to.equal(id === 'n2');
           expect(code, err).to.equal(0);
           expect(out).to.match(/does nothing now; the original, a command of 6 bytes, is in .*skipped-main-\d+\.entry/);
         }
+        expect(await readFile(record, 'utf8'), 'the record of another entry').to.include('crashed');
         const backup = await readFile(path.join(cluster.directory('n1'), `skipped-main-${index}.entry`));
         expect(text(EntryBatch.decode(Number(index), new Uint8Array(backup)).payload(Number(index)))).to.equal(
           'poison',

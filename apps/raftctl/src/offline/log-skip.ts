@@ -77,8 +77,10 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   await format.replaceEntry(directory, stored, index, (entry) =>
     failedTimer === undefined ? NOOP : { ...entry, payload: failedTimer },
   );
-  // The next start would name the skipped entry again.
-  incidents.deleteFile();
+  // The next start would name the skipped entry again. The record of another entry must still guard the next call.
+  const last = incidents.read().at(-1);
+  if (last?.group === undefined || (last.group === group && last.index === index)) incidents.deleteFile();
+  else terminal.note(`raftctl: warning: this node has stopped during ${last.what}, which is not skipped`);
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
