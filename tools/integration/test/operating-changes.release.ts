@@ -6,6 +6,7 @@ import { defineApp, start, Table } from 'lolraft';
 import { describe, it } from 'mocha';
 import {
   type State,
+  archive,
   archivedLog,
   backups,
   cluster,
@@ -48,6 +49,22 @@ describe('operating an app that replicates changes', function () {
     await rejects(exported('--before', index), /exporting entry \d+ of \d{4}-.* cluster .*before the app's initial/s);
     expect(await restored(app, { before: index })).to.deep.equal([0]);
     expect(await restored(app)).to.deep.equal([0, 1]);
+  });
+
+  it('reports a migration that fails on restored data, which a fitting build then serves', async () => {
+    await listen('n1');
+    await (await deploy(notes('memory', []))).commands.add(1);
+    await stopArchived();
+    rmSync(cluster.path('n1'), { recursive: true });
+    const refuse = (): never => {
+      throw new Error('an old row');
+    };
+    const failing = notes('memory', [], { migrations: { strict: { rows: { rows: refuse } } } });
+    await Promise.all([
+      deploy(failing, 'n1', { bootstrap: 'manual' }),
+      rejects(raftctl('init', '--from', archive()), /does not serve the backup: .*strict.*deploy a build that fits/),
+    ]);
+    expect(await (await deploy(notes('memory', ['double']))).queries.all()).to.deep.equal([2]);
   });
 
   it('reaches shards only through a cluster that logs calls', async () => {

@@ -73,6 +73,9 @@ export async function findRestorePoint(
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   for (const child of history.children.filter((each) => !hasData(each)))
     options.warn(`${historyText(child)} has continued this history, but has no backup, so its writes are not restored`);
+  if (target.at === undefined && target.before === undefined)
+    for (const child of history.children.filter(hasData))
+      options.warn(`${historyText(child)} has continued this history. Its writes are restored only if you choose it`);
   const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');

@@ -23,6 +23,7 @@ import { backupSummary } from './backup.js';
 import { clockProblems } from './clocks.js';
 import { isWaitingError } from './waiting.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
+import { loadingProblem } from './local-problems.js';
 
 interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -164,6 +165,8 @@ function availabilityProblems(
   flags: string,
 ): Problem[] {
   if (own !== undefined && !members.some(({ id }) => id === own.id)) {
+    // A new member learns its configuration from its first snapshot.
+    if (isLoading(own)) return [{ ...loadingProblem(own.id), subject: own.id }];
     const advice =
       `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
       'there. Only a new node needs';

@@ -4,6 +4,7 @@ import {
   type ClientConnection,
   DeadlineExceededError,
   IdentityMismatchError,
+  type NodeStatus,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { isLoading, statusesOf } from '@lolraft/raft-client/internal';
@@ -100,19 +101,31 @@ export class ClusterRestore {
     this.#note(`${id} verifies ${sent} bytes`);
   }
 
-  /** @returns The leader, once it has applied an entry after the backup. A majority has the backup then. */
+  /**
+   * Also waits for the app's migrations, but a slow one is no failure.
+   * @returns The leader, once it has applied an entry after the backup. A majority has the backup then.
+   */
   async #awaitServing(address: string, { clusterId, index }: RestoreResult): Promise<string> {
     let activeAt = performance.now();
     const timeout = this.#call.namedTimeout ?? INIT_TIMEOUT + IMPORT_FACTOR * (activeAt - (this.#startedAt ?? 0));
     const unfinished = `cluster ${clusterId} does not serve the backup`;
+    let migratingLeader: string | undefined;
     while (!this.#signal.aborted && performance.now() - activeAt < timeout) {
       await sleep(RETRY_MS);
       const statuses = statusesOf(await this.#init.survey()).filter((status) => status.clusterId === clusterId);
       const failed = statuses.find(({ failure }) => failure !== undefined);
       if (failed !== undefined) throw new UnavailableError(`${unfinished}: ${failed.id}: ${failed.failure}`, 'unknown');
       // Behind a proxy or a forwarded port, only followers may respond.
-      const { leader, appliedIndex = 0 } = statuses.find(({ role }) => role === 'leader') ?? statuses[0] ?? {};
-      if (leader !== undefined && appliedIndex > index) return leader;
+      const {
+        leader,
+        appliedIndex = 0,
+        problems = [],
+      } = statuses.find(({ role }) => role === 'leader') ?? statuses[0] ?? {};
+      if (leader !== undefined && appliedIndex > index) {
+        refuseFailedMigration(unfinished, problems);
+        if (!problems.some(({ kind }) => kind === 'migrating')) return leader;
+        migratingLeader = leader;
+      }
       if (statuses.some(isLoading)) activeAt = performance.now();
       const node = statuses.length === 0 ? await this.#init.waitingAt(address) : undefined;
       if (node !== undefined && node.running === undefined)
@@ -121,10 +134,23 @@ export class ClusterRestore {
           'not_applied',
         );
     }
+    if (migratingLeader !== undefined) {
+      this.#call.terminal.note('raftctl: warning: the migrations have not ended yet: see "raftctl status"');
+      return migratingLeader;
+    }
     throw new DeadlineExceededError(
       'unknown',
       `${unfinished} yet: read the log of ${address}, and start all members. If "raftctl status" then says that ` +
         'they wait, run this command again',
     );
   }
+}
+
+function refuseFailedMigration(unfinished: string, problems: NonNullable<NodeStatus['problems']>): void {
+  const failed = problems.find(({ kind, severity }) => kind === 'migration' && severity === 'error');
+  if (failed !== undefined)
+    throw new UnavailableError(
+      `${unfinished}: ${failed.text}. The data is restored: keep the directories, and deploy a build that fits it`,
+      'unknown',
+    );
 }
