@@ -56,6 +56,11 @@ function write(net: Net, leader: string, text: string): void {
   net.advance(300);
 }
 
+function peerUp(net: Net, at: string, peer: string): void {
+  const build = net.node('a').state.peerBuilds.get(nodeId('b'))!;
+  net.step(at, { type: 'peerUp', now: net.now, peer: nodeId(peer), store: net.node(peer).store, build });
+}
+
 /** All have X. Then c, d and e are cut off, and commit Y. */
 function split(): Net {
   const net = new Net(FIVE);
@@ -113,8 +118,7 @@ describe('rule 26: a forced recovery', () => {
       net.cut(['a', 'b'], ['c', 'd', 'e']);
       const connect = (): void => {
         net.uncut('b', 'e');
-        const build = net.node('a').state.peerBuilds.get(nodeId('b'))!;
-        net.step('b', { type: 'peerUp', now: net.now, peer: nodeId('e'), store: net.node('e').store, build });
+        peerUp(net, 'b', 'e');
       };
       if (when === 'before') connect();
       force(net, 'a', [fence(net, 'b')]);
@@ -122,6 +126,19 @@ describe('rule 26: a forced recovery', () => {
       if (when === 'after') connect();
       expectUnharmed(net, ['e']);
     });
+
+  it('lets a fenced follower notify nobody, because a removed id may have returned', () => {
+    const net = recovered();
+    net.uncut('b', 'd');
+    const notices = (): number => {
+      const before = net.messages('memberRemoved', 'b').length;
+      peerUp(net, 'b', 'd');
+      return net.messages('memberRemoved', 'b').length - before;
+    };
+    expect(notices()).to.equal(1);
+    fence(net, 'b');
+    expect(notices()).to.equal(0);
+  });
 
   it('is not stopped by an old majority that has removed the survivors', () => {
     const net = recovered();

@@ -9,6 +9,9 @@ import type { ConsensusState } from '../state.js';
 
 const eraAt = (s: ConsensusState, index: number): number => eraOf(s.log.termAt(index) ?? 0);
 
+/** Whether this node has committed the recovery that began its era. Until then, its configuration may be stale. */
+const isRecovered = (s: ConsensusState): boolean => s.seated && eraAt(s, s.commitIndex) === eraOf(s.term);
+
 /**
  * Rule 26. The members that a recovery has left behind may be a majority of their configuration, and may have changed
  * it since. So the era decides, and not the id.
@@ -20,8 +23,7 @@ export function rejectOtherEra(s: ConsensusState, from: NodeId, store: StoreId, 
   const isCandidate = m.type === 'preVoteRequest' || m.type === 'voteRequest';
   // An empty node is of no era yet. Another candidate is of the era in which its log ends.
   if (isCandidate ? m.standing === 'none' || eraOf(m.lastTerm) >= era : eraOf(m.term) === era) return false;
-  const isRecovered = s.seated && eraAt(s, s.commitIndex) === era;
-  if (isRecovered && seatOf(s, from, store) === 'none') s.send(from, { type: 'memberRemoved', term: s.term });
+  if (isRecovered(s) && seatOf(s, from, store) === 'none') s.send(from, { type: 'memberRemoved', term: s.term });
   return true;
 }
 
@@ -39,7 +41,7 @@ function rejectLaterEra(s: ConsensusState, from: NodeId, store: StoreId, m: Cons
  * the new leader if the old majority has removed that.
  */
 export function notifyLostMember(s: ConsensusState, peer: NodeId, store: StoreId): void {
-  if (eraAt(s, s.commitIndex) > 0 && peer !== s.leader && findMember(s.configuration, peer) === undefined)
+  if (eraOf(s.term) > 0 && isRecovered(s) && peer !== s.leader && findMember(s.configuration, peer) === undefined)
     notifyIfRemoved(s, peer, store);
 }
 
