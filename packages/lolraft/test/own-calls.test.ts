@@ -125,11 +125,12 @@ describe("a node's calls to itself", () => {
     const second = await (await clusterToJoin()).join('disk');
     const abort = new AbortController();
     const aborted = failure(second.commands.add(undefined, { signal: abort.signal }));
-    const closed = failure(second.commands.add());
+    const closed = Array.from({ length: 99 }, () => failure(second.commands.add()));
     await expectRefusal(second);
+    expect((await failure(second.commands.add())).code, 'above the limit').to.equal('PERMISSION_DENIED');
     abort.abort();
     expect(await aborted).to.include({ code: 'ABORTED', outcome: 'not_applied' });
     await second.close();
-    expect(await closed).to.include({ code: 'CLOSED', outcome: 'not_applied' });
+    for (const error of await Promise.all(closed)) expect(error).to.include({ code: 'CLOSED', outcome: 'not_applied' });
   });
 });

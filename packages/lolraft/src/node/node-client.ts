@@ -15,6 +15,8 @@ import type { CheckedOptions } from './options.js';
 
 /** Milliseconds; the longest that timers can wait. */
 const NO_TIMEOUT = 2 ** 31 - 1;
+/** The most writes that wait for the node to be added. The limits of the client do not count them. */
+const MAX_WAITING = 100;
 
 /**
  * The client of a node. The first members of a cluster may start minutes apart, so the default timeout does not apply
@@ -26,6 +28,7 @@ export class NodeClient extends RaftClient {
   /** Resolves once the node is a member, or the client closes. Undefined if no write waits for that. */
   #added: Promise<void> | undefined;
   #resolveAdded: (() => void) | undefined;
+  #waiting = 0;
 
   constructor(options: RaftClientOptions) {
     super(options);
@@ -71,7 +74,7 @@ export class NodeClient extends RaftClient {
     return {
       resolve: (answer) => end.resolve(answer),
       reject: (error, request) => {
-        if (error instanceof PermissionDeniedError && error.outcome === 'not_applied')
+        if (error instanceof PermissionDeniedError && error.outcome === 'not_applied' && this.#waiting++ < MAX_WAITING)
           raceAbort(added, options?.signal)
             .then(() => this.writeThen(request.payload, options, end))
             .catch((failure: unknown) => end.reject(failure, request));
