@@ -122,7 +122,7 @@ const SERVICE_CALL_OPTIONS = { ...SERVICE_STREAM_OPTIONS, waits: true };
  * have been applied is not retried, unless you mark it as idempotent.
  *
  * Calls are pipelined over one connection to the leader, in the order in which you make them. Calls made in one turn
- * of the event loop are sent together. When the leader changes, a later call can overtake a pending one.
+ * of the event loop are sent together. A later call can overtake one that is retried or forwarded.
  */
 export class RaftClient implements AsyncDisposable {
   readonly #options: CheckedOptions;

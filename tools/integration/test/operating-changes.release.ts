@@ -62,7 +62,7 @@ describe('operating an app that replicates changes', function () {
     const failing = notes('memory', [], { migrations: { strict: { rows: { rows: refuse } } } });
     await Promise.all([
       deploy(failing, 'n1', { bootstrap: 'manual' }),
-      rejects(raftctl('init', '--from', archive()), /does not serve the backup: .*strict.*deploy a build that fits/),
+      rejects(raftctl('init', '--from', archive()), /has the data, but a migration has failed: read the log of n1/),
     ]);
     expect(await (await deploy(notes('memory', ['double']))).queries.all()).to.deep.equal([2]);
   });

@@ -60,6 +60,8 @@ describe('the histories of an archive', function () {
     }
     expect((await listHistories(cluster.archive)).map((each) => each.parent?.id)).to.eql([undefined, parent, parent]);
     expect(cluster.output).to.match(new RegExp(`${children[0]}.* Its writes are restored only if you choose it`));
+    await cluster.restored({ cluster: parent, at: new Date() });
+    expect(cluster.output).to.match(new RegExp(`${children[1]}.* Its writes are restored only if you choose it`));
     await rejects(cluster.restored(), new RegExp(`cluster: ${children.join('.*')}`));
     await cluster.waits('several clusters', { backup: { ...cluster.backup, restoreIfEmpty: true } });
   });

@@ -85,7 +85,7 @@ export async function chooseHistory(archive: Archive, limits: Point, choice: Cho
   const [only] = fitting;
   if (only !== undefined && fitting.size === 1 && hasBegun(only)) return only;
   throw new InvalidArgumentError(
-    `${archive.location} has several clusters, so choose one with --cluster of "raftctl init --from", ` +
+    `${archive.location} has several clusters, so choose one with --cluster of raftctl, ` +
       'or with restore.cluster: ' +
       endsText(all.filter((each) => (fitting.size > 1 ? fitting.has(each) : candidates.includes(each)))),
   );

@@ -73,7 +73,7 @@ export async function findRestorePoint(
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   for (const child of history.children.filter((each) => !hasData(each)))
     options.warn(`${historyText(child)} has continued this history, but has no backup, so its writes are not restored`);
-  if (target.at === undefined && target.before === undefined)
+  if (target.before === undefined && limits.date > end.date)
     for (const child of history.children.filter(hasData))
       options.warn(`${historyText(child)} has continued this history. Its writes are restored only if you choose it`);
   const hasShards = history.backups[0]?.version === SHARDS;
@@ -81,7 +81,7 @@ export async function findRestorePoint(
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
   if (limits.index > end.index && target.before !== undefined)
     throw new InvalidArgumentError(`${archive.location} ends earlier, at ${pointText(end)}`);
-  if (limits.date > end.date && target.at !== undefined) options.warn(`the archive ends earlier, at ${pointText(end)}`);
+  if (limits.date > end.date && target.at !== undefined) options.warn(`the history ends earlier, at ${pointText(end)}`);
   const backup = await intactBackup(
     archive,
     history.backups.filter((each) => isWithin(each, limits)),

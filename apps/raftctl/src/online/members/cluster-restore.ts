@@ -4,7 +4,6 @@ import {
   type ClientConnection,
   DeadlineExceededError,
   IdentityMismatchError,
-  type NodeStatus,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { isLoading, statusesOf } from '@lolraft/raft-client/internal';
@@ -39,7 +38,7 @@ export class ClusterRestore {
     this.#signal = namedTimeout === undefined ? new AbortController().signal : AbortSignal.timeout(namedTimeout);
   }
 
-  /** @throws {RaftError} with the outcome `unknown` if the cluster may have been created, else `not_applied`. */
+  /** @throws {RaftError} with the outcome `unknown` if it is not known whether the cluster serves the backup. */
   async run(): Promise<InitResult> {
     let created: { readonly address: string; readonly node: WaitingNode; readonly result: RestoreResult } | undefined;
     try {
@@ -122,7 +121,12 @@ export class ClusterRestore {
         problems = [],
       } = statuses.find(({ role }) => role === 'leader') ?? statuses[0] ?? {};
       if (leader !== undefined && appliedIndex > index) {
-        refuseFailedMigration(unfinished, problems);
+        if (problems.some(({ kind, severity }) => kind === 'migration' && severity === 'error'))
+          throw new UnavailableError(
+            `cluster ${clusterId} has the data, but a migration has failed: read the log of ${leader}. ` +
+              'Keep the directories, and deploy a build without that migration, or with a corrected one',
+            'not_applied',
+          );
         if (!problems.some(({ kind }) => kind === 'migrating')) return leader;
         migratingLeader = leader;
       }
@@ -144,13 +148,4 @@ export class ClusterRestore {
         'they wait, run this command again',
     );
   }
-}
-
-function refuseFailedMigration(unfinished: string, problems: NonNullable<NodeStatus['problems']>): void {
-  const failed = problems.find(({ kind, severity }) => kind === 'migration' && severity === 'error');
-  if (failed !== undefined)
-    throw new UnavailableError(
-      `${unfinished}: ${failed.text}. The data is restored: keep the directories, and deploy a build that fits it`,
-      'unknown',
-    );
 }
