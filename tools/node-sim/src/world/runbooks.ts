@@ -143,7 +143,11 @@ async function tryRestore(cluster: Cluster, method: RestoreMethod, point: Restor
       ...(method === 'init' ? ['--from', ARCHIVE_URL, ...flagsOf(point)] : []),
     );
     cluster.lines.push(notes);
-    if (!ok) return await Promise.race([started.then((failure) => failure ?? notes), world.sleep(1).then(() => notes)]);
+    // A point after several interrupted attempts counts as a failed migration until the next one. The operator keeps
+    // the directories, as `init` says. The scenario still requires the cluster to serve.
+    const isCreated = ok || (await hasFailedMigration(cluster));
+    if (!isCreated)
+      return await Promise.race([started.then((failure) => failure ?? notes), world.sleep(1).then(() => notes)]);
     cluster.settings = { ...settings, restore: undefined };
   }
   return await Promise.race([started, world.sleep(MINUTE).then(() => 'the members wait')]);
@@ -172,4 +176,9 @@ export async function verifyArchive(target: Target): Promise<void> {
   const { output, notes } = await raftctl<Report>(target, 'archive', 'verify', ARCHIVE_URL);
   const [damage] = output?.clusters.flatMap(({ damaged }) => damaged) ?? [notes];
   if (damage !== undefined) throw new Violation(`damaged archive: ${damage}`);
+}
+
+async function hasFailedMigration(cluster: Cluster): Promise<boolean> {
+  if (cluster.nodes.size === 0) return false;
+  return (await statusOf(cluster))?.problems.some(({ kind }) => kind === 'migration') === true;
 }
