@@ -316,7 +316,8 @@ function steps(scale) {
     {
       name: 'release',
       what: 'the release checks, and also every package manager with tarballs, and every npm with the git URL',
-      command: npm('--tiers=release'),
+      // One process at a time would take hours.
+      command: ['npm', 'run', '--silent', 'test:all', '--', '--tiers=release'],
       env: { LOL_ALL_INSTALLS: '1' },
       resultLines: /installs|passed,|FAILED/,
     },
