@@ -86,7 +86,8 @@ const LAST_LOAD = 20_000;
       await sampleUntil(from + round * ROUND, role === 'leader' ? spared : other);
       const kind = kinds[round - 1];
       if (round === ROUNDS) await faults.deploy(random.shuffled(IDS));
-      else if (kind === 'deploy') await faults.deploy([target, other]);
+      // A leader that lacks a migration would hand over at once.
+      else if (kind === 'deploy') await faults.deploy([target, other], role === 'follower');
       else {
         if (kind === 'kill a leader') await faults.makeLeader(target);
         await faults.kill(target, random.between(0, MAX_DOWNTIME));

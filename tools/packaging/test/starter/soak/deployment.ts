@@ -35,6 +35,7 @@ export class Deployment implements AsyncDisposable {
   bucket!: Bucket;
   /** The price of a seat in the newest build. Each build has its own. */
   price = FIRST_PRICE;
+  #migrations = 0;
   readonly #project = emptyProject();
   readonly #cleanups: (() => unknown)[] = [];
 
@@ -147,12 +148,11 @@ export class Deployment implements AsyncDisposable {
     return output;
   }
 
-  /** Builds changed code with a new migration, whose name it returns. */
-  async buildNext(): Promise<string> {
+  /** Builds changed code and returns the name of its new migration, if any. */
+  async buildNext(migrates: boolean): Promise<string | undefined> {
     edit(this.#project, 'src/app.ts', `PRICE = ${this.price};`, `PRICE = ${++this.price};`);
-    const number = this.price - FIRST_PRICE;
-    const name = `${String(number).padStart(4, '0')}_note`;
-    addMigration(this.#project, name, `ALTER TABLE users ADD note${number} text`);
+    const name = migrates ? `${String(++this.#migrations).padStart(4, '0')}_note` : undefined;
+    if (name !== undefined) addMigration(this.#project, name, `ALTER TABLE users ADD note${this.#migrations} text`);
     await buildServer(this.#project, String(this.price));
     return name;
   }

@@ -37,11 +37,11 @@ export class Faults {
     this.kills++;
   }
 
-  async deploy(ids: readonly string[]): Promise<void> {
+  async deploy(ids: readonly string[], migrates = true): Promise<void> {
     const deployment = this.#deployment;
     const { nodes } = deployment;
-    const migration = await deployment.buildNext();
-    this.#print(`deploy of ${migration} to ${ids.join(', ')}`);
+    const migration = await deployment.buildNext(migrates);
+    this.#print(`deploy of ${migration ?? 'code'} to ${ids.join(', ')}`);
     for (const id of ids) {
       await deployment.raftctl(`can-stop ${id} --wait`);
       this.#load.route(id, false);
@@ -49,8 +49,10 @@ export class Faults {
       await deployment.start(id);
       await this.#serveAgain(id);
     }
-    const isApplied = IDS.some((id) => nodes.log(id).includes(`the migration ${migration} is applied`));
-    expect(isApplied, `${migration} is applied`).to.equal(true);
+    if (migration !== undefined) {
+      const isApplied = IDS.some((id) => nodes.log(id).includes(`the migration ${migration} is applied`));
+      expect(isApplied, `${migration} is applied`).to.equal(true);
+    }
     if (ids.length === IDS.length)
       await until(() => this.#load.payers.every(({ wallet }) => wallet?.price === deployment.price), 'the new price');
     this.deploys++;
