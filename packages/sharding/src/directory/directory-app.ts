@@ -23,11 +23,22 @@ export function directoryApp(
   initialMap: ShardMap = EMPTY_MAP,
   isNewService = (): boolean => false,
 ): CodedApp<MapChange, MapChanged, MapQuery, ShardMap | undefined> {
+  return observedDirectoryApp(initialMap, isNewService);
+}
+
+/** @param onBootstrap Called if a build that also writes an initial policy has created the map. */
+export function observedDirectoryApp(
+  initialMap: ShardMap,
+  isNewService: () => boolean,
+  onBootstrap?: () => void,
+): ReturnType<typeof directoryApp> {
   let map = initialMap;
   return typedApp(
     {
       apply: (change: MapChange) => {
         const changed = changeOrRefuse(map, change);
+        // Builds without policies do not have `withStores`.
+        if (map.epoch === 0 && change.type === 'withStores' && change.change.type === 'found') onBootstrap?.();
         map = changed.map;
         return changed.result;
       },

@@ -46,6 +46,8 @@ export interface HostAgentOptions {
     /** The initial split keys. */
     readonly cuts?: () => MaybePromise<readonly Key[]>;
   };
+  /** Whether this host's replica has applied the creation of the map. Then it can set the initial policy too. */
+  readonly hasAppliedBootstrap: () => boolean;
   /** The policy of a new service. */
   readonly policy?: Partial<ShardPolicy> | undefined;
   readonly zone?: string;
@@ -138,7 +140,7 @@ export class HostAgent {
     this.#removal = removalOf(map, host);
     if (this.#removal === undefined) await this.#refuseDuplicate(map);
     else this.#options.warn('removed', this.#removal);
-    await note.record(map);
+    await note.record(map, this.#options.hasAppliedBootstrap());
     if (map.epoch === 0) {
       this.#bootstrappedAt = this.#confirmedAt;
       await this.#raiseVersion();

@@ -146,8 +146,8 @@ export class HostNote {
   }
 
   /** Call it only with a map that has no conflict. @throws {RaftError} if the disk fails. */
-  async record(map: ShardMap): Promise<void> {
-    const isNewService = map.epoch === 0 || (this.isNewService && map.policy === undefined);
+  async record(map: ShardMap, hasAppliedBootstrap = false): Promise<void> {
+    const isNewService = map.epoch === 0 || ((this.isNewService || hasAppliedBootstrap) && map.policy === undefined);
     const hosts = hostsToNote(map);
     const noted = this.knownHosts.epoch;
     const isCurrent = JSON.stringify(hosts) === JSON.stringify(this.#stored.hosts) && map.epoch - noted < EPOCH_LAG;

@@ -16,10 +16,10 @@ import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
-import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
+import { DIRECTORY, observedDirectoryApp } from '../directory/directory-app.js';
 import { mapService } from '../directory/map-service.js';
 import { checkPolicy } from '../directory/policy.js';
-import { isLaterGroup } from '../directory/shard-map.js';
+import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
 import type { MoveStatus } from '../group/orders.js';
 import { encodeShardQuery } from '../group/orders.js';
 import { ShardApp } from '../group/shard-app.js';
@@ -101,7 +101,8 @@ export class ShardRuntime implements AsyncDisposable {
   readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
   readonly #apps = new Map<string, ShardApp>();
-  #directoryApp: ReturnType<typeof directoryApp> | undefined;
+  #directoryApp: ReturnType<typeof observedDirectoryApp> | undefined;
+  #hasAppliedBootstrap = false;
   #running: Running | undefined;
   #monitor: SurveyMonitor | undefined;
   #closing: Promise<void> | undefined;
@@ -112,8 +113,10 @@ export class ShardRuntime implements AsyncDisposable {
     checkPolicy(options.policy ?? {});
     // A host that is starting has not read its note yet.
     const isNewService = (): boolean => this.#running?.note.isNewService ?? true;
+    const onBootstrap = (): void => void (this.#hasAppliedBootstrap = true);
     this.storedGroups = (group) => {
-      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp(undefined, isNewService)) };
+      if (group === DIRECTORY)
+        return { app: (this.#directoryApp = observedDirectoryApp(EMPTY_MAP, isNewService, onBootstrap)) };
       const app = new ShardApp(options.app(group), {
         begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
       });
@@ -336,6 +339,7 @@ export class ShardRuntime implements AsyncDisposable {
       host,
       note,
       policy,
+      hasAppliedBootstrap: () => this.#hasAppliedBootstrap,
       replicas: localReplicas,
       onMap: (map) => groups.retain(map),
       fetchRegistered: (map) => surveyHost(host.id, map, groups),
