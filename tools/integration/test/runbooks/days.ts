@@ -81,6 +81,7 @@ const loseMajority: Day['run'] = async (practice, [survivor, a, b], page) => {
 async function withBackup(practice: Practice, steps: () => Promise<string>): Promise<void> {
   const token = async () => Number(await practice.run(`lock run last -- sh -c 'echo $LOL_LOCK_TOKEN'`));
   const kept = practice.load.count;
+  await practice.run('rm -f daily.backup');
   await practice.follow(stepsOf('backup-and-restore.md', 'Take a backup'));
   const lastToken = practice.kind === KINDS.lock ? await token() : undefined;
   expect(await steps()).to.include('is created from a backup');
