@@ -62,7 +62,10 @@ describe('operating an app that replicates changes', function () {
     const failing = notes('memory', [], { migrations: { strict: { rows: { rows: refuse } } } });
     await Promise.all([
       deploy(failing, 'n1', { bootstrap: 'manual' }),
-      rejects(raftctl('init', '--from', archive()), /has the data, but a migration has failed: read the log of n1/),
+      rejects(
+        raftctl('init', '--from', archive(), '--json'),
+        /has the data, but a migration has failed: read the log of n1.*"retryable": ?false/s,
+      ),
     ]);
     expect(await (await deploy(notes('memory', ['double']))).queries.all()).to.deep.equal([2]);
   });

@@ -4,6 +4,7 @@ import {
   type ClientConnection,
   DeadlineExceededError,
   IdentityMismatchError,
+  RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { isLoading, statusesOf } from '@lolraft/raft-client/internal';
@@ -122,10 +123,11 @@ export class ClusterRestore {
       } = statuses.find(({ role }) => role === 'leader') ?? statuses[0] ?? {};
       if (leader !== undefined && appliedIndex > index) {
         if (problems.some(({ kind, severity }) => kind === 'migration' && severity === 'error'))
-          throw new UnavailableError(
+          // Not retryable: a second `init` would find that the cluster exists.
+          throw new RaftError(
+            'UNAVAILABLE',
             `cluster ${clusterId} has the data, but a migration has failed: read the log of ${leader}. ` +
               'Keep the directories, and deploy a build without that migration, or with a corrected one',
-            'not_applied',
           );
         if (!problems.some(({ kind }) => kind === 'migrating')) return leader;
         migratingLeader = leader;
