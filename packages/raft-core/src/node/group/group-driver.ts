@@ -92,7 +92,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** Since when the disk has been refusing entries for lack of space. */
   #fullSince: number | undefined;
   #fullDiskCheckpoints: FullDiskCheckpoints | undefined;
-  /** The group stops with `error` once it has applied all entries up to `after`. */
+  /** The group stops with `error` once it has applied the entries up to `after`, or up to `applyLimit`. */
   #pendingStop: { readonly error: RaftError; readonly after: number } | undefined;
   #handover: Handover | undefined;
 
@@ -557,8 +557,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.events.emit('stopped', { group: this.id, error });
   }
 
+  /** A stopped consensus takes no more input, so `applyLimit` is final. */
   #stopIfApplied(): void {
-    if (this.#pendingStop !== undefined && this.applier.applied >= this.#pendingStop.after)
+    if (this.#pendingStop !== undefined && this.applier.applied >= Math.min(this.#pendingStop.after, this.applyLimit))
       this.stop(this.#pendingStop.error);
   }
 

@@ -68,6 +68,21 @@ describe('an app with a durable state (rule 25)', () => {
     expect((await restart(all, node, () => app.disk.synced)).state).to.deep.equal(app.state);
   });
 
+  it('stops after its removal, even if the committed entries are not durable on its node yet', async () => {
+    const { all, leader, late } = await three();
+    await all.write(leader, 'durable');
+    await all.until('it has applied the write', () => late.app.state.length === 1);
+    let resume = (): void => undefined;
+    const disk = new Promise<void>((resolve) => (resume = resolve));
+    late.storage.before = (what) => (what === 'write' ? disk : undefined);
+    await all.write(leader, 'not durable');
+    await result(all, leader.group.changeMembership([{ type: 'remove', id: late.id }]));
+    await all.until('its consensus has stopped', () => late.group.consensusState.stopped);
+    resume();
+    await all.until('it has stopped', () => late.group.failure !== undefined);
+    expect([late.group.failure?.code, late.app.state.length]).to.deep.equal(['REMOVED', 1]);
+  });
+
   it('takes a requested checkpoint even if nothing was applied since the last one', async () => {
     const app = new DurableApp();
     const { cluster: all, node } = await alone({}, { app });

@@ -354,8 +354,15 @@ const REMOVAL: readonly Mutant[] = [
     'a-removed-group-ends-before-it-has-applied',
     'rule 11',
     'group/group-driver',
-    'if (this.#pendingStop !== undefined && this.applier.applied >= this.#pendingStop.after)\n      this.stop(this.#pendingStop.error);',
-    'if (this.#pendingStop !== undefined)\n      this.stop(this.#pendingStop.error);',
+    'this.applier.applied >= Math.min(this.#pendingStop.after, this.applyLimit)',
+    'true',
+  ),
+  driver(
+    'a-removed-group-waits-for-entries-that-it-may-not-apply',
+    'rule 11, rule 25',
+    'group/group-driver',
+    'Math.min(this.#pendingStop.after, this.applyLimit)',
+    'this.#pendingStop.after',
   ),
 ];
 
