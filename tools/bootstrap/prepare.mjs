@@ -1,7 +1,7 @@
 // npm runs this when it installs lol from git, which is the only chance to build it for that user. npm also runs it
 // after `npm install` in a checkout. There it does nothing, because each script builds what it needs.
 import process from 'node:process';
-import { addDeprecations } from '../packaging/deprecations.mjs';
+import { addDeprecations } from './deprecations.mjs';
 import { compileSources } from './compile-sources.mjs';
 import { bundlePrograms } from './programs/bundle.mjs';
 import { appFolders, publishedFolders, readManifest, root, writeManifest } from './projects.mjs';

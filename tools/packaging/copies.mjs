@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, wri
 import path from 'node:path';
 import { readManifest, root, writeManifest } from '../bootstrap/projects.mjs';
 import { publishedManifest, publishedText } from '../bootstrap/published-form.mjs';
-import { addDeprecations } from './deprecations.mjs';
+import { addDeprecations } from '../bootstrap/deprecations.mjs';
 import { mergeModules } from './merge-modules.mjs';
 import { publishedPackages } from './packages.mjs';
 
