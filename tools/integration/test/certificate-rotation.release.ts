@@ -104,6 +104,14 @@ describe('a rotation of certificates under load', function () {
         return cluster.serveCommand(script, id, ...common, '--http-tls', 'off', ...flagsOf(id), ...own);
       });
 
+      // The load has only seconds, so the service must have created its shards by then.
+      const isHealthy = () =>
+        status().then(
+          () => true,
+          () => false,
+        );
+      await until(isHealthy, 'the cluster is healthy');
+
       await issue(`${SECONDS}s`);
       const end = Date.now() + SECONDS * 1000;
       for (const { process: server } of cluster.nodes) process.kill(server!.pid, 'SIGHUP');
