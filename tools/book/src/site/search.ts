@@ -3,6 +3,8 @@ import type { DefaultTheme } from 'vitepress';
 
 /** Ranks chapters first, then sections, then the API. An error code leads to its definition. */
 const boostDocument = (url: string, term: string, section?: Record<string, unknown>): number => {
+  // `lolraft/client` repeats names of `lolraft`, and would otherwise tie with it.
+  if (url.includes('/api/lolraft.html')) return 0.7;
   if (url.includes('/api/')) return url.includes('/api/lolraft') ? 0.6 : 0.4;
   if (url.includes('/generated/errors') && term.includes('_')) return 4;
   const parents = section?.['titles'];
