@@ -47,6 +47,8 @@ interface Findings {
   readonly allowance: number;
   readonly maxHeapBytes: number;
   excess?: Excess;
+  /** A terminated call counts as running until `leave`. A second termination would reach the code that leads there. */
+  isTerminated?: boolean;
 }
 
 /**
@@ -237,7 +239,7 @@ export class Watchdog {
 
   #mustTerminate(): boolean {
     const call = this.#call;
-    if (call === undefined || call.subject.limit === Infinity) return false;
+    if (call === undefined || call.subject.limit === Infinity || this.#findings?.isTerminated === true) return false;
     const used = lastingBytes();
     const findings = (this.#findings ??= {
       allowance: collectionTime(used),
@@ -250,7 +252,9 @@ export class Watchdog {
     // A stream whose write is interrupted, as within `console.log`, never writes again.
     const isWriting = frames.some((frame) => frame.includes('node:internal/streams/writable'));
     // Node ends the process if an inner async scope is never left.
-    return !isWriting && this.#loop?.asyncId === executionAsyncId() && call.onInterrupted !== undefined;
+    const isInLoop = this.#loop?.asyncId === executionAsyncId();
+    findings.isTerminated = !isWriting && isInLoop && call.onInterrupted !== undefined;
+    return findings.isTerminated;
   }
 }
 

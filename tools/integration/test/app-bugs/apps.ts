@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { Session } from 'node:inspector';
 import { sqlite } from '@lolraft/app-sqlite';
 import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
 
@@ -9,6 +10,15 @@ function countTo(step: number, each: (at: number) => unknown = () => undefined):
 function fillHeap(): void {
   const list: object[] = [];
   countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }) }));
+}
+
+/** Delays each return from the inspector by several ticks of the watchdog, as a busy machine may. */
+function delayInspector(): void {
+  const post = Reflect.get(Session.prototype, 'post') as (...args: unknown[]) => void;
+  Session.prototype.post = function (this: Session, ...args: unknown[]) {
+    post.apply(this, args);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+  };
 }
 
 export const calls = defineApp({
@@ -23,6 +33,7 @@ export const calls = defineApp({
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
     allocate: fillHeap,
+    delayInspector,
     waitForFile(_, file: string) {
       while (!existsSync(file));
     },

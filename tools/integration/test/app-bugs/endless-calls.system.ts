@@ -35,6 +35,15 @@ describe('an endless call', function () {
     service.cluster.check();
   });
 
+  it('is interrupted only once, even if the node is slow to continue', async () => {
+    await using service = await startService('changes');
+    const { commands } = service.client;
+    await commands.delayInspector();
+    expect(await service.supervise(failure(commands.loop(0)))).to.include('TIME_LIMIT_EXCEEDED the command loop');
+    expect(service.restarts, service.output()).to.equal(0);
+    expect(await commands.add()).to.equal(1);
+  });
+
   it('fails before it fills the heap, and calls continue if Node shuts its inspector down', async () => {
     await using service = await startService('patient');
     expect(await failure(service.client.commands.allocate())).to.include('TIME_LIMIT_EXCEEDED the command allocate');
