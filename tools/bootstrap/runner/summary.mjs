@@ -3,6 +3,8 @@ import path from 'node:path';
 import { root } from '../projects.mjs';
 
 const SLOWEST = 10;
+/** Of a failure's message. It may quote a server's log, and CI keeps only the end of the output. */
+const MESSAGE_LINES = 25;
 
 const namesOf = ({ files }) => files.map((file) => path.relative(root, file).replaceAll(path.sep, '/')).join(' ');
 const column = (seconds) => `${seconds.toFixed(1).padStart(7)} s`;
@@ -43,11 +45,17 @@ function repeatCommand(result, { env, args }) {
   return [...settings, 'npm test --', namesOf(result), ...args.map(quoted)].join(' ');
 }
 
+const indented = (message) =>
+  message
+    .split('\n', MESSAGE_LINES)
+    .map((line) => `    ${line}`.trimEnd())
+    .join('\n');
+
 function failureLines(result, settings) {
   if (result.failures.length === 0) return [];
   return [
     '',
-    ...result.failures.map(({ title, message }) => `FAILED: ${title}\n    ${message.split('\n')[0]}`),
+    ...result.failures.map(({ title, message }) => `FAILED: ${title}\n${indented(message)}`),
     `To repeat it: ${repeatCommand(result, settings)}`,
   ];
 }
