@@ -31,6 +31,7 @@ const GOALS_PARTS = [
   'watches',
   'floors',
   'changes',
+  'limits',
 ] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];
 const DEFAULT_AGAINST = '121e1bc4';

@@ -53,6 +53,12 @@ describe('--goals', function () {
     expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
   });
 
+  it('compares calls with time limits and without', () => {
+    expect(
+      bench('--goals', 'limits').match(row('(writes|reads), concurrency (256|1)', String.raw`\d+ / \d+`)),
+    ).to.have.length(4);
+  });
+
   it('compares a log of changes with one of calls', () => {
     expect(
       bench('--goals', 'changes').match(

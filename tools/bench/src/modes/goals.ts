@@ -139,6 +139,14 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     }
     return rows;
   },
+  async limits(options) {
+    const titles = ['calls/s', 'with time limits', 'without'] as const;
+    const measure = (what: string, module: string, snapshots: number): Promise<Row[]> => {
+      const sides: [Side, Side] = [moduleSide(module), moduleSide(`${module}-unlimited`)];
+      return rates(titles, what, sides, { ...options, snapshots, concurrency: [256, 1] });
+    };
+    return [...(await measure('writes', 'strings', options.snapshots)), ...(await measure('reads', 'one-row', 0))];
+  },
   async archive(options) {
     const plain = targetSide('kvs');
     const archiving: Side = (each, defer) => plain({ ...each, archive: true }, defer);

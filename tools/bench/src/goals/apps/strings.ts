@@ -9,6 +9,7 @@ export const app = defineApp({
   replicate: 'changes',
   state: () => ({ rows: new Table<string, string>() }),
   commands: { put: ({ rows }, { key, value }: { key: string; value: string }) => void rows.set(key, value) },
+  queries: { get: ({ rows }, key: string) => rows.get(key) },
 });
 
 export function request(client: DeclaredClient<typeof app>, n: number): Promise<undefined> {

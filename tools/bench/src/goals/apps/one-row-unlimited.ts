@@ -1,0 +1,2 @@
+export { request, setup } from './one-row.js';
+export { app } from './strings-unlimited.js';
