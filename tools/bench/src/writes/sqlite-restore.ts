@@ -30,9 +30,11 @@ export async function sqliteRestoreRows(options: BenchOptions): Promise<Row[]> {
     Object.assign(startOptions, { backup: { to: archive.path } });
     for (const { id } of cluster.nodes) await cluster.end(id, 'SIGTERM');
     for (const { id } of cluster.nodes) await cluster.restart(id);
-    const names = (): string[] => readdirSync(archive.path, { recursive: true, encoding: 'utf8' });
+    // The folder of a history exists before its first backup is complete.
     const hasBackup = (): boolean =>
-      names().some((name) => name.startsWith(`backups${path.sep}`) && /-\d+$/.test(name));
+      readdirSync(archive.path, { recursive: true, withFileTypes: true }).some(
+        (entry) => entry.isFile() && entry.parentPath.startsWith(path.join(archive.path, 'backups')),
+      );
     await until(hasBackup, 'the first backup', TIMEOUT_MS);
     await fill(cluster, inBackup + 1, count);
     // Nodes store their last entries when they stop.
