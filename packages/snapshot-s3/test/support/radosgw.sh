@@ -80,7 +80,8 @@ mon_data_avail_crit = 1
 mon_max_pg_per_osd = 1000
 osd_data = $folder/osd
 osd_objectstore = memstore
-memstore_device_bytes = 2147483648
+# The soak stores a snapshot of 2 GiB. Memory is taken only as objects need it.
+memstore_device_bytes = 4294967296
 osd_class_load_list = *
 osd_class_default_list = *
 rgw_frontends = beast endpoint=127.0.0.1:$rgw_port tcp_nodelay=1
