@@ -38,15 +38,10 @@ describe('the examples', function () {
 
   it('many-groups keeps a group for each customer until the customer is removed', async () => {
     await using shop = await Example.prepare('many-groups', folder);
-    const outputOf = async (...args: readonly string[]): Promise<string> => {
-      shop.output = '';
-      expect(await shop.run(...args), shop.output).to.equal(0);
-      return shop.output;
-    };
-    expect(await outputOf('anna')).to.equal('order 1 of anna\ncustomers: anna\n');
-    expect(await outputOf('bert')).to.equal('order 1 of bert\ncustomers: anna, bert\n');
-    expect(await outputOf('anna')).to.equal('order 2 of anna\ncustomers: anna, bert\n');
-    expect(await outputOf('anna', 'remove')).to.equal('customers: bert\n');
+    expect(await shop.stdoutOf('anna')).to.equal('order 1 of anna\ncustomers: anna\n');
+    expect(await shop.stdoutOf('bert')).to.equal('order 1 of bert\ncustomers: anna, bert\n');
+    expect(await shop.stdoutOf('anna')).to.equal('order 2 of anna\ncustomers: anna, bert\n');
+    expect(await shop.stdoutOf('anna', 'remove')).to.equal('customers: bert\n');
     shop.output = '';
     expect(await shop.run('anna')).to.not.equal(0);
     expect(shop.output).to.include('GROUP_REMOVED').and.include('another id, such as anna-2');
@@ -55,10 +50,9 @@ describe('the examples', function () {
   it('shards splits its keys and loses nothing', async () => {
     await using stock = await Example.prepare('shards', folder);
     for (const pieces of [50, 100]) {
-      stock.output = '';
-      expect(await stock.run(), stock.output).to.equal(0);
-      expect(stock.output).to.match(/^keys from "" are in group main\nkeys from "m" are in group shard-\d+\n/);
-      for (const item of ['apples', 'figs', 'melons', 'pears']) expect(stock.output).to.include(`${pieces} ${item}\n`);
+      const stdout = await stock.stdoutOf();
+      expect(stdout).to.match(/^keys from "" are in group main\nkeys from "m" are in group shard-\d+\n/);
+      for (const item of ['apples', 'figs', 'melons', 'pears']) expect(stdout).to.include(`${pieces} ${item}\n`);
     }
   });
 

@@ -16,6 +16,7 @@ export class Example implements AsyncDisposable {
   readonly #ports: ReadonlyMap<string, number>;
   readonly #running: ChildProcess[] = [];
   #onOutput = (): void => undefined;
+  /** Standard output and error. */
   output = '';
 
   private constructor(file: string, folder: string, ports: ReadonlyMap<string, number>) {
@@ -65,6 +66,19 @@ export class Example implements AsyncDisposable {
   async run(...args: readonly string[]): Promise<unknown> {
     const [code] = (await once(this.start(...args), 'close')) as unknown[];
     return code;
+  }
+
+  /**
+   * Runs the example to completion, and returns its standard output. Standard error is left out, because a node on a
+   * busy machine prints warnings there, such as "slow disk". @throws an error with all output, if the example fails.
+   */
+  async stdoutOf(...args: readonly string[]): Promise<string> {
+    const child = this.start(...args);
+    let stdout = '';
+    child.stdout?.on('data', (chunk) => (stdout += String(chunk)));
+    const [code] = (await once(child, 'close')) as unknown[];
+    if (code !== 0) throw new Error(`it exited with ${String(code)}:\n${this.output}`);
+    return stdout;
   }
 
   /** Resolves when the output matches. @throws an error with all output, if a process fails before. */
