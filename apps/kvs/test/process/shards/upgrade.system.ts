@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
 import { ShardClient } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -83,7 +84,7 @@ const KVS = fileURLToPath(new URL('../../../../bin/kvs.cjs', import.meta.url));
 
     await raftctl(KVS, 'cluster-version', 'raise', '--yes');
     await raftctl(KVS, 'shards', 'resume');
-    expect(new Set(await versions())).to.deep.equal(new Set([6]));
+    expect(new Set(await versions())).to.deep.equal(new Set([CLUSTER_VERSION_MAX]));
     await raftctl(KVS, 'shards', 'policy', 'replaceAfter=3s');
     await makesProgress();
 
