@@ -83,14 +83,14 @@ export class Fleet extends ProcessCluster {
     await client.deleteRange('all', { idempotent: true });
   }
 
-  /** A node's status; undefined if it does not respond. */
-  async status(id: string): Promise<NodeStatus | undefined> {
+  /** A node's status in a group; undefined if it does not respond, or lacks the group. */
+  async status(id: string, group = DEFAULT_GROUP): Promise<NodeStatus | undefined> {
     const { address } = this.node(id);
     try {
       const connecting = this.#connections.get(address) ?? this.transport.connect(address);
       this.#connections.set(address, connecting);
       const connection = await connecting;
-      const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, { timeout: 2_000 });
+      const response = await connection.call({ type: 'status', group }, { timeout: 2_000 });
       return response.type === 'status' ? response.status : undefined;
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;

@@ -1,5 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
-import { type ClientConnection, GroupNotFoundError, groupId } from '@lolraft/raft-core';
+import { GroupNotFoundError, groupId, type NodeStatus } from '@lolraft/raft-core';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { Counters } from '@lolraft/tool-demo';
 import { until } from '@lolraft/tool-process-kit';
@@ -50,14 +50,10 @@ export class ShardedStore implements AsyncDisposable {
 
   /** Resolves once a node counts for the quorum of each of its groups. Until then, they may need all other members. */
   async counts(id: string): Promise<void> {
-    const connection = await this.fleet.transport.connect(this.fleet.node(id).address);
-    try {
-      const { groups } = await this.admin.map();
-      for (const [group, { hosts }] of Object.entries(groups))
-        if (hosts.includes(id)) await until(() => hasMet(connection, group), `${id} is a member of ${group}`);
-    } finally {
-      await connection.close();
-    }
+    const { groups } = await this.admin.map();
+    for (const [group, { hosts }] of Object.entries(groups))
+      if (hosts.includes(id))
+        await until(async () => hasMet(await this.fleet.status(id, groupId(group))), `${id} is a member of ${group}`);
   }
 
   /** Splits a shard and merges it again under load. During each step, n1 or n2 is killed and restarted. */
@@ -88,17 +84,10 @@ export class ShardedStore implements AsyncDisposable {
 }
 
 /** Whether the leader of a group has met all of its members, as far as a node knows. */
-async function hasMet(connection: ClientConnection, group: string): Promise<boolean> {
-  try {
-    const response = await connection.call({ type: 'status', group: groupId(group) });
-    if (response.type !== 'status') return false;
-    const { leader, membership } = response.status;
-    const { committed, members } = membership;
-    return leader !== undefined && committed && members.length > 0 && members.every(({ store }) => store !== undefined);
-  } catch (error) {
-    if (error instanceof GroupNotFoundError) return false;
-    throw error;
-  }
+function hasMet(status: NodeStatus | undefined): boolean {
+  if (status?.leader === undefined) return false;
+  const { committed, members } = status.membership;
+  return committed && members.length > 0 && members.every(({ store }) => store !== undefined);
 }
 
 /** Waits until each client has advanced its counter by so much. */
