@@ -1,7 +1,7 @@
 import { rejects } from 'node:assert/strict';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { makeLeader, ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -38,7 +38,7 @@ const KVS = process.env['LOL_RELEASED_KVS'];
           await cluster.node(id).process?.stop(signal);
           await start(id, build);
           await progress(id);
-          if ((await app.client.status()).leader !== id) await app.client.transferLeadership(id as never);
+          await makeLeader(app.client, id as never);
           await progress(id);
         };
         const withKey = (timeout: number) => app.commands.add(-1, { idempotencyKey: 'once', timeout });

@@ -1,6 +1,6 @@
 import { RaftClient } from '@lolraft/raft-client';
-import type { NodeStatus } from '@lolraft/raft-core';
-import { type Command, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { nodeId, type NodeStatus } from '@lolraft/raft-core';
+import { type Command, makeLeader, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { PROGRAM } from '../../support/program.js';
 
@@ -80,10 +80,7 @@ export class ThreeProcesses extends ProcessCluster {
 
   /** Hands leadership to another node. */
   async handOver(to: number): Promise<void> {
-    const { membership } = await this.status(to);
-    const found = membership.members.find(({ id }) => id === `n${to}`);
-    if (found === undefined) throw new Error(`n${to} is not a member`);
-    await this.#client.transferLeadership(found.id);
+    await makeLeader(this.#client, nodeId(`n${to}`));
   }
 
   /** Each node's values of these metrics. */
