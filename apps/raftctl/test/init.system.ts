@@ -82,7 +82,7 @@ describe('raftctl init', () => {
       clients?: ClientTransport;
       clusterId?: string | undefined;
       /** False for a node that ends before it has stored its cluster. */
-      startsHost?: boolean;
+      startsHost?: boolean | Promise<boolean>;
       spool?: BackupSpool;
     } = {},
   ): Promise<void> {
@@ -97,7 +97,7 @@ describe('raftctl init', () => {
       };
       const started = waitForInit({ ...options, spool, onWaiting, onConflict }).then(
         async ({ restore: sent, ...found }) => {
-          if (!startsHost) return;
+          if (!(await startsHost)) return;
           const groups = { main: { app: listApp(), restore: restore ?? sent } };
           const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
           const snapshots = new MemorySnapshots();
@@ -179,6 +179,43 @@ describe('raftctl init', () => {
     const again = await cluster.ctl(['init']);
     expect(again).to.include({ code: 0 });
     expect(again.out).to.include(`cluster ${statusOf('n1')?.clusterId} exists already`);
+  });
+
+  it('waits for a member that starts after the first election, so that status passes right after it', async () => {
+    let startHost = (_: boolean): void => undefined;
+    const startsHost = new Promise<boolean>((resolve) => {
+      startHost = resolve;
+    });
+    await Promise.all([startAll('n1', 'n2'), start('n3', { startsHost })]);
+    const clients = cluster.network.client();
+    let surveys = 0;
+    const transport: ClientTransport = {
+      async connect(address, options) {
+        const connection = await clients.connect(address, options);
+        const call = connection.call.bind(connection);
+        connection.call = (request, callOptions) => {
+          // The first survey after the election would be the last one of a command that needs only a leader.
+          if (address === 'mem:n1' && statusOf('n1')?.leader !== undefined && ++surveys === 4) startHost(true);
+          return call(request, callOptions);
+        };
+        return connection;
+      },
+    };
+    const terminal = testTerminal();
+    const code = await run(['init'], {
+      terminal,
+      connect: ({ group }) => ({ transport, endpoints: ['mem:n1'], group, timeout: 30_000 }),
+    }).finally(() => startHost(false));
+    expect([code, terminal.err.join()]).to.deep.equal([0, '']);
+    expect(await cluster.ctl(['status'])).to.include({ code: 0 });
+  });
+
+  it('succeeds with a warning if a member of the new cluster does not start', async () => {
+    await Promise.all([startAll('n1', 'n2'), start('n3', { startsHost: false })]);
+    const { code, out, err } = await cluster.ctl(['init']);
+    expect(code).to.equal(0);
+    expect(out).to.match(/is created: n1, n2, n3; n\d leads/);
+    expect(err).to.include('warning: n3 is down');
   });
 
   it('creates one cluster if it is sent to all members at once', async () => {

@@ -7,6 +7,7 @@ import { journalOf } from '../sqlite-journal.js';
 import type { TargetFlags } from './archive-restore.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
+import { awaitStartingMembers } from './starting-members.js';
 import { withPointOptions } from '../../point-options.js';
 
 /** Milliseconds for which an app may block its node while it reads a large backup, as SQLite does for an index. */
@@ -70,7 +71,9 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     throw new InvalidArgumentError('--at, --before and --cluster need --from, which names the archive');
   if (from === undefined && (acceptDifferences ?? migrate) !== undefined)
     throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
+  const deadline = performance.now() + (call.namedTimeout ?? Infinity);
   const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
+  if (result.created && result.leader !== undefined) await awaitStartingMembers(call, deadline);
   call.show(
     () => linesOf(result),
     () => result,
