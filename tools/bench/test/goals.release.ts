@@ -1,3 +1,4 @@
+// These benchmarks saturate a cluster, so their calls would time out beside other tests. See `tests.alone`.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
