@@ -67,6 +67,11 @@ export interface MountedService extends ServiceDescription {
    * overloaded. Default: 16,384. The transport also has a limit per connection.
    */
   readonly maxCalls?: number;
+  /**
+   * @internal Whether the service has yet to create its first groups on this host. Until then, a call for a missing
+   * group fails with `UNAVAILABLE`.
+   */
+  readonly isStarting?: () => boolean;
 }
 
 /** Services, or a factory that builds them from their host or node before any call arrives. */

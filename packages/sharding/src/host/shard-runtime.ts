@@ -133,7 +133,7 @@ export class ShardRuntime implements AsyncDisposable {
     const { holdEffects }: AppWithHooks = options.app;
     const { clock = systemClock() } = options;
     this.services = [
-      mapService(this.#reports),
+      { ...mapService(this.#reports), isStarting: () => this.#running === undefined },
       recoveryService({
         running: () => this.#started,
         groupOptions: this.storedGroups,

@@ -28,6 +28,8 @@ export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly id?: string;
   /** Called before the shard runtime starts. */
   readonly prepare?: (host: RaftHost) => void;
+  /** The host listens, but the shard runtime starts only when this resolves. */
+  readonly beginsAfter?: Promise<void>;
 }
 
 interface Node {
@@ -52,11 +54,12 @@ export class Hosts extends MemoryCluster<Node, StartOptions> {
   }
 
   override async startNode(id: string, overrides?: StartOptions): Promise<Node> {
-    const { prepare, ...options } = { ...this.#defaults, ...overrides };
+    const { prepare, beginsAfter, ...options } = { ...this.#defaults, ...overrides };
     const node = await super.startNode(id, options);
     // Released builds keep no note.
     if (options.build === RELEASED) node.host.writeNote = () => Promise.resolve();
     prepare?.(node.host);
+    if (beginsAfter !== undefined) await beginsAfter;
     if (options.withoutShards !== true) await node.runtime.begin(node.host, { clients: this.network.client() });
     return node;
   }

@@ -32,6 +32,7 @@ export class Mounts {
   readonly #forwarder: Pick<Forwarder, 'target'> | undefined;
   readonly #open = new Map<string, Set<MethodCall>>();
   readonly #forwarded = new Map<object, number>();
+  #isStarting = true;
   #closed = false;
 
   /** @throws {InvalidArgumentError} if a service has an unusable name or an invalid `maxCalls`. */
@@ -42,6 +43,11 @@ export class Mounts {
         throw new InvalidArgumentError(`maxCalls of ${name} must be an integer above 0, not ${maxCalls}`);
     this.services = services;
     this.#forwarder = forwarder;
+  }
+
+  /** See `MountedService.isStarting`. Once false, it stays false. */
+  get isStarting(): boolean {
+    return (this.#isStarting &&= this.services.some((service) => service.isStarting?.() === true));
   }
 
   async call(request: InvokeRequest, context: CallContext): Promise<InvokeResponse> {

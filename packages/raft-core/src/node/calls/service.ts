@@ -26,6 +26,7 @@ import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
 import { requireDefaultGroup } from './other-groups.js';
+import { callWhileStarting, streamWhileStarting } from './starting-host.js';
 import { errorMessage } from '../../internal/error-message.js';
 import { Erasure } from '../group/erasure.js';
 
@@ -71,7 +72,8 @@ export class Service {
   }
 
   /** See `CallResponder`. Writes and queries are the hot path, and allocate no promise. */
-  handle(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
+  handle(request: ServiceRequest, context: CallContext, caller: ResponseEnd): void {
+    const end = this.#mounts().isStarting ? callWhileStarting(caller) : caller;
     try {
       if (request.type === 'write') {
         const { writes, failure } = this.#driver(request.group);
@@ -146,6 +148,14 @@ export class Service {
   }
 
   stream(request: StreamRequest, context: CallContext): AsyncIterable<StreamItem> {
+    return this.#open(() => this.#stream(request, context));
+  }
+
+  #open<T>(open: () => AsyncIterable<T>): AsyncIterable<T> {
+    return this.#mounts().isStarting ? streamWhileStarting(open) : open();
+  }
+
+  #stream(request: StreamRequest, context: CallContext): AsyncIterable<StreamItem> {
     switch (request.type) {
       case 'watchStatus':
         return this.#watch(request, context);
@@ -161,7 +171,7 @@ export class Service {
     messages: AsyncIterable<Uint8Array>,
     context: CallContext,
   ): AsyncIterable<InvokeItem> {
-    return this.#mounts().duplex(request, messages, context);
+    return this.#open(() => this.#mounts().duplex(request, messages, context));
   }
 
   /** The status now, whenever it changes, and once per interval. Only the newest is kept for a slow reader. */
