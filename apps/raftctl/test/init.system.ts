@@ -10,6 +10,8 @@ import {
   RaftHost,
   RESTORE_GAP,
   type RestoreSource,
+  type ServiceRequest,
+  type ServiceResponse,
   StorageFullError,
   UnauthenticatedError,
   UnavailableError,
@@ -115,6 +117,32 @@ describe('raftctl init', () => {
   const startAll = (...ids: string[]) => Promise.all(ids.map((id) => start(id)));
   const statusOf = (id: string) => cluster.nodes.get(id)?.group('main').status();
 
+  /** Runs `init` at n1, and passes each of its calls to `intercept`. */
+  async function initThrough(
+    intercept: (
+      send: () => Promise<ServiceResponse>,
+      request: ServiceRequest,
+      address: string,
+    ) => Promise<ServiceResponse>,
+    timeout = 30_000,
+  ) {
+    const clients = cluster.network.client();
+    const transport: ClientTransport = {
+      async connect(address, options) {
+        const connection = await clients.connect(address, options);
+        const call = connection.call.bind(connection);
+        connection.call = (request, callOptions) => intercept(() => call(request, callOptions), request, address);
+        return connection;
+      },
+    };
+    const terminal = testTerminal();
+    const code = await run(['init', '--timeout', String(timeout)], {
+      terminal,
+      connect: ({ group }) => ({ transport, endpoints: ['mem:n1'], group, timeout }),
+    });
+    return { code, out: terminal.out, err: terminal.err };
+  }
+
   describe('--from', () => {
     let file: string;
     before(async () => {
@@ -187,27 +215,22 @@ describe('raftctl init', () => {
       startHost = resolve;
     });
     await Promise.all([startAll('n1', 'n2'), start('n3', { startsHost })]);
-    const clients = cluster.network.client();
     let surveys = 0;
-    const transport: ClientTransport = {
-      async connect(address, options) {
-        const connection = await clients.connect(address, options);
-        const call = connection.call.bind(connection);
-        connection.call = (request, callOptions) => {
-          // The first survey after the election would be the last one of a command that needs only a leader.
-          if (address === 'mem:n1' && statusOf('n1')?.leader !== undefined && ++surveys === 4) startHost(true);
-          return call(request, callOptions);
-        };
-        return connection;
-      },
-    };
-    const terminal = testTerminal();
-    const code = await run(['init'], {
-      terminal,
-      connect: ({ group }) => ({ transport, endpoints: ['mem:n1'], group, timeout: 30_000 }),
+    const { code, err } = await initThrough((send, _, address) => {
+      // The first survey after the election would be the last one of a command that needs only a leader.
+      if (address === 'mem:n1' && statusOf('n1')?.leader !== undefined && ++surveys === 4) startHost(true);
+      return send();
     }).finally(() => startHost(false));
-    expect([code, terminal.err.join()]).to.deep.equal([0, '']);
+    expect([code, err]).to.deep.equal([0, []]);
     expect(await cluster.ctl(['status'])).to.include({ code: 0 });
+  });
+
+  it('does not warn of members that only the other members can reach, as behind a forwarded port', async () => {
+    await startAll(...IDS);
+    const { code, err } = await initThrough((send, _, address) =>
+      address === 'mem:n1' ? send() : Promise.reject(new UnavailableError('no route', 'not_applied')),
+    );
+    expect([code, err]).to.deep.equal([0, []]);
   });
 
   it('succeeds with a warning if a member of the new cluster does not start', async () => {
@@ -381,25 +404,12 @@ describe('raftctl init', () => {
 
   /** Runs the command with a transport that loses the response to its request for the bootstrap. */
   async function initWithLostResponse(timeout: number): Promise<{ code: number; text: string }> {
-    const clients = cluster.network.client();
-    const transport: ClientTransport = {
-      async connect(address, options) {
-        const connection = await clients.connect(address, options);
-        const call = connection.call.bind(connection);
-        connection.call = async (request, callOptions) => {
-          const response = await call(request, callOptions);
-          if (request.type === 'invoke' && request.method === 'Init') throw new UnavailableError('lost', 'unknown');
-          return response;
-        };
-        return connection;
-      },
-    };
-    const terminal = testTerminal();
-    const code = await run(['init', '--timeout', String(timeout)], {
-      terminal,
-      connect: ({ group }) => ({ transport, endpoints: ['mem:n1'], group, timeout }),
-    });
-    return { code, text: [...terminal.out, ...terminal.err].join('\n') };
+    const { code, out, err } = await initThrough(async (send, request) => {
+      const response = await send();
+      if (request.type === 'invoke' && request.method === 'Init') throw new UnavailableError('lost', 'unknown');
+      return response;
+    }, timeout);
+    return { code, text: [...out, ...err].join('\n') };
   }
 
   it('says that it has created the cluster if the response is lost', async () => {
