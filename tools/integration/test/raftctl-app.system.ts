@@ -5,10 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { hostApp } from '@lolraft/app';
 import { sqlite } from '@lolraft/app-sqlite';
 import { RaftNode } from '@lolraft/raft-core';
-import { shardApp } from '@lolraft/sharding/declared';
+import { ShardHost } from '@lolraft/sharding';
+import { hostShardedApp, shardApp } from '@lolraft/sharding/declared';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { freePort, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
-import { WsTransport } from '@lolraft/transport-ws';
+import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { AppError, defineApp, effect, start, Table } from 'lolraft';
 import { afterEach, describe, it } from 'mocha';
@@ -91,6 +92,29 @@ describe('raftctl app', function () {
   }
 
   const json = async <T = object>(...args: string[]): Promise<T> => JSON.parse(await ok(...args, '--json')) as T;
+
+  it('waits for the map of a new service with shards', async () => {
+    await listen(1);
+    const address = cluster.members['n1']!;
+    let createMap = (_cuts: string[]): void => undefined;
+    const cuts = new Promise<string[]>((resolve) => (createMap = resolve));
+    await using host = await ShardHost.start({
+      ...{ id: 'n1', initial: 'new', members: [{ id: 'n1', address }], cluster: { name: 'shop', token: '' } },
+      ...{
+        transport: new WsTransport({ listen: new URL(address).host }),
+        clients: new WsClientTransport(),
+        log: () => undefined,
+      },
+      ...{ storage: new MemoryStorage(), app: hostShardedApp(sharded), replicas: 1, cuts: () => cuts },
+    });
+    try {
+      await until(() => [...host.host.groups.values()].every(({ isLeader }) => isLeader), 'n1 leads');
+      expect(await fails(1, 'app', 'status', '--timeout', '2s')).to.include('in time');
+    } finally {
+      createMap([]);
+    }
+    expect(await json('app', 'status')).to.include({ shardGroups: 1 });
+  });
 
   it('calls an app in memory through any member, and shows its status and its log', async () => {
     await listen(3);

@@ -62,6 +62,8 @@ export class RemoteApp implements AsyncDisposable {
   /** The groups that serve the app. */
   async groups(): Promise<string[]> {
     if (!(this.client instanceof ShardedAppClient)) return [this.#call.connection.group];
+    // A routed call waits until a new service has created its map.
+    await this.client.shards.callAt('', () => Promise.resolve());
     const { shards } = await this.client.shards.recentMap();
     return [...new Set(shards.map(({ group }) => group))];
   }
