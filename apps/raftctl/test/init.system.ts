@@ -6,6 +6,7 @@ import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   changeSnapshot,
   type ClientTransport,
+  type ProblemCheck,
   type RaftError,
   RaftHost,
   RESTORE_GAP,
@@ -75,6 +76,7 @@ describe('raftctl init', () => {
       clusterId,
       startsHost = true,
       spool,
+      problems = [],
     }: {
       ids?: string[];
       restore?: RestoreSource | undefined;
@@ -86,6 +88,7 @@ describe('raftctl init', () => {
       /** False for a node that ends before it has stored its cluster. */
       startsHost?: boolean | Promise<boolean>;
       spool?: BackupSpool;
+      problems?: ProblemCheck[];
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
@@ -105,7 +108,16 @@ describe('raftctl init', () => {
           const snapshots = new MemorySnapshots();
           nodes.set(
             id,
-            await RaftHost.start({ id, ...found, groups, storage, transport: transport(), consensus, snapshots }),
+            await RaftHost.start({
+              id,
+              ...found,
+              groups,
+              storage,
+              transport: transport(),
+              consensus,
+              snapshots,
+              problems,
+            }),
           );
           onWaiting();
         },
@@ -221,6 +233,19 @@ describe('raftctl init', () => {
       if (address === 'mem:n1' && statusOf('n1')?.leader !== undefined && ++surveys === 4) startHost(true);
       return send();
     }).finally(() => startHost(false));
+    expect([code, err]).to.deep.equal([0, []]);
+    expect(await cluster.ctl(['status'])).to.include({ code: 0 });
+  });
+
+  it('waits for every problem that fails status, not only for connections', async () => {
+    let surveys = 0;
+    const problem = () => (surveys < 6 ? 'a replica is missing' : undefined);
+    const problems: ProblemCheck[] = [{ name: 'shards', kind: 'notMember', severity: 'error', problem }];
+    await Promise.all([startAll('n1', 'n2'), start('n3', { problems })]);
+    const { code, err } = await initThrough((send, { type }, address) => {
+      if (address === 'mem:n3' && type === 'status' && statusOf('n3')?.leader !== undefined) surveys++;
+      return send();
+    });
     expect([code, err]).to.deep.equal([0, []]);
     expect(await cluster.ctl(['status'])).to.include({ code: 0 });
   });

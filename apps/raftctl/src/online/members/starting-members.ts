@@ -1,38 +1,46 @@
-// A new cluster has a leader as soon as a majority runs. `status` fails until the other members have connected too.
+// A new cluster has a leader as soon as a majority runs. `status` fails until the other members have started too.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { diagnose, type Problem, type ProblemKind, survey } from '@lolraft/raft-client/internal';
+import { diagnose, failsStatus, type NodeResponse } from '@lolraft/raft-client/internal';
+import { RaftError } from '@lolraft/raft-core';
 import type { OnlineCall } from '../../command.js';
+import { statusOf } from '../service-nodes.js';
 import { RETRY_MS } from './cluster-init.js';
 
-/** Milliseconds within which the members of a new cluster normally connect, even on busy machines. */
-const CONNECT_TIME = 10_000;
+/** Milliseconds within which the members of a new cluster normally start, even on busy machines. */
+const START_TIME = 10_000;
 
-/** A member is down for a moment too, between the listener that waits for the cluster and that of its host. */
-const OF_STARTING_MEMBER = new Set<ProblemKind>(['waiting', 'down', 'disconnected', 'notFollowing']);
-
-async function findStartingProblem({ client, endpoints }: OnlineCall): Promise<Problem | undefined> {
-  const { members, problems } = diagnose((await survey(client, endpoints)).answers);
-  // Behind a proxy or a forwarded port, this machine never reaches the members that are not among the endpoints.
-  const awaited = members.filter(
-    ({ status, isConnected, endpoint = '' }) => status !== undefined || !isConnected || endpoints.includes(endpoint),
-  );
-  return problems.find(
-    ({ kind, subject }) =>
-      kind === 'notConnected' || (OF_STARTING_MEMBER.has(kind) && awaited.some(({ id }) => id === subject)),
+/** Whether all members have connected, but this machine cannot reach some, as behind a proxy or a forwarded port. */
+function isBehindProxy(answers: readonly NodeResponse[], endpoints: readonly string[]): boolean {
+  const unreached = diagnose(answers).members.filter(({ status }) => status === undefined);
+  return (
+    unreached.length > 0 &&
+    unreached.every(({ isConnected, endpoint = '' }) => isConnected === true && !endpoints.includes(endpoint))
   );
 }
 
+/** Why `status` would fail. With shards, a host surveys the others, so a proxy hides none. */
+async function findProblem(call: OnlineCall): Promise<string | undefined> {
+  try {
+    const { nodes, shards, problems } = await statusOf(call);
+    if (shards === undefined && isBehindProxy(nodes.answers, call.endpoints)) return undefined;
+    return problems.find(failsStatus)?.text;
+  } catch (error) {
+    // The cluster exists by now, so the command must not fail.
+    if (error instanceof RaftError) return error.message;
+    throw error;
+  }
+}
+
 /**
- * Waits until the members follow the leader, and are connected to each other. The cluster serves already, so a member
- * that takes too long causes only a warning.
+ * Waits until `status` would pass. The cluster serves already, so a problem that lasts causes only a warning.
  * @param deadline The end of the whole command, as a value of `performance.now()`.
  */
 export async function awaitStartingMembers(call: OnlineCall, deadline: number): Promise<void> {
-  const end = Math.min(deadline, performance.now() + CONNECT_TIME);
-  let problem = await findStartingProblem(call);
+  const end = Math.min(deadline, performance.now() + START_TIME);
+  let problem = await findProblem(call);
   while (problem !== undefined && performance.now() < end) {
     await sleep(RETRY_MS);
-    problem = await findStartingProblem(call);
+    problem = await findProblem(call);
   }
-  if (problem !== undefined) call.terminal.note(`raftctl: warning: ${problem.text}: see "raftctl status"`);
+  if (problem !== undefined) call.terminal.note(`raftctl: warning: ${problem}: see "raftctl status"`);
 }
