@@ -264,7 +264,8 @@ describe('raftctl init', () => {
     expect(code).to.equal(0);
     expect(out).to.match(/is created: n1, n2, n3; n\d leads/);
     expect(err).to.include('warning: n3 is down');
-  });
+    // The command waits 10 s, which is the default timeout of a test in a run of the mutants.
+  }).timeout(60_000);
 
   it('creates one cluster if it is sent to all members at once', async () => {
     await startAll(...IDS);
