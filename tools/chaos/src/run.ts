@@ -184,6 +184,8 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
     logTimed('all faults are healed');
     // Wait for leases to expire first. Otherwise keys could vanish between the reads of two nodes.
     await Promise.all(holding.map((holder) => holder.expectNone(RECOVERY)));
+    // The checks look for each replica on a fixed host, so the service must not balance itself meanwhile.
+    await store?.pause(RECOVERY);
     await store?.waitUntilStable(1, MOVES);
     await store?.checkAll();
     const baseline = await takeBaseline(cluster);

@@ -58,7 +58,10 @@ async function compareAfterRestart(cluster: ChaosCluster, bound: number, counts:
     }
     return removeCompared(cluster, open, counts);
   };
-  await until(isDone, 'the replicas of each group have compared their state', bound);
+  const what = (): string =>
+    'the replicas of each group have compared their state. Missing: ' +
+    [...open].map(([{ group, nodes }, index]) => `${group} on ${nodes.join(' ')} after entry ${index}`).join(', ');
+  await until(isDone, what, bound);
 }
 
 /** Removes the groups in which every node has applied a report after the baseline. Returns whether none is left. */

@@ -57,6 +57,14 @@ export class ShardedStore implements AsyncDisposable {
   }
 
   /**
+   * Switches the automatic management off. Changes that it has started continue.
+   * @throws after `bound` milliseconds.
+   */
+  async pause(bound: number): Promise<void> {
+    await until(() => unlessRefused(this.#admin.configure({ automatic: false })), 'the management is paused', bound);
+  }
+
+  /**
    * Waits until no move is in progress and there are at least `shards` shards.
    * @throws after `bound` milliseconds.
    */
