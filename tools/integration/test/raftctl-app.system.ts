@@ -109,7 +109,8 @@ describe('raftctl app', function () {
     });
     try {
       await until(() => [...host.host.groups.values()].every(({ isLeader }) => isLeader), 'n1 leads');
-      expect(await fails(1, 'app', 'status', '--timeout', '2s')).to.include('in time');
+      // The timeout must end the wait for the map, not an earlier call on a busy machine.
+      expect(await fails(1, 'app', 'status', '--timeout', '5s')).to.include('in time');
     } finally {
       createMap([]);
     }

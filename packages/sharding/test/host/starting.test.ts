@@ -26,6 +26,7 @@ describe('a new host that listens, but has not created its groups yet', function
     const { begin } = await listen(hosts);
     const client = hosts.use(new ShardClient({ ...hosts.connection('h1'), timeout: 30_000 }));
     const write = client.write('a', mapCodec.command.encode({ op: 'put', key: 'a', value: 'early' }));
+    // The clock skips this time, in which the client gets several refusals.
     await Promise.all([write, waitFor(hosts.clock, 2_000).then(begin)]);
     expect(await hosts.get('a')).to.equal('early');
   });
