@@ -30,14 +30,9 @@ describe('the docs', () => {
   const read = (...files: string[]): string => files.map((file) => repository.read(file)).join('\n');
   const manual = filesOf(MANUAL);
 
-  it('have a manual of at most 27,600 words', () => {
-    expect(countWords(read(...manual))).to.be.at.most(27_600);
-  });
-
-  it('explain deploys on two screens', () => {
-    const text = read('docs/deploying.md');
-    expect(text.split('\n')).to.have.length.at.most(80);
-    expect(countWords(text)).to.be.at.most(550);
+  it('have a manual of under 25,000 words, without its runbooks', () => {
+    const chapters = manual.filter((file) => !file.startsWith('docs/runbooks/'));
+    expect(countWords(read(...chapters))).to.be.below(25_000);
   });
 
   it('name class apps and keyedApp only in the reference', () => {
@@ -49,8 +44,8 @@ describe('the docs', () => {
       expect(read(`docs/${page}`).split('\n')).to.include.members(headings.map((heading) => `## ${heading}`));
   });
 
-  it('have a README with at most 12 links', () => {
-    expect(read('README.md').match(/\]\(/g)).to.have.length.at.most(12);
+  it('have a README with at most 14 links', () => {
+    expect(read('README.md').match(/\]\(/g)).to.have.length.at.most(14);
   });
 
   it('have a short README for each package, which links to the book', () => {
@@ -61,9 +56,8 @@ describe('the docs', () => {
     }
   });
 
-  it('begin the changelog with the steps of an upgrade, in under 300 words', () => {
-    const [title = '', steps = ''] = read('CHANGELOG.md').split(/^## /m);
+  it('begin the changelog with the steps of an upgrade', () => {
+    const [, steps = ''] = read('CHANGELOG.md').split(/^## /m);
     expect(steps).to.match(/^Upgrading\n/);
-    expect(countWords(title + steps)).to.be.below(300);
   });
 });

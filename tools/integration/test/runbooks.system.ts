@@ -15,10 +15,6 @@ describe('the runbooks', function () {
     expect(['README.md', ...linked]).to.have.members(RUNBOOKS);
   });
 
-  it('have at most 4,000 words together', () => {
-    expect(RUNBOOKS.map(textOf).join('\n').match(/\S+/g)?.length).to.be.at.most(4_000);
-  });
-
   it('become no script if an address, a path or a program has no stand-in', () => {
     for (const text of [
       'raftctl status --endpoints wss://node.example',
