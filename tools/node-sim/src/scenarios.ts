@@ -7,7 +7,7 @@ import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
 import type { World } from './world/world.js';
 
-/** `share` is the relative number of seeds. A new share would change what each seed chooses; 0 needs `--scenario`. */
+/** `share` is the relative number of seeds. A change of a share changes what each seed chooses. */
 export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(world: World): Promise<void> }>> = {
   operations: { share: 18, run: simulateOperations },
   weeks: { share: 1, run: simulateWeeks },
@@ -15,5 +15,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   locks: { share: 6, run: simulateLocks },
   moves: { share: 1, run: simulateMoves },
   bootstrap: { share: 4, run: simulateBootstrap },
-  changes: { share: 0, run: simulateChanges },
+  changes: { share: 20, run: simulateChanges },
 };

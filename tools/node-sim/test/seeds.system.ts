@@ -1,8 +1,16 @@
+import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { expectToPass } from './support/command.js';
+import { expectToPass, simulate } from './support/command.js';
 
+// Each run of CI has these seeds, which take about a minute of one core.
 describe('the simulation of whole nodes', () => {
-  it('passes some seeds, and repeats their traces', () => {
-    expectToPass('--twice --seeds 7,10,19');
-  }).timeout(300_000);
+  it('passes its first seeds, which choose a log of changes too', () => {
+    const output = simulate('--seeds 1..23');
+    expect(/^23 passed, 0 failed$/m.test(output), output).to.equal(true);
+    for (const service of ['memory', 'sqlite']) expect(output).to.include(`scenario=changes service=${service})`);
+  });
+
+  it('repeats the trace of a seed', () => {
+    expectToPass('--twice --seeds 7,10,11');
+  });
 });
