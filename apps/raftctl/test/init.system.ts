@@ -29,8 +29,6 @@ import { ELECTION_MS, TestCluster, testTerminal } from './support/cluster.js';
 import { listApp } from './support/list-app.js';
 
 const IDS = ['n1', 'n2', 'n3'];
-/** Milliseconds. `init` waits 10 s for an absent member, which is all that a run of the mutants gives a test. */
-const WITH_ABSENT_MEMBER = 60_000;
 
 async function backupOf(text: string): Promise<RestoreSource> {
   await using old = await TestCluster.start('old', 1);
@@ -266,7 +264,7 @@ describe('raftctl init', () => {
     expect(code).to.equal(0);
     expect(out).to.match(/is created: n1, n2, n3; n\d leads/);
     expect(err).to.include('warning: n3 is down');
-  }).timeout(WITH_ABSENT_MEMBER);
+  });
 
   it('creates one cluster if it is sent to all members at once', async () => {
     await startAll(...IDS);
@@ -427,7 +425,7 @@ describe('raftctl init', () => {
     expect(conflicts.join()).to.include('did not begin with the backup of n3');
     await start('n3', { restore, storage });
     expect(await stateOf('n3')).to.include('kept');
-  }).timeout(WITH_ABSENT_MEMBER);
+  });
 
   /** Runs the command with a transport that loses the response to its request for the bootstrap. */
   async function initWithLostResponse(timeout: number): Promise<{ code: number; text: string }> {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError } from 'commander';
 import { changedFiles, affectedMutants, sample } from './changed.js';
+import { confirmKill } from './confirm-kill.js';
 import { MUTANTS } from './list.js';
 import type { Mutant } from './mutant.js';
 import { describeKill, KillRecord, type Recorded } from './kill-record.js';
@@ -98,17 +99,6 @@ function choose(options: Options, record: KillRecord): readonly Mutant[] {
   return affectedMutants(named, files, record);
 }
 
-/**
- * Runs a suite on a mutant, and returns the kill, if any. Confirms that the killing test passes without the mutant.
- */
-async function runSuite(workspace: Workspace, mutant: Mutant, suite: Suite, before: Kill | undefined) {
-  const kill = await workspace.with(mutant, () => suite.run(mutant, before));
-  const fault = kill && (await suite.baselineFailure(kill));
-  if (kill !== undefined && fault !== undefined)
-    throw new Error(`${describeKill(kill)}: fails without any mutant too. Build, and make it pass first. ${fault}`);
-  return kill;
-}
-
 function killsOf({ kills }: Recorded): Kill[] {
   return Object.values(kills).filter((kill) => kill !== null);
 }
@@ -125,7 +115,11 @@ async function runSuites(
   for (const suite of suites) {
     if (!suite.covers(mutant)) continue;
     const startedAt = performance.now();
-    const kill = await runSuite(workspace, mutant, suite, record.get(mutant.name)?.kills[suite.name] ?? undefined);
+    const before = record.get(mutant.name)?.kills[suite.name] ?? undefined;
+    const kill = await confirmKill(
+      (timeoutMs) => workspace.with(mutant, () => suite.run(mutant, before, timeoutMs)),
+      (found) => suite.runBaseline(found),
+    );
     const took = Math.round(performance.now() - startedAt);
     kills[suite.name] = kill ?? null;
     if (kill === undefined) continue;

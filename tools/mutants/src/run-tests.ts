@@ -1,5 +1,5 @@
-// A process that runs the test files in its arguments, up to the first failure. Writes one JSON line per event to file
-// descriptor 3, so that the parent knows which test is running.
+// A process that runs test files, up to the first failure. Its arguments are the timeout of a test in milliseconds, and
+// the files. Writes one JSON line per event to file descriptor 3, so that the parent knows which test is running.
 import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -7,11 +7,6 @@ import Mocha from 'mocha';
 import type { TestEvent } from './test-run.js';
 
 const EVENTS = 3;
-/**
- * Shorter than in `.mocharc.cjs`, because mutants make tests hang. On a slow machine, the test also fails without the
- * mutant.
- */
-const TIMEOUT_MS = 10_000;
 
 function emit(event: TestEvent): void {
   writeSync(EVENTS, `${JSON.stringify(event)}\n`);
@@ -29,8 +24,9 @@ const guard = new Worker(new URL('./guard.js', import.meta.url));
 await once(guard, 'message');
 guard.unref();
 
-const mocha = new Mocha({ bail: true, timeout: TIMEOUT_MS, reporter: Silent });
-for (const file of process.argv.slice(2)) mocha.addFile(file);
+const [timeout, ...files] = process.argv.slice(2);
+const mocha = new Mocha({ bail: true, timeout: Number(timeout), reporter: Silent });
+for (const file of files) mocha.addFile(file);
 await mocha.loadFilesAsync();
 emit({ type: 'loaded' });
 const runner = mocha.run((failures) => {

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { projectOf, type Mutant } from './mutant.js';
 import { runProcess } from './process.js';
-import { runTests, type TestFailure } from './test-run.js';
+import { MOCHA_TIMEOUT_MS, type RunOptions, runTests, type TestFailure } from './test-run.js';
 import type { Workspace } from './workspace.js';
 
 /** The test or seed that detected a mutant. */
@@ -29,6 +29,14 @@ export interface SeedKill {
   readonly broke: boolean;
 }
 
+/** The run of a killing test or seed without the mutant. */
+export interface Baseline {
+  /** Undefined if it passes, as it must. */
+  readonly failure?: string | undefined;
+  /** How long the test took. Always measured if it has timed out with the mutant. */
+  readonly milliseconds?: number | undefined;
+}
+
 /** Something that may kill mutants. */
 export interface Suite {
   readonly name: string;
@@ -37,13 +45,11 @@ export interface Suite {
   /**
    * Runs with the mutant applied. Returns the kill, or undefined if the mutant survives.
    * @param before The previous kill, which is tried first.
+   * @param timeoutMs The timeout of a test that sets none.
    */
-  run(mutant: Mutant, before: Kill | undefined): Promise<Kill | undefined>;
-  /**
-   * Reruns the killing test without the mutant. Returns its failure, or undefined if it passes, as it must. A test
-   * that fails anyway, or times out on a slow machine, has killed nothing.
-   */
-  baselineFailure(kill: Kill): Promise<string | undefined>;
+  run(mutant: Mutant, before: Kill | undefined, timeoutMs: number): Promise<Kill | undefined>;
+  /** Reruns the killing test without the mutant. */
+  runBaseline(kill: Kill): Promise<Baseline>;
 }
 
 interface Stage {
@@ -280,50 +286,56 @@ export class Tests implements Suite {
     return this.#stages === STAGES || projectOf(mutant) in this.#stages;
   }
 
-  async run(mutant: Mutant, before: Kill | undefined): Promise<Kill | undefined> {
+  async run(mutant: Mutant, before: Kill | undefined, timeoutMs: number): Promise<Kill | undefined> {
     const hint = before?.by === 'test' ? before : undefined;
     if (hint !== undefined && testsIn(this.#workspace, hint).includes(hint.file)) {
-      const failed = await this.#run(hint.project, [hint.file]);
+      const failed = await this.#run(hint.project, [hint.file], { timeoutMs });
       if (failed !== undefined) return failed.kill;
     }
     for (const stage of stagesOf(this.#stages, mutant)) {
       const files = testsIn(this.#workspace, stage)
         .filter((file) => hint?.project !== stage.project || file !== hint.file)
         .sort((a, b) => distance(mutant, a) - distance(mutant, b));
-      const failed = await this.#run(stage.project, files);
+      const failed = await this.#run(stage.project, files, { timeoutMs });
       if (failed !== undefined) return failed.kill;
     }
     return undefined;
   }
 
-  async baselineFailure(kill: Kill): Promise<string | undefined> {
-    if (kill.by !== 'test') return undefined;
+  async runBaseline(kill: Kill): Promise<Baseline> {
+    if (kill.by !== 'test') return {};
     const key = `${kill.project} ${kill.file}`;
     // Never use the cache for a hang: the machine may just be slow right now.
-    if (kill.how !== 'hangs' && this.#green.has(key)) return undefined;
-    const failed = await this.#run(kill.project, [kill.file]);
+    if (kill.how !== 'hangs' && this.#green.has(key)) return {};
+    const durations = new Map<string, number>();
+    const failed = await this.#run(kill.project, [kill.file], {
+      timeoutMs: MOCHA_TIMEOUT_MS,
+      onDuration: (title, milliseconds) => durations.set(title, Math.max(milliseconds, durations.get(title) ?? 0)),
+    });
     if (failed === undefined) this.#green.add(key);
-    return failed?.message;
+    // A hook has no duration of its own, so the longest one stands in for it.
+    return { failure: failed?.message, milliseconds: durations.get(kill.title) ?? Math.max(...durations.values()) };
   }
 
   #file(project: string, test: string): string {
     return path.join(this.#workspace.root, project, 'dist/test', `${test}.js`);
   }
 
-  async #run(project: string, tests: readonly string[]): Promise<Failed | undefined> {
+  async #run(project: string, tests: readonly string[], options: RunOptions): Promise<Failed | undefined> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const failed = await this.#runOnce(project, tests);
+      const failed = await this.#runOnce(project, tests, options);
       if (failed === undefined || !REAL_TIME.test(project)) return failed;
-      if ((await this.#runOnce(project, [failed.kill.file]))?.kill.title === failed.kill.title) return failed;
+      if ((await this.#runOnce(project, [failed.kill.file], options))?.kill.title === failed.kill.title) return failed;
     }
     throw new Error(`tests of ${project} fail intermittently: the machine is too busy, or they are flaky`);
   }
 
-  async #runOnce(project: string, tests: readonly string[]): Promise<Failed | undefined> {
+  async #runOnce(project: string, tests: readonly string[], options: RunOptions): Promise<Failed | undefined> {
     const cwd = path.join(this.#workspace.root, project);
     const failure = await runTests(
       cwd,
       tests.map((test) => this.#file(project, test)),
+      options,
     );
     if (failure === undefined) return undefined;
     const file = path.relative(path.join(cwd, 'dist/test'), failure.file).replaceAll(path.sep, '/');
@@ -359,10 +371,10 @@ export class Simulator implements Suite {
     return this.#run(`1..${String(this.#seeds)}`);
   }
 
-  async baselineFailure(kill: Kill): Promise<string | undefined> {
-    if (kill.by !== 'seeds') return undefined;
+  async runBaseline(kill: Kill): Promise<Baseline> {
+    if (kill.by !== 'seeds') return {};
     const failed = await this.#run(`${String(kill.first)}..${String(kill.first)}`);
-    return failed && `seed ${String(kill.first)} fails`;
+    return { failure: failed && `seed ${String(kill.first)} fails` };
   }
 
   async #run(seeds: string): Promise<SeedKill | undefined> {

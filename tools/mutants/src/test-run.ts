@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { runProcess } from './process.js';
 
@@ -23,8 +24,20 @@ export interface TestFailure {
 }
 
 const RUNNER = fileURLToPath(new URL('./run-tests.js', import.meta.url));
-/** Many times longer than any test. A process that does not even report a timeout by then has a blocked event loop. */
-const SILENCE_MS = 45_000;
+/** The timeout of a test in `npm test`, in milliseconds. */
+export const MOCHA_TIMEOUT_MS = (createRequire(import.meta.url)('../../../../.mocharc.cjs') as { timeout: number })
+  .timeout;
+/** A process that does not even report a timeout this long after it is due has a blocked event loop. */
+const SILENCE_AFTER_TIMEOUT_MS = 35_000;
+
+export interface RunOptions {
+  /** The timeout of a test that sets none. */
+  readonly timeoutMs: number;
+  /** The process is killed after this time without an event. Default: 35 seconds more than the timeout. */
+  readonly silenceMs?: number | undefined;
+  /** Receives the milliseconds from the start of each test to the next event. Loading the files has the title ''. */
+  readonly onDuration?: ((title: string, milliseconds: number) => void) | undefined;
+}
 
 /**
  * Runs test files up to the first failure. Returns undefined if all pass.
@@ -33,17 +46,20 @@ const SILENCE_MS = 45_000;
 export async function runTests(
   cwd: string,
   files: readonly string[],
-  silenceMs: number = SILENCE_MS,
+  { timeoutMs, silenceMs = timeoutMs + SILENCE_AFTER_TIMEOUT_MS, onDuration }: RunOptions,
 ): Promise<TestFailure | undefined> {
   const seen: { current?: TestEvent & { type: 'begin' }; failure?: TestFailure; loaded: boolean; ended: boolean } = {
     loaded: false,
     ended: false,
   };
-  const { silent, stderr } = await runProcess(process.execPath, [RUNNER, ...files], {
+  let lastEventAt = performance.now();
+  const { silent, stderr } = await runProcess(process.execPath, [RUNNER, String(timeoutMs), ...files], {
     cwd,
     silenceMs,
     onLine: (line) => {
       const event = JSON.parse(line) as TestEvent;
+      onDuration?.(seen.current?.title ?? '', performance.now() - lastEventAt);
+      lastEventAt = performance.now();
       switch (event.type) {
         case 'loaded':
           seen.loaded = true;

@@ -14,7 +14,7 @@ const run = async (...names: string[]) =>
     FOLDER,
     names.map((name) => `${FOLDER}${name}.js`),
     // Only a hanging test reaches this timeout.
-    10_000,
+    { timeoutMs: 10_000, silenceMs: 10_000 },
   );
 
 function isAlive(pid: number): boolean {
@@ -48,6 +48,16 @@ describe('a run of tests', () => {
     expect(await run('passes', 'exits')).to.include({ title: 'a file exits', how: 'crashes' });
   });
 
+  it('a test hangs after the given timeout, and its duration is reported', async () => {
+    const durations = new Map<string, number>();
+    const onDuration = (title: string, milliseconds: number): unknown =>
+      durations.has(title) || durations.set(title, milliseconds);
+    const failure = await runTests(FOLDER, [`${FOLDER}waits.js`], { timeoutMs: 123, onDuration });
+    expect(failure).to.include({ title: 'a file waits', how: 'hangs' });
+    expect(failure?.message).to.include('Timeout of 123ms');
+    expect([...durations.keys()]).to.deep.equal(['', 'a file waits']);
+  });
+
   it('a test that blocks the loop hangs, and is ended', async () => {
     expect(await run('passes', 'blocks')).to.include({ title: 'a file blocks', how: 'hangs' });
   });
@@ -56,7 +66,7 @@ describe('a run of tests', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-mutants-test-'));
     const file = path.join(folder, 'pid');
     const code = `import { runTests } from ${JSON.stringify(new URL('../src/test-run.js', import.meta.url))};
-      await runTests(${JSON.stringify(FOLDER)}, [${JSON.stringify(`${FOLDER}blocks.js`)}], 1e6);`;
+      await runTests(${JSON.stringify(FOLDER)}, [${JSON.stringify(`${FOLDER}blocks.js`)}], { timeoutMs: 1e6 });`;
     const runner = spawn(process.execPath, ['--input-type=module', '--eval', code], {
       env: { ...process.env, LOL_PID_FILE: file },
       stdio: 'ignore',
@@ -82,6 +92,6 @@ describe('a run of tests', () => {
   });
 
   it('has each of these', () => {
-    expect(readdirSync(FOLDER).filter((name) => name.endsWith('.js'))).to.have.length(6);
+    expect(readdirSync(FOLDER).filter((name) => name.endsWith('.js'))).to.have.length(7);
   });
 }).timeout(300_000);
