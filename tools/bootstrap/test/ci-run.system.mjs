@@ -1,0 +1,126 @@
+// Runs the real .ci/run in a small repository. Its npm, and the steps that it starts, only log their arguments.
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect } from 'chai';
+import { RECORD } from '../ci/record.mjs';
+import { root } from '../projects.mjs';
+import { Scratch } from './support/scratch.mjs';
+
+const [KILLER, SLOW, QUICK] = ['killer', 'slow', 'quick'].map((name) => `packages/a/test/${name}.system.ts`);
+const RESULTS = [KILLER, SLOW, QUICK].map((file) => ({
+  files: [file],
+  seconds: file === QUICK ? 1 : 9_000,
+  processorSeconds: 0.5,
+}));
+/** Logs its name and arguments. Then runs the shell command in `AT_STEP`, with the name and arguments in `$*`. */
+const PROGRAM = '#!/bin/sh\nset -- "$(basename "$0")" "$@"\necho "$*" >>reports/steps\neval "$AT_STEP"\n';
+const script = (name) => `process.exit(require('node:child_process')
+  .spawnSync('${name}', process.argv.slice(2)).status);`;
+
+describe('.ci/run', () => {
+  let repo;
+  const inRepo = (file) => path.join(repo.folder, file);
+
+  before(function () {
+    if (process.platform !== 'linux') this.skip();
+  });
+  beforeEach(() => {
+    repo = new Scratch(realpathSync(mkdtempSync(path.join(tmpdir(), 'lol-ci-'))));
+    for (const file of ['.ci/run', ...['ci', 'runner', 'projects.mjs'].map((name) => `tools/bootstrap/${name}`)])
+      cpSync(path.join(root, file), inRepo(file), { recursive: true });
+    const kills = { tests: { project: 'packages/a', file: 'killer.system' }, simulator: null };
+    repo.commit({
+      ...Object.fromEntries(['npm', 'mutants', 'lint'].map((name) => [`bin/${name}`, PROGRAM])),
+      ...Object.fromEntries([KILLER, SLOW, QUICK].map((file) => [file, ''])),
+      'bin/apt-get': '#!/bin/sh\n',
+      '.gitignore': 'reports',
+      'reports/tests.json': JSON.stringify(RESULTS),
+      'examples/package.json': '{ "name": "examples" }',
+      'packages/a/package.json': '{ "name": "a" }',
+      'packages/snapshot-s3/test/support/radosgw.sh': '#!/bin/sh\nexit 1',
+      'tools/bootstrap/build-sqlite.mjs': '',
+      'tools/bootstrap/lint.mjs': `import { execSync } from 'node:child_process'; execSync('lint');`,
+      'tools/mutants/dist/src/main.js': script('mutants'),
+      'tools/mutants/record.json': JSON.stringify({ mutant: { kills } }),
+    });
+  });
+  // After a failed build, the lint in the background may still write its line.
+  afterEach(() => rmSync(repo.folder, { recursive: true, maxRetries: 3 }));
+
+  function run(args, atStep = '') {
+    repo.write({ 'reports/steps': '' });
+    const env = { ...process.env, PATH: `${inRepo('bin')}:${process.env.PATH}`, AT_STEP: atStep };
+    const { status, stdout, stderr } = spawnSync(inRepo('.ci/run'), args, { env, encoding: 'utf8' });
+    return { status, output: stdout + stderr, steps: readFileSync(inRepo('reports/steps'), 'utf8').split('\n') };
+  }
+
+  it('runs everything without a record, and writes none', () => {
+    const { status, output, steps } = run([]);
+    expect(status, output).to.equal(0);
+    expect(output).to.include('A full run, because');
+    expect(steps).to.include.members(['npm --silent test', 'npm --silent run test:system --']);
+    expect(existsSync(inRepo(RECORD))).to.equal(false);
+  });
+
+  it('records a full run, and then selects tests and mutants by the changes since its commit', () => {
+    const commit = repo.git('rev-parse', 'HEAD');
+    expect(run(['--full']).steps).to.include('npm --silent run test:system --');
+    const record = readFileSync(inRepo(RECORD), 'utf8');
+    const seconds = { [KILLER]: [9_000, 0.5], [SLOW]: [9_000, 0.5], [QUICK]: [1, 0.5] };
+    expect(JSON.parse(record)).to.deep.equal({ commit, seconds });
+    repo.commit({ 'packages/a/test/long.release.ts': '' });
+
+    const { status, output, steps } = run([]);
+    expect(status, output).to.equal(0);
+    expect(steps).to.include.members([
+      'npm ci',
+      'npm run --silent typecheck',
+      'lint',
+      `mutants --changed ${commit} --budget 20`,
+      'npm --silent test',
+      `npm --silent run test:system -- ${KILLER} ${QUICK}`,
+    ]);
+    expect(output).to.match(new RegExp(`Left out.*\n  ${SLOW}\n.*release checks.*\n.*long.release.ts\n`));
+    expect(readFileSync(inRepo(RECORD), 'utf8')).to.equal(record);
+
+    const plan = run(['--plan']);
+    expect(plan.output).to.include(SLOW);
+    expect(plan.steps).to.deep.equal(['npm --version', '']);
+  });
+
+  for (const [step, message] of [
+    ['*typecheck', 'the build failed'],
+    ['lint', 'failed: lint'],
+    ['mutants*', 'failed: mutants'],
+    ['*silent?test', 'failed: npm test'],
+    ['*test:system*', 'failed: system tests'],
+  ])
+    it(`records nothing after "${message}"`, () => {
+      const { status, output } = run(['--full'], `case "$*" in ${step}) exit 1 ;; esac`);
+      expect(status).to.equal(1);
+      expect(output).to.include(message);
+      expect(existsSync(inRepo(RECORD))).to.equal(false);
+    });
+
+  for (const [what, isCleanAtFirst, atInstall] of [
+    ['is not clean at the start', false, 'rm new.md'],
+    ['is changed during the run', true, 'touch new.md'],
+    ['gets another commit during the run', true, 'git checkout --quiet HEAD~1'],
+  ])
+    it(`records nothing if the tree ${what}`, () => {
+      repo.commit({ 'old.md': '' });
+      if (!isCleanAtFirst) repo.write({ 'new.md': '' });
+      const { status, output } = run(['--full'], `if [ "$*" = 'npm ci' ]; then ${atInstall}; fi`);
+      expect(status, output).to.equal(0);
+      expect(output).to.include('was not written');
+      expect(existsSync(inRepo(RECORD))).to.equal(false);
+    });
+
+  it('refuses an unknown argument before it runs anything', () => {
+    const { status, output, steps } = run(['--ful']);
+    expect({ status, steps }).to.deep.equal({ status: 2, steps: [''] });
+    expect(output).to.include('Usage');
+  });
+});
