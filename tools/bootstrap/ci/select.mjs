@@ -35,7 +35,7 @@ export const costOf = ({ seconds: [elapsed, processor] = [0, 0] }) => Math.max(e
  * @type {(file: string) => Set<string>}
  */
 function wordsOf(file) {
-  const names = file.replace(/^(packages|apps|tools)\/[^/]+\/((src|test)\/)?/, '').replace(/\.[^/]*$/, '');
+  const names = file.replace(/^(packages|apps|tools)\/|\b(src|test)\//g, '').replace(/\.[^/]*$/, '');
   return new Set(names.split(/\W/).map((word) => word.toLowerCase().replace(/s$/, '')));
 }
 
@@ -49,7 +49,7 @@ function relevance({ file, text, project, dependencies }, changed) {
   const words = wordsOf(changed);
   const shared = [...wordsOf(file)].filter((word) => words.has(word)).length;
   const named = text.includes(path.posix.basename(changed).replace(/\.ts$/, '.js')) ? 4 : 0;
-  if (isWithin(project) && !isPage) return 3 + named + 2 * shared;
+  if (isWithin(project) && !isPage) return 1 + named + 2 * shared;
   if (isPage && TESTS_OF_ALL_PAGES.includes(file)) return 10;
   // Many projects have an `index.js`, so the name of a module counts only in its own project.
   if (changed.endsWith('.ts')) return Number(dependencies.some(isWithin)) + 2 * shared;
