@@ -16,7 +16,7 @@ import { MAX_HELD_BYTES, WaitingStreams } from '../../src/api/etcd/waiting-strea
 import { proto } from '../../src/api/etcd/wire.js';
 import { PROGRAM } from '../support/program.js';
 import { ApiClient } from './support/api-client.js';
-import { etcdctl, leaderOf, RunningCtl, Served, serveKvs, skipWithout } from './support/servers.js';
+import { etcdctl, leaderOf, minorVersionOf, RunningCtl, Served, serveKvs, skipWithout } from './support/servers.js';
 
 /** Undefined if nothing listens there. */
 function statusOf(url: string): Promise<number | undefined> {
@@ -251,7 +251,7 @@ describe("a node of a cluster with etcd's users", () => {
       [first],
       [...ROOT, 'member', 'add', 'n9', '--learner', `--peer-urls=http://${address}`],
     );
-    expect(added.stdout).to.include('added to cluster');
+    expect(added.stdout).to.include(minorVersionOf('etcdctl') < 6 ? 'added to cluster' : 'added as learner to cluster');
     for (const response of await Promise.all(responses)) expect(response).to.include('user name is empty');
     expect(await others).to.deep.equal(['PERMISSION_DENIED', 'PERMISSION_DENIED']);
     expect(await statusOf(`http://${http}/v1/keys/early?level=local`)).to.equal(403);

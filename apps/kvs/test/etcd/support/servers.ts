@@ -15,6 +15,15 @@ export function skipWithout(context: Mocha.Context, ...programs: readonly string
   context.skip();
 }
 
+/** The minor version of an installed program of etcd: 7 for 3.7.1. */
+export function minorVersionOf(program: 'etcd' | 'etcdctl' | 'etcdutl'): number {
+  const env = { ...process.env, ETCDCTL_API: '3' };
+  const { stdout } = spawnSync(program, [program === 'etcd' ? '--version' : 'version'], { env, encoding: 'utf8' });
+  const minor = /\b3\.(\d+)\./.exec(stdout)?.[1];
+  if (minor === undefined) throw new Error(`${program} printed no version: ${stdout}`);
+  return Number(minor);
+}
+
 const endpointOf = ({ httpPort }: ProcessNode): string => `127.0.0.1:${httpPort}`;
 
 /** The servers n0, n1 and so on, which speak etcd's API. */
