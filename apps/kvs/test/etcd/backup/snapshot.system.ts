@@ -4,7 +4,16 @@ import { after, before, describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { BoltReader, withoutChecksum } from './bolt-reader.js';
-import { etcdctl, skipWithout, type CtlResult, serveEtcd, serveKvs, type Served } from '../support/servers.js';
+import {
+  etcdctl,
+  minorVersionOf,
+  skipWithout,
+  type CtlResult,
+  serveEtcd,
+  serveKvs,
+  type Served,
+} from '../support/servers.js';
+import { restoreSnapshot, snapshotStatus, snapshotTool } from '../support/snapshot-tool.js';
 
 const ROOT = ['--user', 'root:rootpw'];
 
@@ -30,8 +39,7 @@ describe("etcd's snapshots", () => {
   /** An etcd that begins with the snapshot of this name. */
   async function restored(name: string): Promise<Served> {
     const data = path.join(folder.path, name);
-    const { code, error } = await etcdctl([], ['snapshot', 'restore', fileOf(name), '--data-dir', data]);
-    expect(code, error).to.equal(0);
+    await restoreSnapshot(fileOf(name), data);
     return serveEtcd([], { dataDir: data });
   }
 
@@ -44,7 +52,8 @@ describe("etcd's snapshots", () => {
     folder.remove();
   });
 
-  it('are taken from kvs, and restored completely in etcd', async () => {
+  it('are taken from kvs, and restored completely in etcd', async function () {
+    skipWithout(this, snapshotTool());
     for (let i = 0; i < 12; i++) await run('put', `key/${String(i % 8)}`, `${String(i)} `.repeat(i ** 4));
     await run('del', 'key/3', 'key/5');
     await run('compaction', '9');
@@ -56,10 +65,11 @@ describe("etcd's snapshots", () => {
     const { header, kvs: all = [] } = JSON.parse(listed) as Listed;
 
     expect((await save('data')).stdout).to.include('Snapshot saved');
-    const status = await etcdctl([], ['snapshot', 'status', fileOf('data'), '-w', 'json']);
     const buckets = new BoltReader(withoutChecksum(readFileSync(fileOf('data')))).buckets;
-    const totalKey = [...buckets.values()].reduce((sum, bucket) => sum + bucket.length, 0);
-    expect(JSON.parse(status.stdout)).to.include({ revision: header.revision, totalKey });
+    const records = [...buckets.values()].reduce((sum, bucket) => sum + bucket.length, 0);
+    // Before 3.6, the status counts the records of all buckets, not the current keys.
+    const totalKey = minorVersionOf(snapshotTool()) < 6 ? records : all.length;
+    expect(await snapshotStatus(fileOf('data'))).to.include({ revision: header.revision, totalKey });
 
     await using etcd = await restored('data');
     const ctl = async (...args: readonly string[]): Promise<string> => (await etcdctl(etcd.endpoints, args)).stdout;
@@ -111,44 +121,53 @@ describe("etcd's snapshots", () => {
     expect(String(last.readBigUInt64BE(0))).to.equal(header.revision);
   });
 
-  it('are for root alone once users are enabled, and have the users', async () => {
-    for (const args of [
-      ['user', 'add', 'root:rootpw'],
-      ['user', 'add', 'alice:pw'],
-      ['user', 'add', 'machine', '--no-password'],
-      ['role', 'add', 'some'],
-      ['role', 'grant-permission', 'some', 'readwrite', 'key/', '--prefix'],
-      ['role', 'grant-permission', 'some', 'read', 'leased'],
-      ['user', 'grant-role', 'alice', 'some'],
-      ['auth', 'enable'],
-    ])
-      await run(...args);
-    expect((await save('users')).error).to.include('etcdserver: user name is empty');
-    expect((await save('users', '--user', 'alice:pw')).error).to.include('etcdserver: permission denied');
-    expect((await save('users', ...ROOT)).code).to.equal(0);
+  describe('once users are enabled', () => {
+    before(async () => {
+      for (const args of [
+        ['user', 'add', 'root:rootpw'],
+        ['user', 'add', 'alice:pw'],
+        ['user', 'add', 'machine', '--no-password'],
+        ['role', 'add', 'some'],
+        ['role', 'grant-permission', 'some', 'readwrite', 'key/', '--prefix'],
+        ['role', 'grant-permission', 'some', 'read', 'leased'],
+        ['user', 'grant-role', 'alice', 'some'],
+        ['auth', 'enable'],
+      ])
+        await run(...args);
+    });
 
-    await using etcd = await restored('users');
-    const ctl = async (args: readonly string[], input?: string): Promise<string> => {
-      const { code, stdout, error } = await etcdctl(etcd.endpoints, args, input);
-      expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
-      return stdout;
-    };
-    for (const args of [
-      ['user', 'list'],
-      ['user', 'get', 'alice', '--detail'],
-      ['role', 'get', 'some'],
-    ])
-      expect(await ctl(args)).to.equal(await run(...ROOT, ...args));
-    for (const [user, password] of [
-      ['root', 'new'],
-      ['alice', 'newer'],
-    ] as const)
-      await ctl(['user', 'passwd', user, '--interactive=false'], password);
-    await ctl(['auth', 'enable']);
-    await ctl(['--user', 'alice:newer', 'put', 'key/1', 'x']);
-    expect((await etcdctl(etcd.endpoints, ['--user', 'alice:pw', 'get', 'key/1'])).error).to.include(
-      'invalid user ID or password',
-    );
-    expect((await etcdctl(etcd.endpoints, ['--user', 'machine:pw', 'get', 'key/1'])).code).to.not.equal(0);
+    it('are for root alone', async () => {
+      expect((await save('users')).error).to.include('etcdserver: user name is empty');
+      expect((await save('users', '--user', 'alice:pw')).error).to.include('etcdserver: permission denied');
+      expect((await save('users', ...ROOT)).code).to.equal(0);
+    });
+
+    it('have the users', async function () {
+      skipWithout(this, snapshotTool());
+      expect((await save('users', ...ROOT)).code).to.equal(0);
+      await using etcd = await restored('users');
+      const ctl = async (args: readonly string[], input?: string): Promise<string> => {
+        const { code, stdout, error } = await etcdctl(etcd.endpoints, args, input);
+        expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
+        return stdout;
+      };
+      for (const args of [
+        ['user', 'list'],
+        ['user', 'get', 'alice', '--detail'],
+        ['role', 'get', 'some'],
+      ])
+        expect(await ctl(args)).to.equal(await run(...ROOT, ...args));
+      for (const [user, password] of [
+        ['root', 'new'],
+        ['alice', 'newer'],
+      ] as const)
+        await ctl(['user', 'passwd', user, '--interactive=false'], password);
+      await ctl(['auth', 'enable']);
+      await ctl(['--user', 'alice:newer', 'put', 'key/1', 'x']);
+      expect((await etcdctl(etcd.endpoints, ['--user', 'alice:pw', 'get', 'key/1'])).error).to.include(
+        'invalid user ID or password',
+      );
+      expect((await etcdctl(etcd.endpoints, ['--user', 'machine:pw', 'get', 'key/1'])).code).to.not.equal(0);
+    });
   });
 });

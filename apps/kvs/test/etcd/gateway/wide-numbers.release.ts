@@ -16,6 +16,7 @@ import { fileURLToPath } from 'node:url';
 import { leaseIdOf } from '../../../src/machine/leases/lease-aliases.js';
 import type { Message } from '../support/random-requests.js';
 import { etcdctl, leaderOf, type Served, serveEtcd, serveKvs, skipWithout } from '../support/servers.js';
+import { restoreSnapshot, snapshotTool } from '../support/snapshot-tool.js';
 
 type Request = readonly [method: string, message: Message];
 
@@ -232,15 +233,20 @@ describe("64-bit numbers in etcd's API", () => {
     expect(await kvs.post('lease/revoke', '{"ID": 9223372036854775808}')).to.include({ code: status.INVALID_ARGUMENT });
   });
 
-  it('shows the ids in a range of many pages, and in a backup that etcd restores', async () => {
+  it('shows the ids in a range of many pages', async () => {
     const value = Buffer.alloc(1_000_000);
     for (let i = 0; i < 6; i++) await same(['KV.Put', { key: bytes(`large${i}`), value, lease: GO_ID }]);
-    const expected = await same(['KV.Range', { ...ALL, sort_order: 'DESCEND' }], ['KV.Range', ALL]);
+    await same(['KV.Range', { ...ALL, sort_order: 'DESCEND' }], ['KV.Range', ALL]);
+  });
+
+  it('shows the ids in a backup that etcd restores', async function () {
+    skipWithout(this, snapshotTool());
+    const expected = await same(['KV.Range', ALL]);
     const folder = makeDataFolder(undefined, 'wide-numbers');
     try {
       const [file, dataDir] = [path.join(folder.path, 'backup.db'), path.join(folder.path, 'data')];
       expect((await etcdctl([kvs.endpoint], ['snapshot', 'save', file])).code).to.equal(0);
-      expect((await etcdctl([], ['snapshot', 'restore', file, '--data-dir', dataDir])).code).to.equal(0);
+      await restoreSnapshot(file, dataDir);
       await using restored = await serveEtcd([], { dataDir });
       using server = new Server(restored.endpoints[0] ?? '');
       expect(await server.call('KV.Range', ALL)).to.deep.equal(expected);
