@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { skipWithout, serveEtcd, serveKvs, type Served } from '../support/servers.js';
+import { etcdctl, minorVersionOf, skipWithout, serveEtcd, serveKvs, type Served } from '../support/servers.js';
 
 const of = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -65,11 +65,20 @@ describe("etcd's API as JSON over HTTP", () => {
     );
 
   it('responds as etcd does', async () => {
+    const repeatsMessage = minorVersionOf('etcd') < 6;
     for (const [path, body] of REQUESTS) {
       const responses = await Promise.all([kvs, etcd].map((served) => send(served, `/v3/${path}`, body)));
       const [ours, theirs] = await Promise.all(
-        responses.map(async (response) => [response.status, comparable(await response.json())]),
+        responses.map(async (response) => ({
+          status: response.status,
+          json: comparable(await response.json()) as Record<string, unknown>,
+        })),
       );
+      // kvs keeps the field `error` for older clients.
+      if (theirs !== undefined && theirs.status !== 200 && !repeatsMessage) {
+        expect(theirs.json).to.have.all.keys('code', 'message');
+        theirs.json['error'] = theirs.json['message'];
+      }
       expect(ours, `${path} ${JSON.stringify(body)}`).to.deep.equal(theirs);
     }
   });
@@ -164,5 +173,25 @@ describe("etcd's API as JSON over HTTP", () => {
     const deleted = (await (await send(kvs, '/v3/kv/deleterange', range)).json()) as Counted;
     expect(deleted.deleted).to.equal(before.count);
     expect(Number(deleted.header.revision)).to.equal(Number(before.header.revision) + 1);
+  });
+
+  it('ends a stream with an error that clients of old and new etcd can read', async () => {
+    await using ours = await serveKvs(1);
+    await using theirs = await serveEtcd();
+    for (const { endpoints } of [ours, theirs])
+      for (const command of ['user add root --no-password', 'auth enable'])
+        expect((await etcdctl(endpoints, command.split(' '))).code, command).to.equal(0);
+    const responseOf = async (served: Served, path: string): Promise<unknown> =>
+      (await send(served, `/v3/${path}`, {})).json();
+    const error = { code: 3, message: 'etcdserver: user name is empty' };
+    expect(await responseOf(ours, 'lease/keepalive')).to.deep.equal({
+      error: { ...error, grpc_code: 3, http_code: 400, http_status: 'Bad Request' },
+    });
+    expect(await responseOf(ours, 'maintenance/snapshot')).to.deep.equal({ ...error, error: error.message });
+
+    // A snapshot is the only stream that every version of etcd refuses with an error.
+    const refusal = await responseOf(theirs, 'maintenance/snapshot');
+    if (minorVersionOf('etcd') >= 6) expect(refusal).to.deep.equal({ error });
+    else expect(refusal).to.have.property('error').with.all.keys('grpc_code', 'http_code', 'http_status', 'message');
   });
 });

@@ -146,6 +146,7 @@ export function httpFailure({ status, message }: HttpError): HttpResponse {
   return jsonHttpResponse({ error: message, code: grpcStatusOf(status), message }, status);
 }
 
+/** Clients of etcd before 3.6 read the message from `error`. */
 function failure({ code, message }: EtcdError): HttpResponse {
   return jsonHttpResponse({ error: message, code, message }, httpStatusOf(code));
 }

@@ -96,7 +96,8 @@ export class JsonStream implements EtcdSink {
     const { code, message } = failure;
     const http = httpStatusOf(code);
     this.#begin(failure);
-    const json = { grpc_code: code, http_code: http, message, http_status: STATUS_CODES[http] };
+    // etcd has `code` from 3.6 on. Clients of earlier releases read `grpc_code` and the HTTP fields.
+    const json = { code, grpc_code: code, http_code: http, message, http_status: STATUS_CODES[http] };
     this.#queue.push(JSON.stringify({ error: json }));
     this.end();
   }
