@@ -102,6 +102,11 @@ export const KNOWN: readonly Difference[] = [
     listed: '**The list of members**',
     explains: (_, theirs, request) => is(request, 'MemberList') && ABOUT_CALLER.test(refusalOf(theirs)),
   },
+  {
+    listed: '**AuthStatus**',
+    explains: (ours, theirs, request) =>
+      is(request, 'AuthStatus') && ours['enabled'] === true && codeOf(theirs) === status.UNAUTHENTICATED,
+  },
   { listed: '**An empty range**', skips: (request) => isOfUser(request) && has(request, isEmpty) },
   {
     listed: '**The caller is checked first.**',
