@@ -89,6 +89,38 @@ describe('an app that fails', () => {
 });
 
 describe('the log that an app is fed from', () => {
+  it('does not reach the app if the group stops before it has seen the end of a read', async () => {
+    let callCount = 0;
+    const read = Promise.resolve(batch);
+    const applier = new Applier(
+      {
+        app: {
+          apply: () => {
+            callCount++;
+            return [payload, payload];
+          },
+          query: () => payload,
+          install: () => undefined,
+        },
+        clock: systemClock(),
+        maxApplyBytes: 1000,
+        entries: () => read,
+        onApplied: () => undefined,
+        onBatch: () => undefined,
+        again: () => undefined,
+        onFailed: () => undefined,
+      },
+      4,
+      0,
+      new SessionTable(DEFAULT_GROUP_SETTINGS),
+    );
+    applier.committed(7);
+    applier.run();
+    applier.stop();
+    await read;
+    expect([applier.busy, callCount]).to.deep.equal([false, 0]);
+  });
+
   it('rule 16: an entry that has changed in memory never reaches the app', async () => {
     const bytes = new Uint8Array(batch.bytes);
     const changed = EntryBatch.decode(5, bytes);

@@ -68,6 +68,52 @@ describe('an app with a durable state (rule 25)', () => {
     expect((await restart(all, node, () => app.disk.synced)).state).to.deep.equal(app.state);
   });
 
+  it('gets no call after a close in any turn of opening its checkpoint', async () => {
+    const { cluster: all, clock, node, write } = await alone({}, { app: new DurableApp() });
+    for (let i = 0; i < 5; i++) await result(all, node.group.session('open'));
+    await result(all, node.group.checkpoint());
+    await write('after the checkpoint');
+    await all.stop(node.id);
+    const nextTurn = (): Promise<void> => new Promise((resolve) => clock.defer(resolve));
+    // Each step uses up a time slice, so the node yields after each session that it loads.
+    const now = clock.now.bind(clock);
+    clock.now = () => {
+      clock.pause(2);
+      return now();
+    };
+    node.storage.before = (what) => (what === 'read' ? nextTurn() : undefined);
+
+    const lateCalls: string[] = [];
+    for (let turns = 0, isOpened = false; !isOpened; turns++) {
+      const { disk, file } = appOf(node);
+      let isClosed = false;
+      const called = <T>(name: string, value: T): T => {
+        if (isClosed) lateCalls.push(`${name} after a close in turn ${turns}`);
+        return value;
+      };
+      const app = new DurableApp(disk, {
+        open: () => called('open', nextTurn()),
+        applied: {
+          position: () => called('position', file),
+          responses: (commands) => called('responses', commands).map(({ index }) => bytes(`at ${index}`)),
+        },
+      });
+      const held = hold(node, 'open');
+      await all.start(node.id, { app, logCacheBytes: 0 });
+      held.release();
+      const closing = (async () => {
+        for (let turn = 0; turn < turns; turn++) await nextTurn();
+        isOpened = node.events.some((event) => event.startsWith('installed'));
+        isClosed = true;
+        await node.host?.close();
+      })();
+      await clock.settle();
+      await closing;
+      await all.stop(node.id);
+    }
+    expect(lateCalls).to.deep.equal([]);
+  });
+
   it('stops after its removal, even if the committed entries are not durable on its node yet', async () => {
     const { all, leader, late } = await three();
     await all.write(leader, 'durable');

@@ -30,6 +30,27 @@ export const CHECKPOINTS: readonly Mutant[] = [
   ),
   one('files-get-ahead-of-the-log', 'rule 25', 'node/group/applier', 'deps.applyLimit ?? Infinity', 'Infinity'),
   one(
+    'files-are-opened-after-close',
+    'O2',
+    'node/snapshots/durable/open-checkpoint',
+    'throwIfAborted(signal);\n  await durable.open(',
+    'await durable.open(',
+  ),
+  one(
+    'the-position-is-read-after-close',
+    'O2',
+    'node/snapshots/durable/open-checkpoint',
+    'throwIfAborted(signal);\n  const position',
+    'const position',
+  ),
+  one(
+    'stored-responses-are-read-after-close',
+    'O2',
+    'node/snapshots/durable/open-checkpoint',
+    'throwIfAborted(signal);\n    batch.verify();',
+    'batch.verify();',
+  ),
+  one(
     'files-of-another-cluster-are-opened',
     'rule 25',
     'node/snapshots/durable/open-checkpoint',

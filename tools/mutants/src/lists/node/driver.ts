@@ -398,6 +398,7 @@ export const DRIVER: readonly Mutant[] = [
     'if (view.getUint32(at + 4, true) !== crc32cOf(view, at + 8, at + length))',
     'if (view.getUint32(at + 4, true) !== crc32cOf(view, at + 8, at + length) && index < 0)',
   ),
+  one('entries-are-applied-after-close', 'O2', 'node/group/applier', 'if (!this.#stopped) then(', 'then('),
   one('entries-are-not-verified-before-apply', 'rule 16', 'node/group/applier', 'batch.verify();', ''),
   one(
     'an-unknown-kind-is-let-in',

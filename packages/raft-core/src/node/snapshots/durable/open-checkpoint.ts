@@ -10,7 +10,8 @@ import type { LoadedState, RecordedSnapshot } from '../stored.js';
 import { positionOf } from './begin-checkpoint.js';
 
 /**
- * Opens the app's files, and recovers the sessions and digests at their position.
+ * Opens the app's files, and recovers the sessions and digests at their position. After an abort it begins no call of
+ * the app: `close` does not wait for this function, so the files may belong to another node by then.
  * @throws {CorruptionError} if the files are damaged, or do not belong to this checkpoint and log.
  */
 export async function openCheckpoint(
@@ -26,12 +27,18 @@ export async function openCheckpoint(
       'the data was written by an app that keeps its state in its own files, and this app cannot open them: ' +
         'start the previous app with its previous options',
     );
+  throwIfAborted(signal);
   await durable.open(checkpoint);
   if (durable.applied === undefined || recorded === undefined) return base;
+  throwIfAborted(signal);
   const position = positionOf(durable.applied);
   const mismatch = findMismatch(deps, position, recorded, base.index);
   if (mismatch !== undefined) throw new CorruptionError(`the files of the app ${mismatch}`);
   return position.index > base.index ? recoverUpTo(deps, durable.applied, base, position.index, signal) : base;
+}
+
+function throwIfAborted(signal: AbortSignal): void {
+  if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
 }
 
 /** Rule 25: the files must be those of the checkpoint, changed only by commands of the local log. */
@@ -64,8 +71,9 @@ async function recoverUpTo(
   let { index, time } = base;
   const digest = new ResultDigest(index, deps.app.comparison, base.digests);
   while (index < to) {
-    if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+    throwIfAborted(signal);
     const batch = await deps.entries(index + 1, to, deps.maxReadBytes);
+    throwIfAborted(signal);
     batch.verify();
     const { decisions, commands } = classifyBatch(sessions, batch);
     const responses = commands.length === 0 ? [] : await applied.responses(commands);
