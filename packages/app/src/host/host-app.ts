@@ -74,7 +74,7 @@ export function hostedApp<A extends DeclaredApp>(
     restorePlan: () => restorePlan(replica.machine),
     replicatesChanges: () => replica.machine.replicatesChanges,
     pauseWork: () => void (workers.isPaused = true),
-    close: async () => replica.machine.engine?.close(),
+    close: () => replica.machine.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
     lead: workers.lead.bind(workers),

@@ -38,6 +38,8 @@ export class Machine implements ReplicatedState, EngineMachine {
   readonly runner: Runner;
   /** That of the last entry which this process has applied, for messages. */
   lastIndex: number | undefined;
+  /** The last install. It never rejects. */
+  #installing: Promise<unknown> | undefined;
 
   constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
     this.latest = latest;
@@ -79,7 +81,23 @@ export class Machine implements ReplicatedState, EngineMachine {
   }
 
   /** @throws {AppError} `WRONG_CODE` */
-  async install(snapshot: StoredSnapshot | undefined): Promise<void> {
+  install(snapshot: StoredSnapshot | undefined): Promise<void> {
+    const installing = this.#install(snapshot);
+    this.#installing = installing.catch(() => undefined);
+    return installing;
+  }
+
+  /**
+   * Closes the database, if there is one. A node that stops aborts the read of a snapshot, but does not wait for its
+   * install, which would go on to replace or delete files that the next node may own.
+   */
+  async close(): Promise<void> {
+    if (this.engine === undefined) return;
+    await this.#installing;
+    await this.engine.close();
+  }
+
+  async #install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const isDeclared = snapshot !== undefined && (await beginsWithMessage(snapshot));
     const contents = isDeclared
       ? await this.#read(snapshot)
