@@ -25,7 +25,7 @@ import type { Ledger } from './checks/ledger.js';
 import { OutvotedChecker } from './checks/repair-checker.js';
 import type { SimCalls } from './workload/calls.js';
 import type { Kernel } from './kernel/kernel.js';
-import { SimProcess, type ProcessSettings } from './kernel/process.js';
+import { SimProcess, type ProcessSettings, whileAlive } from './kernel/process.js';
 import { SimApp, type AppWatcher } from './workload/sim-app.js';
 import { clockOf, type ClockSettings, type SimClock } from './kernel/sim-clock.js';
 import { ServingTransport } from './network/serving-transport.js';
@@ -337,11 +337,11 @@ export class SimNode {
       const group = host.groups.get(ledger.group as GroupId);
       return group && this.#createChecker(incarnation, ledger, index, group);
     });
-    incarnation.process.inspect = () => {
+    incarnation.process.inspect = whileAlive(incarnation.process, () => {
       for (const checker of incarnation.checkers) checker?.check();
       for (const watch of incarnation.checkers) watch?.checkRemoved();
       this.files?.inspect();
-    };
+    });
     this.files?.hostStarted(host);
     this.#traceSnapshots(host);
     host.events.on('diverged', ({ group, repairing, message }) => {
@@ -406,11 +406,11 @@ export class SimNode {
           incarnation.checkers[index] = this.#createChecker(incarnation, ledger, index, started);
           this.#trace(TraceEvent.Start, `runs ${group} again`);
         },
-        (error: unknown) => {
+        whileAlive(process, (error: unknown) => {
           // Expected if two restarts overlap, or if the disk has failed, in which case the process is restarted later.
           if (!(error instanceof RaftError) || !['GROUP_EXISTS', 'CLOSED', 'STORAGE_FAILED'].includes(error.code))
             this.#deps.kernel.violate('group stopped', `${this.id} does not start ${group} again: ${String(error)}`);
-        },
+        }),
       );
   }
 
@@ -453,7 +453,7 @@ export class SimNode {
     const ledger = ledgers[group] as Ledger;
     const { applyMax, snapshotPadding } = this.settings;
     const watcher: AppWatcher = {
-      onApply: ({ index }, command, response, digest) => {
+      onApply: whileAlive(process, ({ index }, command, response, digest) => {
         if (command.group !== group)
           ledger.violate('groups apart', `${this.id} applies a command of group ${command.group}`);
         if (applyMax === 0 && this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} applies ${index}`);
@@ -462,19 +462,19 @@ export class SimNode {
         calls.refusedIsApplied(ledger, command.id);
         calls.promisedIsApplied(ledger, index);
         kernel.trace.add(kernel.now, TraceEvent.Apply, this.index, group, index, digest);
-      },
-      onInstall: (index, state) => {
+      }),
+      onInstall: whileAlive(process, (index, state) => {
         ledger.installs(this.id, index, state);
         if (state.isCorrupt) ledger.corrupted.add(this.id);
         kernel.trace.add(kernel.now, TraceEvent.Apply, this.index, group, index, state.digest);
-      },
-      onQuery: () => {
+      }),
+      onQuery: whileAlive(process, () => {
         if (this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} serves a query`);
         if (app.isCorrupt) this.#outvoted.servesCorruptState(ledger, this.id);
-      },
-      onBroken: (what) => {
+      }),
+      onBroken: whileAlive(process, (what) => {
         ledger.violate('app', `${this.id}: ${what}`);
-      },
+      }),
       later:
         applyMax === 0
           ? undefined
@@ -488,7 +488,7 @@ export class SimNode {
     return app;
   }
 
-  /** Kills the process between two events. The disk keeps its synced state. */
+  /** Kills the process. The disk keeps its synced state, and what the process still does has no effect. */
   crash(): void {
     const incarnation = this.#incarnation;
     if (incarnation === undefined) return;
@@ -496,6 +496,8 @@ export class SimNode {
     this.#trace(TraceEvent.Crash, 'crashes');
     this.#deps.kernel.stir();
     incarnation.process.kill();
+    // The pending microtasks of the host may still emit events, which would reach the checkers and the trace.
+    incarnation.host?.events.clear();
     incarnation.clock.freeze();
     incarnation.transport.detach();
     this.disk.powerLoss();

@@ -1,6 +1,6 @@
 import { type AppliedState, CorruptionError } from '@lolraft/raft-core';
 import type { SimState } from '../workload/sim-state.js';
-import type { SimFile, SimFiles, StoredCommand } from './sim-files.js';
+import type { FileAccess, SimFile, StoredCommand } from './sim-files.js';
 
 /** How the simulated app keeps its state in files. No method syncs. */
 export interface FileFormat {
@@ -19,14 +19,14 @@ const DATABASE = 'database';
 /** A checkpoint begins a new segment after this many commands. */
 const SEGMENT_COMMANDS = 12;
 
-function existing(files: SimFiles, name: string): SimFile {
+function existing(files: FileAccess, name: string): SimFile {
   const file = files.read(name);
   if (file === undefined) throw new CorruptionError(`the file ${name} is missing`);
   return file;
 }
 
 /** Like a database: one file has the latest state and the recent responses. */
-export function inPlaceFormat(files: SimFiles, drawId: () => string): FileFormat {
+export function inPlaceFormat(files: FileAccess, drawId: () => string): FileFormat {
   const read = (): SimFile => existing(files, DATABASE);
   return {
     applied: {
@@ -61,7 +61,7 @@ export function inPlaceFormat(files: SimFiles, drawId: () => string): FileFormat
 }
 
 /** Each segment has a state and the commands after it. A checkpoint names a segment and its length. */
-export function appendOnlyFormat(files: SimFiles, drawId: () => string): FileFormat {
+export function appendOnlyFormat(files: FileAccess, drawId: () => string): FileFormat {
   let id = '';
   const beginSegment = (state: SimState): void => {
     id = drawId();

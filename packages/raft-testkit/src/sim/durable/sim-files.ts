@@ -1,4 +1,5 @@
 import type { AppliedCommand } from '@lolraft/raft-core';
+import { type SimProcess, whileAlive } from '../kernel/process.js';
 import type { SimState } from '../workload/sim-state.js';
 
 export interface StoredCommand extends AppliedCommand {
@@ -14,6 +15,9 @@ export interface SimFile {
 
 export type FileCopies = ReadonlyMap<string, SimFile>;
 
+/** What an app can do with its files. */
+export type FileAccess = Pick<SimFiles, 'read' | 'write' | 'copy'>;
+
 interface Version {
   readonly sequence: number;
   /** Undefined: the file does not exist. */
@@ -28,6 +32,15 @@ export class SimFiles {
   /** The first version of each file is synced, and the last one is current. */
   readonly #versions = new Map<string, Version[]>();
   #sequence = 0;
+
+  /** The files as one process sees them. Its writes end with its death. */
+  open(process: SimProcess): FileAccess {
+    return {
+      read: this.read.bind(this),
+      write: whileAlive(process, this.write.bind(this)),
+      copy: this.copy.bind(this),
+    };
+  }
 
   read(name: string): SimFile | undefined {
     return this.#versions.get(name)?.at(-1)?.file;

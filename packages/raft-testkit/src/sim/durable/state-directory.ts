@@ -1,6 +1,6 @@
 import { CorruptionError, type RaftHost } from '@lolraft/raft-core';
 import { digestSessions } from '../checks/liveness.js';
-import type { SimProcess } from '../kernel/process.js';
+import { type SimProcess, whileAlive } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
 import type { DurableSettings } from '../scenarios/scenario.js';
 import type { SimCluster } from '../sim-cluster.js';
@@ -54,25 +54,22 @@ export class StateDirectory implements AppFiles {
     const { files, checker } = this.replica(group);
     const { kind, sinceClusterVersion } = this.settings;
     return new DurableSimApp(watcher, node.settings.snapshotPadding, {
-      format: FILE_FORMATS[kind](files, () => `${node.id}-${++this.#ids}`),
+      format: FILE_FORMATS[kind](files.open(process), () => `${node.id}-${++this.#ids}`),
       sinceClusterVersion,
-      sync: async (index) => {
-        await this.#sync(files, process);
-        checker.synced(index);
-      },
-      onWrite: (command) => {
+      sync: (index) => this.#sync(files, process).then(whileAlive(process, () => checker.synced(index))),
+      onWrite: whileAlive(process, (command) => {
         if (kind === 'inPlace') checker.writesInPlace(command);
-      },
-      onRecorded: (index) => {
+      }),
+      onRecorded: whileAlive(process, (index) => {
         checker.reportedAsRecorded(index);
-      },
-      onSnapshot: () => {
+      }),
+      onSnapshot: whileAlive(process, () => {
         const state = node.group(group)?.consensusState;
         const hasCaller = this.#cluster.calls.history.some(
           (call) => call.level === 'snapshot' && call.group === node.group(group)?.id && call.end === undefined,
         );
         if (state !== undefined) checker.copiesState(state, hasCaller);
-      },
+      }),
     });
   }
 

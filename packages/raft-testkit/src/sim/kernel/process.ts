@@ -120,11 +120,24 @@ export class SimProcess {
     });
   }
 
-  /** Kills the process between two events. None of its callbacks run any more. */
+  /** Kills the process. It gets no more inputs, timers or turns, but its pending microtasks still run. */
   kill(): void {
     this.#alive = false;
     this.#timers = [];
     this.#inbox = [];
     this.#deferred = [];
   }
+}
+
+/**
+ * Makes `effect` do nothing once the process has died. Nothing can cancel the microtasks of a killed process, so each
+ * way in which they could change something that outlives it, such as a file, a checker or the trace, needs this.
+ */
+export function whileAlive<Args extends unknown[]>(
+  process: SimProcess,
+  effect: (...args: Args) => void,
+): (...args: Args) => void {
+  return (...args) => {
+    if (process.alive) effect(...args);
+  };
 }

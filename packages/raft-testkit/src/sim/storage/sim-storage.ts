@@ -15,7 +15,7 @@ import {
 } from '@lolraft/raft-core';
 import { copyPlain } from '../network/copy-plain.js';
 import type { Kernel } from '../kernel/kernel.js';
-import type { SimProcess } from '../kernel/process.js';
+import { type SimProcess, whileAlive } from '../kernel/process.js';
 import type { SimDisk } from './sim-disk.js';
 
 /** One process's handle on a simulated disk. No call settles after the process has died. */
@@ -39,9 +39,24 @@ export class SimStorage implements RaftStorage {
       });
   }
 
+  /**
+   * Neither begins nor settles a call once the process has died. One event may complete a call and then kill the
+   * process, as when a hanging disk resumes, so the check of `SimProcess.input` comes too early.
+   */
+  #whileAlive<T>(begin: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (!this.#process.alive) return;
+      const refusal = this.#refusal();
+      if (refusal !== undefined) reject(refusal);
+      else begin().then(whileAlive(this.#process, resolve), whileAlive(this.#process, reject));
+    });
+  }
+
   #call<T>(read: boolean, run: () => T): Promise<T> {
-    const refusal = this.#refusal();
-    if (refusal !== undefined) return Promise.reject(refusal);
+    return this.#whileAlive(() => this.#later(read, run));
+  }
+
+  #later<T>(read: boolean, run: () => T): Promise<T> {
     return new Promise((resolve, reject) => {
       this.#disk.later(this.#process, read, () => {
         let result: T;
@@ -77,10 +92,7 @@ export class SimStorage implements RaftStorage {
   }
 
   write(writes: readonly GroupWrite[]): Promise<void> {
-    // The pending microtasks of a killed process still run. Their write would keep the disk busy for ever.
-    if (!this.#process.alive) return new Promise(() => undefined);
-    const refusal = this.#refusal();
-    return refusal === undefined ? this.#disk.write(this.#process, writes) : Promise.reject(refusal);
+    return this.#whileAlive(() => this.#disk.write(this.#process, writes));
   }
 
   writeNotes(notes: Uint8Array): Promise<void> {
@@ -97,9 +109,9 @@ export class SimStorage implements RaftStorage {
   /** Reads after the disk's latency, not at the call, so it misses entries that a write removes meanwhile. */
   read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
     const image = this.#disk.group(group);
-    if (image === undefined || from > to || image.termAt(from) === undefined || image.termAt(to) === undefined) {
+    const isStored = from <= to && image?.termAt(from) !== undefined && image.termAt(to) !== undefined;
+    if (!isStored && this.#process.alive)
       this.#kernel.violate('port', `read of entries ${from}..${to} of ${group}, which are not stored`);
-    }
     return this.#call(true, () => {
       if (image === undefined) throw new CorruptionError(`group ${group} is not stored`);
       return image.read(from, to, maxBytes);
