@@ -146,11 +146,15 @@ describe('operating an app that replicates changes', function () {
     const recent = await recentLog('--limit', '1000');
     await stopArchived();
     const dump = await jsonLines<{ app?: Listed }>('log', 'dump', cluster.path('n1'), '--payload');
-    for (const log of [recent, await archivedLog(), dump.flatMap(({ app }) => app ?? [])])
-      expect(log.filter(({ name }) => name === 'add').map(({ input, error = '' }) => `${input}${error}`)).to.deep.equal(
-        expected,
-      );
-    expect(await exported()).to.deep.equal(expected.map(Number).filter(Number.isInteger));
+    const successful = (calls: string[]): number[] => calls.map(Number).filter(Number.isInteger);
+    for (const log of [recent, await archivedLog(), dump.flatMap(({ app }) => app ?? [])]) {
+      const listed = log.filter(({ name }) => name === 'add').map(({ input, error = '' }) => `${input}${error}`);
+      expect(listed).to.have.members(expected);
+      expect(successful(listed)).to.deep.equal(successful(expected));
+      // Pending calls may overtake each other. Only the round with the stale entry must have the failing call first.
+      expect(listed.slice(-3)).to.deep.equal(expected.slice(-3));
+    }
+    expect(await exported()).to.deep.equal(successful(expected).sort((a, b) => a - b));
   });
 
   it('skips no entry on which later changes depend', async () => {

@@ -155,8 +155,9 @@ export async function exportFile(...args: (string | number)[]): Promise<string> 
   return file;
 }
 
+/** The values of an export of the archive, in the order of their keys and not of their commands. */
 export const exported = async (...args: (string | number)[]): Promise<number[]> =>
-  select(await exportFile('--from', archive(), ...args), 'SELECT value FROM rows')
+  select(await exportFile('--from', archive(), ...args), 'SELECT value FROM rows ORDER BY key')
     .flat()
     .map(Number);
 
