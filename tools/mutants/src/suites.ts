@@ -142,6 +142,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       only: /^(key-clock|changes\/memory)\b/,
       sources: /\/(idempotency|key-clock|json-copy|requests|evaluate|member-watch|growth|working-state)\./,
     },
+    { project: 'packages/app-sqlite', only: /^closing\b/, sources: /\/machine\/machine\./ },
     { project: 'packages/app', only: /^bugs\b/, sources: /\/(guard\/|evaluator)/ },
     OPERATING_CHANGES,
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },

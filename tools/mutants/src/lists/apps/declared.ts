@@ -24,6 +24,7 @@ export const DECLARED: readonly Mutant[] = [
     'this.#tree = this.#stored',
   ),
   app('response-lacks-the-state', DIGEST, 'machine/machine', 'digestOf(this.state) ^', 'digestOf(NO_STATE) ^'),
+  app('an-install-outlasts-close', 'O2', 'machine/machine', 'await this.#installing;', ''),
   app('response-lacks-the-tasks', DIGEST, 'machine/machine', ' ^ this.tasks.digest', ''),
   app('digest-keeps-a-deleted-row', DIGEST, 'state/tree', '(old?.digest ?? 0)', '((row && old?.digest) ?? 0)'),
   app('digest-keeps-a-deleted-task', DIGEST, 'machine/tasks', 'this.digest - hashOf(task)', 'this.digest'),
