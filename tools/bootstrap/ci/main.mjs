@@ -3,14 +3,15 @@
 //
 //   plan FOLDER [--full]  prints what will run, and writes these files into FOLDER:
 //                           tests    the system tests of a short run, a line each; empty for a full run
-//                           left     the text that lists what a short run leaves out
+//                           summary  the text for the end of the run: what it left out, or why it ran everything
 //                           base     the commit of the last full run, or "none"
 //                           commit   the commit that is tested; empty if the tree is not clean
 //   record FOLDER         writes the record, with the times of the system tests that have just passed
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectFolders, readManifest, root, withDependencies } from '../projects.mjs';
-import { testSources, tierOf } from '../runner/files.mjs';
+import { tierOf } from '../runner/files.mjs';
+import { planJobs } from '../runner/plan.mjs';
 import { cleanCommit, RECORD, sinceFullRun, writeRecord } from './record.mjs';
 import { costOf, selectTests } from './select.mjs';
 
@@ -32,6 +33,24 @@ function mutantKillers() {
   return new Set(kills.flatMap((kill) => (kill?.file === undefined ? [] : `${kill.project}/test/${kill.file}`)));
 }
 
+/**
+ * The text of a test, and of the support files that it imports directly or through others.
+ * @type {(test: string) => string}
+ */
+function textWithSupport(test) {
+  const files = new Set([test]);
+  let all = '';
+  for (const file of files) {
+    const text = read(file);
+    all += text;
+    for (const [name] of text.matchAll(/(?<=from ')\.[^']+/g)) {
+      const source = path.posix.join(file, '..', name).replace(/\.js$/, '.ts');
+      if (source.includes('/test/') && existsSync(path.join(root, source))) files.add(source);
+    }
+  }
+  return all;
+}
+
 /** @type {(seconds: import('./record.mjs').FullRun['seconds']) => TestFile[]} */
 function systemTests(seconds) {
   const killers = mutantKillers();
@@ -40,17 +59,21 @@ function systemTests(seconds) {
     const { devDependencies = {} } = readManifest(folder);
     const forTests = projects.filter((each) => readManifest(each).name in devDependencies);
     const dependencies = withDependencies([folder, ...forTests]).map(relative);
-    return testSources(folder)
-      .filter((source) => tierOf(source) === 'system')
-      .map((source) => relative(path.join(folder, source)))
-      .map((file) => ({
-        file,
-        text: read(file),
-        project: relative(folder),
-        dependencies,
-        killsMutants: killers.has(file.replace(/\.\w+$/, '')),
-        seconds: seconds[file],
-      }));
+    /** @type {{ files: string[], isAlone: boolean }[]} */
+    const jobs = planJobs([folder], ['system'], [folder]);
+    return jobs.flatMap(({ files, isAlone }) =>
+      files
+        .map((source) => relative(path.join(folder, source)))
+        .map((file) => ({
+          file,
+          text: textWithSupport(file),
+          project: relative(folder),
+          dependencies,
+          isAlone,
+          killsMutants: killers.has(file.replace(/\.\w+$/, '')),
+          seconds: seconds[file],
+        })),
+    );
   });
 }
 
@@ -65,12 +88,15 @@ const filesOf = (tests) => tests.map(({ file }) => file);
 /** @type {(folder: string, isFull: boolean) => void} */
 function plan(folder, isFull) {
   const { base, reason } = sinceFullRun(root);
-  const commit = cleanCommit(root);
-  const outputs = { tests: '', left: '', base: base?.commit ?? 'none', commit: commit ?? '' };
+  const tree = cleanCommit(root);
+  const outputs = { tests: '', summary: '', base: base?.commit ?? 'none', commit: tree.commit ?? '' };
   if (isFull) {
-    console.log(`A full run.${commit === undefined ? ` The tree is not clean, so it will not write ${RECORD}.` : ''}`);
+    console.log(
+      `A full run.${tree.reason === undefined ? '' : ` It will not write ${RECORD}, because ${tree.reason}.`}`,
+    );
   } else if (base === undefined || reason !== undefined) {
-    console.log(`A full run, because ${reason}.\nFor short runs, run .ci/run --full, and commit ${RECORD}.`);
+    console.log(`A full run, because ${reason}.`);
+    outputs.summary = `No test is left out. To get short runs, run .ci/run --full, and commit ${RECORD}.\n`;
   } else {
     const { changed, commits } = base;
     const { required, likely, left } = selectTests(systemTests(base.seconds), changed);
@@ -80,7 +106,7 @@ function plan(folder, isFull) {
     process.stdout.write(list(`Other system tests, the likeliest first: ${sizeOf(likely)}.`, filesOf(likely)));
     const checks = changed.filter((file) => tierOf(file) === 'release' && existsSync(path.join(root, file)));
     outputs.tests = filesOf([...required, ...likely]).join('\n');
-    outputs.left =
+    outputs.summary =
       list(`Left out, until .ci/run --full: ${sizeOf(left)}.`, filesOf(left)) +
       list('CI runs no release checks. These have changed, so run them with npm test -- FILE:', checks);
   }
@@ -89,17 +115,16 @@ function plan(folder, isFull) {
 
 /** @type {(folder: string) => void} */
 function record(folder) {
-  const commit = read(path.join(folder, 'commit'));
-  if (commit !== cleanCommit(root)) {
-    console.log(`${RECORD} was not written, because the tree was not clean, or has changed during the run.`);
+  const { commit, reason = 'the tree was not this clean commit at the start' } = cleanCommit(root);
+  if (commit !== read(path.join(folder, 'commit'))) {
+    console.log(`${RECORD} was not written, because ${reason}.`);
     return;
   }
-  /** @type {{ files: [string], seconds: number, processorSeconds: number }[]} */
+  /** @type {{ files: [string], passed: number, seconds: number, processorSeconds: number }[]} */
   const results = JSON.parse(read('reports/tests.json'));
-  const times = results.map(({ files, seconds, processorSeconds }) => [
-    relative(files[0]),
-    [seconds, processorSeconds],
-  ]);
+  const times = results
+    .filter(({ passed }) => passed > 0)
+    .map(({ files, seconds, processorSeconds }) => [relative(files[0]), [seconds, processorSeconds]]);
   writeRecord(root, { commit, seconds: Object.fromEntries(times) });
   console.log(`${RECORD} now names ${commit.slice(0, 8)}. Commit it.`);
 }

@@ -5,6 +5,7 @@
 // 1. Only a full run that passes on an unchanged commit writes the record.
 // 2. Changes are counted from the record's commit, so a fault stays among them until a full run has passed.
 // 3. If the record or the history cannot say what has changed, everything runs.
+// 4. The record has only files in which a test passed. Each short run has the others, such as skipped ones.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -25,7 +26,7 @@ const NEEDS_FULL_RUN = [
   { reason: 'the lock file has changed', pattern: /^package-lock\.json$/ },
   {
     reason: 'the runner has changed',
-    pattern: /^(\.ci\/|\.mocharc\.cjs$|package\.json$|tools\/bootstrap\/(ci\/|runner\/|(test|projects)\.mjs$))/,
+    pattern: /^(\.ci\/run$|\.mocharc\.cjs$|package\.json$|tools\/bootstrap\/(ci\/|runner\/|(test|projects)\.mjs$))/,
   },
   { reason: 'a release has new results of the long tests', pattern: /^docs\/reference\/soak\.md$/ },
 ];
@@ -39,7 +40,7 @@ const git = (repo, ...args) =>
  * @type {(repo: string, commit: string) => string[]}
  */
 function changedSince(repo, commit) {
-  const changed = git(repo, 'diff', '--name-only', '--no-renames', '-z', commit, '--');
+  const changed = git(repo, 'diff', '--name-only', '--no-renames', '--relative', '-z', commit, '--');
   const added = git(repo, 'ls-files', '--others', '--exclude-standard', '-z');
   return `${changed}${added}`.split('\0').filter((file) => file !== '' && file !== RECORD);
 }
@@ -87,16 +88,19 @@ export function sinceFullRun(repo) {
 }
 
 /**
- * The commit of the working tree. Undefined if a file differs from it, or if the folder is no git repository.
- * @type {(repo: string) => string | undefined}
+ * The commit of a clean working tree, or else the reason why the tree is no commit.
+ * @type {(repo: string) => { commit?: string, reason?: string }}
  */
 export function cleanCommit(repo) {
+  let commit;
   try {
-    const commit = git(repo, 'rev-parse', 'HEAD');
-    return changedSince(repo, commit).length === 0 ? commit : undefined;
+    commit = git(repo, 'rev-parse', 'HEAD');
   } catch {
-    return undefined;
+    return { reason: 'git finds no commit here' };
   }
+  const [first, ...more] = changedSince(repo, commit);
+  if (first === undefined) return { commit };
+  return { reason: `${first} is not committed${more.length > 0 ? `, and ${more.length} more` : ''}` };
 }
 
 /**

@@ -6,9 +6,10 @@ import path from 'node:path';
 /**
  * @typedef {object} TestFile
  * @property {string} file
- * @property {string} text
+ * @property {string} text With the text of its support files.
  * @property {string} project The folder of its project.
  * @property {readonly string[]} dependencies The folders of all projects that it may import.
+ * @property {boolean} isAlone No other test runs beside it.
  * @property {boolean} killsMutants
  * @property {import('./record.mjs').Seconds | undefined} seconds Undefined if the record lacks the file.
  */
@@ -18,42 +19,49 @@ export const BUDGET_SECONDS = 60;
 
 /** The released promises and the simulator of nodes concern every change. */
 const ALWAYS = ['tools/compatibility', 'tools/node-sim'];
-/** These tests check the links, programs and commands of every page, so they name none. */
-export const TESTS_OF_ALL_PAGES = [
-  'tools/bootstrap/test/references.system.mjs',
-  'tools/integration/test/doc-blocks.system.ts',
-];
+
+const PRODUCT_SOURCE = /^(packages|apps)\/[^/]+\/src\//;
+/** These tests check all files of a kind, so they name none. A change of any such file requires them. */
+export const CHECKS_OF_ALL_FILES = new Map([
+  ['tools/bootstrap/test/references.system.mjs', /./],
+  ['tools/bootstrap/test/option-checks.system.mjs', PRODUCT_SOURCE],
+  ['tools/book/test/reference.system.ts', PRODUCT_SOURCE],
+  ['tools/packaging/test/api.system.ts', PRODUCT_SOURCE],
+  ['tools/codegen/test/codegen.system.mjs', /\.proto$|\/src\/generated\//],
+  ['tools/integration/test/doc-blocks.system.ts', /\.md$/],
+]);
 
 /**
  * The seconds that a file adds to a run on two cores, where the runner starts four processes.
  * @type {(test: TestFile) => number}
  */
-export const costOf = ({ seconds: [elapsed, processor] = [0, 0] }) => Math.max(elapsed / 4, processor / 2);
+export const costOf = ({ isAlone, seconds: [elapsed, processor] = [0, 0] }) =>
+  isAlone ? elapsed : Math.max(elapsed / 4, processor / 2);
 
 /**
  * The words of a path, without plural endings and the names that most paths have.
- * @type {(file: string) => Set<string>}
+ * @type {(file: string) => string[]}
  */
 function wordsOf(file) {
   const names = file.replace(/^(packages|apps|tools)\/|\b(src|test)\//g, '').replace(/\.[^/]*$/, '');
-  return new Set(names.split(/\W/).map((word) => word.toLowerCase().replace(/s$/, '')));
+  return [...new Set(names.split(/\W/).map((word) => word.toLowerCase().replace(/s$/, '')))];
 }
 
 /**
- * How likely a test is to notice a change of a file, in points. 0 if nothing connects them.
- * @type {(test: TestFile, changed: string) => number}
+ * Returns a function that says how likely a test is to notice a change of this file, in points. With 0, nothing
+ * connects them.
+ * @type {(changed: string) => (test: TestFile, testWords: readonly string[]) => number}
  */
-function relevance({ file, text, project, dependencies }, changed) {
+function relevanceTo(changed) {
   const isWithin = (/** @type {string} */ folder) => changed.startsWith(`${folder}/`);
-  const isPage = changed.endsWith('.md');
-  const words = wordsOf(changed);
-  const shared = [...wordsOf(file)].filter((word) => words.has(word)).length;
-  const named = text.includes(path.posix.basename(changed).replace(/\.ts$/, '.js')) ? 4 : 0;
-  if (isWithin(project) && !isPage) return 1 + named + 2 * shared;
-  if (isPage && TESTS_OF_ALL_PAGES.includes(file)) return 10;
-  // Many projects have an `index.js`, so the name of a module counts only in its own project.
-  if (changed.endsWith('.ts')) return Number(dependencies.some(isWithin)) + 2 * shared;
-  return named + 2 * shared;
+  const words = new Set(wordsOf(changed));
+  const name = path.posix.basename(changed).replace(/\.ts$/, '.js');
+  return ({ text, project, dependencies }, testWords) => {
+    const isReached = !changed.endsWith('.md') && dependencies.some(isWithin);
+    // Many projects have an `index.js`, so the name of a module counts only in its own project.
+    const isNamed = (isWithin(project) || !changed.endsWith('.ts')) && text.includes(name);
+    return Number(isReached) + 2 * testWords.filter((word) => words.has(word)).length + 4 * Number(isNamed);
+  };
 }
 
 /**
@@ -63,9 +71,10 @@ function relevance({ file, text, project, dependencies }, changed) {
  */
 export function likeliestFirst(tests, changed) {
   const quickestFirst = tests.toSorted((a, b) => costOf(a) - costOf(b));
-  const ranked = changed.flatMap((file) =>
-    quickestFirst
-      .map((test) => ({ test, points: relevance(test, file) }))
+  const candidates = quickestFirst.map((test) => ({ test, words: wordsOf(test.file) }));
+  const ranked = changed.map(relevanceTo).flatMap((relevance) =>
+    candidates
+      .map(({ test, words }) => ({ test, points: relevance(test, words) }))
       .filter(({ points }) => points > 0)
       .sort((a, b) => b.points - a.points)
       .map((each, turn) => ({ ...each, turn })),
@@ -83,7 +92,10 @@ export function likeliestFirst(tests, changed) {
 export function selectTests(tests, changed) {
   const required = tests.filter(
     ({ file, project, killsMutants, seconds }) =>
-      ALWAYS.includes(project) || killsMutants || changed.includes(file) || seconds === undefined,
+      ALWAYS.includes(project) ||
+      killsMutants ||
+      seconds === undefined ||
+      changed.some((each) => each === file || CHECKS_OF_ALL_FILES.get(file)?.test(each)),
   );
   const others = tests.filter((test) => !required.includes(test));
   /** @type {TestFile[]} */

@@ -59,6 +59,13 @@ describe('the changes since the last full run of CI', () => {
       expect(since().base.commit, 'the base of the mutants').to.equal(commit);
     });
 
+  it('have paths from the root of the project, if that is a folder of another repository', () => {
+    const folder = path.join(repo.folder, 'lol');
+    writeRecord(folder, { commit: repo.commit({ 'lol/.ci/run': '' }), seconds });
+    repo.commit({ 'lol/apps/b/src/b.ts': '', 'other.md': '' });
+    expect(sinceFullRun(folder).base).to.deep.include({ changed: ['apps/b/src/b.ts'], commits: 1 });
+  });
+
   it('are unknown if the commit is missing, or is no ancestor', () => {
     const other = repo.git('commit-tree', 'HEAD^{tree}', '-m', 'other');
     for (const each of [other, 'f'.repeat(40)]) {
@@ -87,8 +94,8 @@ describe('the changes since the last full run of CI', () => {
 
   it('make a tree unclean until they are committed, unless only the record has changed', () => {
     repo.write({ [RECORD]: '' });
-    expect(cleanCommit(repo.folder)).to.equal(repo.git('rev-parse', 'HEAD'));
+    expect(cleanCommit(repo.folder)).to.deep.equal({ commit: repo.git('rev-parse', 'HEAD') });
     repo.write({ 'new.md': '' });
-    expect(cleanCommit(repo.folder)).to.equal(undefined);
+    expect(cleanCommit(repo.folder)).to.deep.equal({ reason: 'new.md is not committed' });
   });
 });

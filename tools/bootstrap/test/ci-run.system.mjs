@@ -4,13 +4,14 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
-import { RECORD } from '../ci/record.mjs';
+import { RECORD, writeRecord } from '../ci/record.mjs';
 import { root } from '../projects.mjs';
 import { Scratch } from './support/scratch.mjs';
 
 const [KILLER, SLOW, QUICK] = ['killer', 'slow', 'quick'].map((name) => `packages/a/test/${name}.system.ts`);
 const RESULTS = [KILLER, SLOW, QUICK].map((file) => ({
   files: [file],
+  passed: 1,
   seconds: file === QUICK ? 1 : 9_000,
   processorSeconds: 0.5,
 }));
@@ -52,7 +53,10 @@ describe('.ci/run', () => {
   function run(args, atStep = '') {
     repo.write({ 'reports/steps': '' });
     const env = { ...process.env, PATH: `${inRepo('bin')}:${process.env.PATH}`, AT_STEP: atStep };
-    const { status, stdout, stderr } = spawnSync(inRepo('.ci/run'), args, { env, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync('setsid', ['--wait', inRepo('.ci/run'), ...args], {
+      env,
+      encoding: 'utf8',
+    });
     return { status, output: stdout + stderr, steps: readFileSync(inRepo('reports/steps'), 'utf8').split('\n') };
   }
 
@@ -100,7 +104,7 @@ describe('.ci/run', () => {
     it(`records nothing after "${message}"`, () => {
       const { status, output } = run(['--full'], `case "$*" in ${step}) exit 1 ;; esac`);
       expect(status).to.equal(1);
-      expect(output).to.include(message);
+      expect(output).to.include(message).and.include('0 passed, 1 failed');
       expect(existsSync(inRepo(RECORD))).to.equal(false);
     });
 
@@ -117,6 +121,31 @@ describe('.ci/run', () => {
       expect(output).to.include('was not written');
       expect(existsSync(inRepo(RECORD))).to.equal(false);
     });
+
+  it('records no file whose tests were all skipped, so that the short runs have it', () => {
+    repo.write({ 'reports/tests.json': JSON.stringify(RESULTS.map((each) => ({ ...each, passed: 0 }))) });
+    run(['--full']);
+    expect(run([]).steps).to.include(`npm --silent run test:system -- ${KILLER} ${QUICK} ${SLOW}`);
+  });
+
+  it('prefers a test that imports a changed file through another one', () => {
+    const [first, second] = ['first', 'second'].map((name) => `packages/a/test/${name}.system.ts`);
+    const commit = repo.commit({
+      [first]: '',
+      [second]: "import { x } from './support/x.js';",
+      'packages/a/test/support/x.ts': "export { x } from '../y.js';",
+    });
+    writeRecord(repo.folder, { commit, seconds: { [first]: [1, 1], [second]: [2, 2] } });
+    repo.write({ 'packages/a/test/y.ts': '' });
+    expect(run(['--plan']).output).to.include(`  ${second}\n  ${first}\n`);
+  });
+
+  it('ends at Ctrl-C', () => {
+    // A terminal signals its foreground process group, which here has the id of the session.
+    const interrupt = 'kill -s INT -- "-$(cut -d " " -f 6 /proc/$$/stat)"; echo continued >>reports/steps';
+    const { status, steps } = run(['--full'], `if [ "$*" = 'npm ci' ]; then ${interrupt}; fi`);
+    expect({ status, steps }).to.deep.equal({ status: 130, steps: ['npm --version', 'npm ci', ''] });
+  });
 
   it('refuses an unknown argument before it runs anything', () => {
     const { status, output, steps } = run(['--ful']);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
-import { BUDGET_SECONDS, likeliestFirst, selectTests, TESTS_OF_ALL_PAGES } from '../ci/select.mjs';
+import { BUDGET_SECONDS, CHECKS_OF_ALL_FILES, likeliestFirst, selectTests } from '../ci/select.mjs';
 import { root } from '../projects.mjs';
 
 /** A test file that adds `cost` seconds to a run. */
@@ -37,9 +37,20 @@ describe('the system tests of a short run of CI', () => {
     expect(selection).to.deep.equal({ required: [], likely: [first, small], left: [unrelated, second] });
   });
 
-  it('count the time in which a test waits', () => {
+  it('have the checks of all files of a changed kind', () => {
+    const checks = [...CHECKS_OF_ALL_FILES.keys()].map((file) => testFile(file, { cost: 10 * BUDGET_SECONDS }));
+    const required = (changed) =>
+      selectTests(checks, [changed]).required.map(({ file }) => path.basename(file).split('.')[0]);
+    expect(required('README.md')).to.have.members(['references', 'doc-blocks']);
+    expect(required('packages/a/proto/a.proto')).to.have.members(['references', 'codegen']);
+    expect(required('apps/a/src/a.ts')).to.have.members(['references', 'option-checks', 'reference', 'api']);
+    expect(filesOf(checks).filter((file) => !existsSync(path.join(root, file)))).to.deep.equal([]);
+  });
+
+  it('count the time in which a test waits, and all of it if the test runs alone', () => {
     const waiting = testFile('packages/a/test/a.system.ts', { seconds: [5 * BUDGET_SECONDS, 0] });
-    expect(selectTests([waiting], []).left).to.deep.equal([waiting]);
+    const alone = testFile('packages/a/test/b.system.ts', { seconds: [2 * BUDGET_SECONDS, 0], isAlone: true });
+    expect(selectTests([waiting, alone], []).left).to.deep.equal([waiting, alone]);
   });
 });
 
@@ -72,16 +83,11 @@ describe('the likeliest system tests', () => {
     );
   });
 
-  it('of a page check all pages, or name it', () => {
+  it('of a page name it', () => {
     expectOrder(
       ['docs/guide.md'],
-      [
-        testFile(TESTS_OF_ALL_PAGES[0]),
-        testFile('tools/a/test/x.system.ts', { text: "read('docs/guide.md')" }),
-        testFile('tools/a/test/y.system.ts'),
-      ],
+      [testFile('tools/a/test/x.system.ts', { text: "read('docs/guide.md')" }), testFile('tools/a/test/y.system.ts')],
     );
-    expect(TESTS_OF_ALL_PAGES.filter((file) => !existsSync(path.join(root, file)))).to.deep.equal([]);
   });
 
   it('of a small change are not displaced by those of a large one', () => {
