@@ -1,17 +1,23 @@
+import assert from 'node:assert/strict';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { Cluster } from './cluster.js';
-import { type Service, serviceNamed } from './services.js';
+import { type Flags, type Service, serviceNamed } from './services.js';
+
+/** Their archives have two histories. The second begins with a restore of the first, and has merged segments. */
+const CHAINED = ['ledger-changes', 'ledger-changes-sqlite'];
 
 export const ARCHIVED = [
   'kvs-values',
   'kvs-shards',
   'lock-tokens',
   'class-app',
+  'composed-app',
   'ledger',
   'ledger-sqlite',
   'ledger-shards',
+  ...CHAINED,
 ].map(serviceNamed);
 
 /** What clients read from the cluster that wrote an archive. */
@@ -23,7 +29,10 @@ export interface ArchivedStates {
 }
 
 interface Listing {
+  /** The histories, the oldest first. */
   readonly clusters: readonly {
+    readonly id: string;
+    readonly parent?: string;
     readonly backups: readonly { readonly date: string }[];
     readonly periods: readonly { readonly to: { readonly index: number } }[];
   }[];
@@ -34,14 +43,23 @@ const CENTURY = `${100 * 365 * 86_400}s`;
 export const archiveOf = (cluster: Cluster): string => path.join(cluster.folder, 'archive');
 
 /** Nothing is pruned. Without shards no second backup falls due, so a restore needs the released backup and log. */
-export async function startArchiving(cluster: Cluster, service: Service): Promise<void> {
+export async function startArchiving(cluster: Cluster, service: Service, flags: Flags = {}): Promise<void> {
   const every = service.isSharded ? '5s' : CENTURY;
-  await service.start(cluster, { 'backup-to': archiveOf(cluster), 'backup-every': every, 'backup-keep': '1000' });
+  const to = archiveOf(cluster);
+  await service.start(cluster, { 'backup-to': to, 'backup-every': every, 'backup-keep': '1000', ...flags });
 }
 
 /** @throws if the archive has damage or a gap. */
 export async function verifyArchive(cluster: Cluster): Promise<Listing> {
   return JSON.parse(await cluster.run('raftctl', ['archive', 'verify', archiveOf(cluster), '--json'])) as Listing;
+}
+
+/** @throws unless the archive is intact, and has the chain of histories that is recorded for this service. */
+export async function verifyHistories(cluster: Cluster, { name }: Service): Promise<Listing> {
+  const { clusters } = await verifyArchive(cluster);
+  const parents = clusters.map(({ parent }) => parent);
+  assert.deepEqual(parents, CHAINED.includes(name) ? [undefined, clusters[0]?.id] : [undefined]);
+  return { clusters };
 }
 
 /** Waits until the archive has the present state. */
@@ -66,16 +84,52 @@ export async function awaitArchive(cluster: Cluster, { isSharded }: Service): Pr
   }, 'the archive has the present state');
 }
 
+/** The entries of each segment in the archive, by its name. */
+function segmentsOf(cluster: Cluster): [name: string, entries: { first: number; last: number }][] {
+  return readdirSync(path.join(archiveOf(cluster), 'log'), { recursive: true, encoding: 'utf8' }).flatMap((name) => {
+    const [, last, first] = /\/\d{16}-(\d+)-\d+-\d+-(\d+)$/.exec(name) ?? [];
+    return last === undefined ? [] : [[name, { first: Number(first), last: Number(last) }]];
+  });
+}
+
+/** Writes until a segment has replaced several others. Its format is the usual one, so only the names show that. */
+async function writeUntilMerged(cluster: Cluster, service: Service): Promise<void> {
+  const seen = new Map(segmentsOf(cluster));
+  await until(async () => {
+    await service.write(cluster);
+    // A ledger's reads repeat its commands. They add uploads but no rows, which keeps the recording small.
+    await service.contents(cluster);
+    const present = new Map(segmentsOf(cluster));
+    for (const [name, entries] of present) seen.set(name, entries);
+    const deleted = [...seen].filter(([name]) => !present.has(name)).map(([, entries]) => entries);
+    return [...present.values()].some(
+      ({ first, last }) => deleted.filter((each) => first <= each.first && each.last <= last).length >= 2,
+    );
+  }, 'the archive has a merged segment');
+}
+
 /** Records an archive, with the directory of the node that wrote it. */
 export async function recordArchive(checkout: string, service: Service, file: string): Promise<void> {
   await using cluster = await Cluster.create(checkout, { size: 1 });
   // The archive begins later, so that its first backup has data.
-  await service.start(cluster);
+  const isChained = CHAINED.includes(service.name);
+  await service.start(cluster, isChained ? { storage: 'wal' } : {});
   await service.fill(cluster);
+  await service.upgrade?.(cluster);
   if (service.isSharded) await cluster.run('raftctl', ['shards', 'split', 'm']);
   await cluster.stop();
   await startArchiving(cluster, service);
   await awaitArchive(cluster, service);
+  if (isChained) {
+    await service.write(cluster);
+    await awaitArchive(cluster, service);
+    await cluster.stop();
+    cluster.servers.wipe('n1');
+    // A merge follows 60 uploads. At this interval, most writes have an upload of their own.
+    await startArchiving(cluster, service, { restore: archiveOf(cluster), 'backup-log-interval': '5ms' });
+    await awaitArchive(cluster, service);
+    await writeUntilMerged(cluster, service);
+  }
   const write = async (): Promise<string> => {
     await service.write(cluster);
     const contents = await service.contents(cluster);
@@ -84,6 +138,7 @@ export async function recordArchive(checkout: string, service: Service, file: st
   };
   const states: ArchivedStates = { earlier: await write(), at: new Date().toISOString(), latest: await write() };
   await cluster.stop();
+  await verifyHistories(cluster, service);
   await cluster.save(`${file}.tgz`);
   writeFileSync(`${file}.json`, `${JSON.stringify(states, undefined, 2)}\n`);
 }

@@ -3,6 +3,7 @@ import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import type { Cluster, ClusterOptions } from './cluster.js';
+import { checkEtcdImport, saveEtcdSnapshot } from './etcd.js';
 import { ledger, type Service, serviceNamed, starter } from './services.js';
 import { inStarter, installStarter } from './starter.js';
 
@@ -79,8 +80,9 @@ function returned(name: string, service: Service): Scenario {
     service,
     tls: true,
     async arrange(cluster) {
-      await cluster.run('raftctl', ['remove', 'n3', '--yes']);
+      // A running node would end by itself after its removal, which `run` takes for a failure.
       await cluster.servers.kill('n3');
+      await cluster.run('raftctl', ['remove', 'n3', '--yes']);
       for (const type of ['pem', 'key']) renameSync(cluster.tlsFile(`n3.${type}`), cluster.tlsFile(`revoked.${type}`));
       await cluster.certify('n3');
       await bringBack(cluster, 'n3');
@@ -105,6 +107,20 @@ function returned(name: string, service: Service): Scenario {
   };
 }
 
+/** A cluster that was created from a snapshot of etcd. */
+function imported(name: string, service: Service): Scenario {
+  return {
+    name,
+    service,
+    async arrange(cluster) {
+      await cluster.stop();
+      for (const { id } of cluster.servers.nodes) cluster.servers.wipe(id);
+      await service.start(cluster, { restore: await saveEtcdSnapshot(cluster) });
+    },
+    check: { title: "has etcd's lease, passwords and permissions", run: checkEtcdImport },
+  };
+}
+
 /** One node that was killed and restarted. */
 function restarted(name: string, service: Service): Scenario {
   return {
@@ -122,6 +138,7 @@ export const SCENARIOS: readonly Scenario[] = [
   recovered('recovered-kvs', serviceNamed('kvs')),
   recovered('recovered-lock', serviceNamed('lock-tokens')),
   returned('returned-kvs', serviceNamed('kvs')),
+  imported('imported-kvs', serviceNamed('kvs')),
   restarted('dev', ledger('dev')),
   restarted('dev-sqlite', ledger('dev', 'sqlite')),
   {

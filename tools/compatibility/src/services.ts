@@ -7,7 +7,7 @@ import type { Cluster, Program } from './cluster.js';
 
 /** Flags of `serve`, without their dashes. */
 export type Flags = Readonly<
-  Partial<Record<'storage' | 'restore' | 'restore-at' | `backup-${'to' | 'every' | 'keep'}`, string>>
+  Partial<Record<'storage' | 'restore' | 'restore-at' | `backup-${'to' | 'every' | 'keep' | 'log-interval'}`, string>>
 >;
 
 /** A service whose data directories are kept as fixtures. */
@@ -248,6 +248,7 @@ export const SERVICES: readonly Service[] = [
   lockTokens,
   app('class-app', 'bank.mjs', false),
   app('keyed-app', 'stock.mjs', true),
+  { ...app('composed-app', 'composed.mjs', false), storages: ['rocksdb'] },
   declaredApp('declared-app', 'shop.mjs', false),
   { ...declaredApp('declared-shards', 'shop-shards.mjs', true), storages: ['wal', 'rocksdb'] },
   declaredApp('sqlite-app', 'shop-sqlite.mjs', false),

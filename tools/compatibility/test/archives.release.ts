@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { type ArchivedStates, archiveOf, awaitArchive, startArchiving, verifyArchive } from '../src/archives.js';
+import { type ArchivedStates, archiveOf, awaitArchive, startArchiving, verifyHistories } from '../src/archives.js';
 import { Cluster } from '../src/cluster.js';
 import { recordings, releases, ROOT } from '../src/fixtures.js';
 import { type Flags, serviceNamed } from '../src/services.js';
@@ -49,10 +49,9 @@ for (const release of releases('archives'))
         const contents = await service.contents(cluster);
         await awaitArchive(cluster, service);
         await cluster.stop();
-        const { clusters } = await verifyArchive(cluster);
-        expect(clusters).to.have.length(1);
+        const { clusters } = await verifyHistories(cluster, service);
         // The restart brings a second backup.
-        if (!service.isSharded) expect(clusters[0]?.backups).to.have.length(2);
+        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(2);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)
