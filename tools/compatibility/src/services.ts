@@ -197,7 +197,7 @@ function declaredApp(name: string, program: Program, isSharded: boolean): Servic
 }
 
 /** See `fixtures/programs/ledger.mjs`. */
-export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'changes')[]): Service {
+export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'changes' | 'keyless')[]): Service {
   const call = (cluster: Cluster, ...args: string[]): Promise<string> =>
     cluster.run('ledger.mjs', [...args, ...variant]);
   const write = async (cluster: Cluster): Promise<void> => {
@@ -220,7 +220,7 @@ export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'chan
 }
 
 /** A ledger that replicates changes. Its second build has a migration. */
-function changesLedger(...variant: readonly 'sqlite'[]): Service {
+function changesLedger(...variant: readonly ('keyless' | 'sqlite')[]): Service {
   const service = ledger('changes', ...variant);
   return {
     ...service,
@@ -257,6 +257,8 @@ export const SERVICES: readonly Service[] = [
   ledger('shards'),
   changesLedger(),
   changesLedger('sqlite'),
+  changesLedger('keyless'),
+  changesLedger('keyless', 'sqlite'),
 ];
 
 export function serviceNamed(name: string): Service {
