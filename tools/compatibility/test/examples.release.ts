@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { releases, ROOT } from '../src/fixtures.js';
 import { Project } from '../src/project.js';
@@ -8,8 +9,9 @@ const SUITE_TIMEOUT = 900_000;
 
 for (const release of releases('examples/test'))
   describe(`examples of ${release}`, () => {
-    it('pass the tests that were released with them', async () => {
+    it('compile, and pass the tests that were released with them', async () => {
       using project = new Project(path.join(ROOT, 'node_modules'), release, 'examples');
+      expect(project.problems).to.equal('');
       // Tests with README in their titles check the pages of the release, and run no code.
       const options = ['--no-config', '--fail-zero', '--exit', '--timeout=300000', '--fgrep=README', '--invert'];
       await project.run([MOCHA, ...options, 'test/*.js'], SUITE_TIMEOUT);

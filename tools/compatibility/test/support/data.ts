@@ -5,14 +5,18 @@ import { Cluster } from '../../src/cluster.js';
 import { recordings, releases, ROOT, UNRELEASED } from '../../src/fixtures.js';
 import { type Service, serviceNamed } from '../../src/services.js';
 
-type Tier = 'system' | 'release';
+export type Tier = 'system' | 'release';
 
 /**
- * CI has no time for all recordings. On RocksDB, it opens only kvs without shards. Of 2aeb85e, it opens two with
- * formats that no earlier release has.
+ * CI has no time for all recordings. On RocksDB, it opens only kvs without shards. Of each release after 121e1bc, it
+ * opens two with formats that no earlier release has. The programs of 1e64c76 are release checks.
  */
-const IN_CI = /\/(9881a79|121e1bc)\/(?!.*(lock|app|shards)-rocksdb$)|\/2aeb85e\/data\/ledger(-sqlite)?-wal$/;
-const tierOf = (file: string): Tier => (IN_CI.test(file) ? 'system' : 'release');
+const IN_CI = [
+  /\/(9881a79|121e1bc)\/(?!.*(lock|app|shards)-rocksdb$)/,
+  /\/2aeb85e\/(examples|data\/ledger(-sqlite)?-wal$)/,
+  /\/1e64c76\/data\/ledger-changes(-sqlite)?-wal$/,
+];
+export const tierOf = (file: string): Tier => (IN_CI.some((pattern) => pattern.test(file)) ? 'system' : 'release');
 
 /** Compares what clients read with the recording, writes, and lets the pending work run. */
 export async function check(cluster: Cluster, service: Service, recorded: string, history = ''): Promise<void> {

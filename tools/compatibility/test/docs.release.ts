@@ -1,0 +1,3 @@
+import { describeDocs } from './support/docs.js';
+
+describeDocs('release');
