@@ -172,7 +172,8 @@ function steps(scale) {
     },
     ...[
       ['upgrade-apps', '121e1bc4'],
-      ['upgrade-latest', '2aeb85ef'],
+      ['upgrade-2aeb85e', '2aeb85ef'],
+      ['upgrade-1e64c76', '1e64c76e'],
     ].map(([name, commit]) => ({
       name,
       what: `rolling upgrades and downgrades of each kind of service from the released ${commit}, under load`,

@@ -13,8 +13,8 @@ import { clientConfig, S3_ENDPOINT } from '../archive/locations.js';
 import { send } from './control-plane.js';
 import { CHART, failureOf, ROOT, useControlPlane, useRelease } from './fixture.js';
 
-/** The commit of version 0.2.0. */
-const RELEASED = '2aeb85ef';
+/** The commit of version 0.3.0. */
+const RELEASED = '1e64c76e';
 const RADOSGW = `${ROOT}packages/snapshot-s3/test/support/radosgw.sh`;
 
 const run = async (program: string, ...args: string[]): Promise<string> =>
