@@ -68,7 +68,7 @@ function steps(scale) {
     {
       name: 'simulator-nodes',
       what: 'whole nodes through faults, deploys, recoveries and restores',
-      command: ['node', 'tools/node-sim/dist/src/main.js', '--seeds', `1..${count(2_000)}`],
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--seeds', `1..${count(3_000)}`],
       resultLines: /passed,|FAILED/,
     },
     {
@@ -80,7 +80,15 @@ function steps(scale) {
     {
       name: 'simulator-changes',
       what: 'apps that replicate changes, with different code on each node, through faults, deploys and restores',
-      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'changes', '--seeds', `1..${count(2_000)}`],
+      // A third of the seeds of `simulator-nodes` choose this scenario, so these begin after them.
+      command: [
+        'node',
+        'tools/node-sim/dist/src/main.js',
+        '--scenario',
+        'changes',
+        '--seeds',
+        `3001..${3_000 + Number(count(1_000))}`,
+      ],
       resultLines: /passed,|FAILED/,
     },
     {

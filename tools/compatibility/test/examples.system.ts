@@ -3,9 +3,8 @@ import path from 'node:path';
 import { freePorts, quickModules, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
-import { FIXTURES, releases, ROOT } from '../src/fixtures.js';
+import { releases, ROOT } from '../src/fixtures.js';
 import { Project } from '../src/project.js';
-import { tierOf } from './support/data.js';
 
 /** Starts three nodes on `JournalStorage` three times. */
 const RESTARTS = `
@@ -19,7 +18,7 @@ for (let round = 0; round < 3; round++) {
   await Promise.all(nodes.map((node) => node.close()));
 }`;
 
-for (const release of releases().filter((each) => tierOf(path.join(FIXTURES, each, 'examples')) === 'system'))
+for (const release of releases())
   describe(`examples of ${release}`, () => {
     const hasTests = releases('examples/test').includes(release);
     let project: Project;
