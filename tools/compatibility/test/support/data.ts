@@ -9,7 +9,7 @@ export type Tier = 'system' | 'release';
 
 /**
  * CI has no time for all recordings. On RocksDB, it opens only kvs without shards. Of each release after 121e1bc, it
- * opens two with formats that no earlier release has. The programs of 1e64c76 are release checks.
+ * opens two with formats that no earlier release has. It compiles the programs of 1e64c76, but runs none.
  */
 const IN_CI = [
   /\/(9881a79|121e1bc)\/(?!.*(lock|app|shards)-rocksdb$)/,

@@ -10,7 +10,9 @@ import { type Tier, tierOf } from './data.js';
 export function describeDocs(tier: Tier): void {
   for (const release of releases('examples/docs')) {
     const file = path.join(FIXTURES, release, 'examples/docs/outputs.json');
-    if (tierOf(file) !== tier) continue;
+    const isRun = tierOf(file) === tier;
+    // Compiling is quick, so CI does it for every release.
+    if (!isRun && tier !== 'system') continue;
     describe(`programs in the docs of ${release}`, () => {
       const outputs = JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>;
       let project: Project;
@@ -23,7 +25,7 @@ export function describeDocs(tier: Tier): void {
         expect(project.problems).to.equal('');
       });
 
-      for (const [program, recorded] of Object.entries(outputs))
+      for (const [program, recorded] of isRun ? Object.entries(outputs) : [])
         it(`${program} runs as it did`, async () => {
           expect(await outputOf(project, program)).to.equal(recorded);
         });
