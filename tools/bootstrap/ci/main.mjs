@@ -3,6 +3,7 @@
 //
 //   plan FOLDER [--full]  prints what will run, and writes these files into FOLDER:
 //                           tests    the system tests of a short run, a line each; empty for a full run
+//                           sources  their text, which names the outside programs that they need
 //                           summary  the text for the end of the run: what it left out, or why it ran everything
 //                           base     the commit of the last full run, or "none"
 //                           commit   the commit that is tested; empty if the tree is not clean
@@ -56,9 +57,11 @@ function systemTests(seconds) {
   const killers = mutantKillers();
   const projects = projectFolders();
   return projects.flatMap((folder) => {
-    const { devDependencies = {} } = readManifest(folder);
+    const { devDependencies = {}, nx } = readManifest(folder);
     const forTests = projects.filter((each) => readManifest(each).name in devDependencies);
-    const dependencies = withDependencies([folder, ...forTests]).map(relative);
+    // Some tests run the programs of projects that they do not import.
+    const usesAll = ['products', 'repository'].some((input) => nx?.namedInputs.external.includes(input));
+    const dependencies = (usesAll ? projects : withDependencies([folder, ...forTests])).map(relative);
     /** @type {{ files: string[], isAlone: boolean }[]} */
     const jobs = planJobs([folder], ['system'], [folder]);
     return jobs.flatMap(({ files, isAlone }) =>
@@ -89,7 +92,7 @@ const filesOf = (tests) => tests.map(({ file }) => file);
 function plan(folder, isFull) {
   const { base, reason } = sinceFullRun(root);
   const tree = cleanCommit(root);
-  const outputs = { tests: '', summary: '', base: base?.commit ?? 'none', commit: tree.commit ?? '' };
+  const outputs = { tests: '', sources: '', summary: '', base: base?.commit ?? 'none', commit: tree.commit ?? '' };
   if (isFull) {
     console.log(
       `A full run.${tree.reason === undefined ? '' : ` It will not write ${RECORD}, because ${tree.reason}.`}`,
@@ -105,7 +108,9 @@ function plan(folder, isFull) {
     console.log(`Required system tests: ${sizeOf(required)}.`);
     process.stdout.write(list(`Other system tests, the likeliest first: ${sizeOf(likely)}.`, filesOf(likely)));
     const checks = changed.filter((file) => tierOf(file) === 'release' && existsSync(path.join(root, file)));
-    outputs.tests = filesOf([...required, ...likely]).join('\n');
+    const selected = [...required, ...likely];
+    outputs.tests = filesOf(selected).join('\n');
+    outputs.sources = selected.map(({ text }) => text).join('\n');
     outputs.summary =
       list(`Left out, until .ci/run --full: ${sizeOf(left)}.`, filesOf(left)) +
       list('CI runs no release checks. These have changed, so run them with npm test -- FILE:', checks);

@@ -8,7 +8,7 @@ import path from 'node:path';
  * @property {string} file
  * @property {string} text With the text of its support files.
  * @property {string} project The folder of its project.
- * @property {readonly string[]} dependencies The folders of all projects that it may import.
+ * @property {readonly string[]} dependencies The folders of all projects that it may import or run, with its own.
  * @property {boolean} isAlone No other test runs beside it.
  * @property {boolean} killsMutants
  * @property {import('./record.mjs').Seconds | undefined} seconds Undefined if the record lacks the file.
@@ -30,6 +30,17 @@ export const CHECKS_OF_ALL_FILES = new Map([
   ['tools/codegen/test/codegen.system.mjs', /\.proto$|\/src\/generated\//],
   ['tools/integration/test/doc-blocks.system.ts', /\.md$/],
 ]);
+
+/** The files of projects, other than the scripts that build all of them. */
+const IN_PROJECT = /^(packages|apps|examples|tools(?!\/bootstrap\/(?!test\/)))\//;
+
+/**
+ * Whether a change of a file can change what a test runs. A file outside the projects may change anything.
+ * @type {(changed: string, test: TestFile) => boolean}
+ */
+const reaches = (changed, { dependencies }) =>
+  !changed.endsWith('.md') &&
+  (!IN_PROJECT.test(changed) || dependencies.some((folder) => changed.startsWith(`${folder}/`)));
 
 /**
  * The seconds that a file adds to a run on two cores, where the runner starts four processes.
@@ -53,14 +64,13 @@ function wordsOf(file) {
  * @type {(changed: string) => (test: TestFile, testWords: readonly string[]) => number}
  */
 function relevanceTo(changed) {
-  const isWithin = (/** @type {string} */ folder) => changed.startsWith(`${folder}/`);
   const words = new Set(wordsOf(changed));
   const name = path.posix.basename(changed).replace(/\.ts$/, '.js');
-  return ({ text, project, dependencies }, testWords) => {
-    const isReached = !changed.endsWith('.md') && dependencies.some(isWithin);
+  return (test, testWords) => {
     // Many projects have an `index.js`, so the name of a module counts only in its own project.
-    const isNamed = (isWithin(project) || !changed.endsWith('.ts')) && text.includes(name);
-    return Number(isReached) + 2 * testWords.filter((word) => words.has(word)).length + 4 * Number(isNamed);
+    const isNamed = (changed.startsWith(`${test.project}/`) || !changed.endsWith('.ts')) && test.text.includes(name);
+    const sharedWords = testWords.filter((word) => words.has(word)).length;
+    return Number(reaches(changed, test)) + 2 * sharedWords + 4 * Number(isNamed);
   };
 }
 
@@ -83,19 +93,22 @@ export function likeliestFirst(tests, changed) {
   return [...new Set([...ranked.map(({ test }) => test), ...quickestFirst])];
 }
 
+/** @type {(changed: string, test: TestFile) => boolean} */
+const requires = (changed, test) =>
+  changed === test.file ||
+  (test.killsMutants && reaches(changed, test)) ||
+  CHECKS_OF_ALL_FILES.get(test.file)?.test(changed) === true;
+
 /**
- * Divides the system tests into those that every short run has, others that fit into the budget, and the rest.
+ * Divides the system tests into those that a short run must have, others that fit into the budget, and the rest.
  * @param {readonly TestFile[]} tests
  * @param {readonly string[]} changed
  * @returns {Record<'required' | 'likely' | 'left', TestFile[]>}
  */
 export function selectTests(tests, changed) {
   const required = tests.filter(
-    ({ file, project, killsMutants, seconds }) =>
-      ALWAYS.includes(project) ||
-      killsMutants ||
-      seconds === undefined ||
-      changed.some((each) => each === file || CHECKS_OF_ALL_FILES.get(file)?.test(each)),
+    (test) =>
+      ALWAYS.includes(test.project) || test.seconds === undefined || changed.some((file) => requires(file, test)),
   );
   const others = tests.filter((test) => !required.includes(test));
   /** @type {TestFile[]} */

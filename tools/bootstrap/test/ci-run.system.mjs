@@ -47,8 +47,7 @@ describe('.ci/run', () => {
       'tools/mutants/record.json': JSON.stringify({ mutant: { kills } }),
     });
   });
-  // After a failed build, the lint in the background may still write its line.
-  afterEach(() => rmSync(repo.folder, { recursive: true, maxRetries: 3 }));
+  afterEach(() => rmSync(repo.folder, { recursive: true }));
 
   function run(args, atStep = '') {
     repo.write({ 'reports/steps': '' });
@@ -138,6 +137,15 @@ describe('.ci/run', () => {
     writeRecord(repo.folder, { commit, seconds: { [first]: [1, 1], [second]: [2, 2] } });
     repo.write({ 'packages/a/test/y.ts': '' });
     expect(run(['--plan']).output).to.include(`  ${second}\n  ${first}\n`);
+  });
+
+  it('starts an S3 server in a short run only if a selected test uses it', () => {
+    const radosgw = 'packages/snapshot-s3/test/support/radosgw.sh';
+    repo.commit({ [SLOW]: 'process.env.LOL_S3_ENDPOINT', [radosgw]: '#!/bin/sh\necho http://127.0.0.1:1' });
+    expect(run(['--full']).output).to.include('Ceph listens');
+    expect(run([]).output).to.include('no Ceph');
+    repo.write({ [SLOW]: 'process.env.LOL_S3_ENDPOINT;' });
+    expect(run([]).output).to.include('Ceph listens');
   });
 
   it('ends at Ctrl-C', () => {

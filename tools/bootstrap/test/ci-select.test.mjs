@@ -26,6 +26,14 @@ describe('the system tests of a short run of CI', () => {
     expect(selection).to.deep.equal({ required, likely: [], left: [other] });
   });
 
+  it('have a test that kills mutants if a change can reach it', () => {
+    const killer = testFile('apps/a/test/a.system.ts', { killsMutants: true, dependencies: ['apps/a', 'packages/b'] });
+    const isRequiredBy = (file) => selectTests([killer], [file]).required.length === 1;
+    const reaching = ['apps/a/src/a.ts', 'packages/b/proto/b.proto', 'tsconfig.base.json', 'tools/bootstrap/build.mjs'];
+    const others = ['packages/bc/src/c.ts', 'apps/a/README.md', 'docs/guide.md', 'tools/bootstrap/test/a.test.mjs'];
+    expect([...reaching, ...others].filter(isRequiredBy)).to.deep.equal(reaching);
+  });
+
   it('have as many others as fit, the likeliest first', () => {
     const [unrelated, second, first, small] = [
       testFile('packages/b/test/x.system.ts', { cost: BUDGET_SECONDS / 2 }),
