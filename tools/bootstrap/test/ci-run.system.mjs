@@ -1,8 +1,10 @@
 // Runs the real .ci/run in a small repository. Its npm, and the steps that it starts, only log their arguments.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { expect } from 'chai';
 import { RECORD, writeRecord } from '../ci/record.mjs';
 import { root } from '../projects.mjs';
@@ -47,11 +49,12 @@ describe('.ci/run', () => {
       'tools/mutants/record.json': JSON.stringify({ mutant: { kills } }),
     });
   });
-  afterEach(() => rmSync(repo.folder, { recursive: true }));
+  // After an interruption, the lint in the background may still write its line.
+  afterEach(() => rmSync(repo.folder, { recursive: true, maxRetries: 3 }));
 
-  function run(args, atStep = '') {
+  function run(args, atStep = '', variables = {}) {
     repo.write({ 'reports/steps': '' });
-    const env = { ...process.env, PATH: `${inRepo('bin')}:${process.env.PATH}`, AT_STEP: atStep };
+    const env = { ...process.env, ...variables, PATH: `${inRepo('bin')}:${process.env.PATH}`, AT_STEP: atStep };
     const { status, stdout, stderr } = spawnSync('setsid', ['--wait', inRepo('.ci/run'), ...args], {
       env,
       encoding: 'utf8',
@@ -148,11 +151,34 @@ describe('.ci/run', () => {
     expect(run([]).output).to.include('Ceph listens');
   });
 
-  it('ends at Ctrl-C', () => {
-    // A terminal signals its foreground process group, which here has the id of the session.
-    const interrupt = 'kill -s INT -- "-$(cut -d " " -f 6 /proc/$$/stat)"; echo continued >>reports/steps';
-    const { status, steps } = run(['--full'], `if [ "$*" = 'npm ci' ]; then ${interrupt}; fi`);
-    expect({ status, steps }).to.deep.equal({ status: 130, steps: ['npm --version', 'npm ci', ''] });
+  // The shell of the step stands for npm, which passes no signal on to the test runner. `sleep` stands for that.
+  const hangingTests = (action) => `if [ "$*" = 'npm --silent test' ]; then sleep 1000 & ${action}; wait; fi`;
+  /** `setsid` gives the script a session and a process group with its own id. */
+  const SCRIPT_ID = '$(cut -d " " -f 6 /proc/$$/stat)';
+
+  for (const [what, action] of [
+    ['Ctrl-C', `kill -s INT -- "-${SCRIPT_ID}"`],
+    ['SIGTERM', `kill ${SCRIPT_ID}`],
+  ])
+    it(`ends at ${what}, with its tests`, async () => {
+      const { status, steps } = run(['--full'], hangingTests(`echo $! >reports/pid; ${action}`));
+      expect(status).to.not.equal(0);
+      expect(steps.filter((step) => step.includes('test:system'))).to.deep.equal([]);
+      const stat = `/proc/${readFileSync(inRepo('reports/pid'), 'utf8').trim()}/stat`;
+      // An orphan may stay a zombie.
+      while (/\(sleep\) [^Z]/.test(await readFile(stat, 'utf8').catch(() => ''))) await setImmediate();
+    });
+
+  it('ends tests that exceed the time limit, and goes on', () => {
+    // SIGALRM is how `timeout` learns that the time is over.
+    const { status, output, steps } = run(['--full'], hangingTests('kill -s ALRM $PPID'));
+    expect(status).to.equal(1);
+    expect(output).to.include('failed: npm test');
+    expect(steps).to.include('npm --silent run test:system --');
+  });
+
+  it('takes a flag that npm has turned into a variable', () => {
+    expect(run([], '', { npm_config_plan: 'true' }).steps).to.deep.equal(['npm --version', '']);
   });
 
   it('refuses an unknown argument before it runs anything', () => {
