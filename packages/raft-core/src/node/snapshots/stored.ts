@@ -103,10 +103,12 @@ export class RecordedSnapshot implements StoredSnapshot {
   }
 
   async *#open(): AsyncGenerator<Uint8Array, void, undefined> {
-    const { header, sessions, state, close } = await openResource(
-      openSnapshotBytes(this.#store, this.#record.tag, { signal: this.#signal }),
-      { allowsCheckpoint: isCheckpoint(this.#record) },
-    );
+    const signal = this.#signal;
+    // An app's close may wait for its install, so a read must end even if the store ignores the signal.
+    const bytes = abortable(openSnapshotBytes(this.#store, this.#record.tag, { signal }), signal);
+    const { header, sessions, state, close } = await openResource(bytes, {
+      allowsCheckpoint: isCheckpoint(this.#record),
+    });
     try {
       if (header.index !== this.index || header.term !== this.term)
         throw new CorruptionError(

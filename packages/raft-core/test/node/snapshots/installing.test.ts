@@ -57,6 +57,26 @@ describe('fetched snapshots', () => {
     expect(calls.map(({ ending }) => ending)).to.deep.equal(['done', 'LEADERSHIP_LOST', 'LEADERSHIP_LOST']);
   });
 
+  it('O2: end their install when the node closes, even if the store ignores the signal of a read', async () => {
+    const { all, late } = await behind();
+    await all.stop(late.id);
+    const store = late.snapshots.open();
+    late.snapshots.open = () => store;
+    await all.start(late.id);
+    let reading: { readonly ending: string } | undefined;
+    late.app.beforeInstall = (snapshot) => {
+      store.open = async function* () {
+        yield await new Promise<Uint8Array>(() => undefined);
+      };
+      reading = watch((snapshot!.read() as AsyncIterableIterator<Uint8Array>).next());
+    };
+    all.heal();
+    await all.until('the install has begun', () => reading !== undefined);
+    await all.stop(late.id);
+    await all.clock.settle();
+    expect(reading?.ending).to.equal('ABORTED');
+  });
+
   it('S3: an app that cannot install stops its group, and installs again from the record at a restart', async () => {
     const story = await behind();
     const { all, late } = story;

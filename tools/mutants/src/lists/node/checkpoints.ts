@@ -30,6 +30,13 @@ export const CHECKPOINTS: readonly Mutant[] = [
   ),
   one('files-get-ahead-of-the-log', 'rule 25', 'node/group/applier', 'deps.applyLimit ?? Infinity', 'Infinity'),
   one(
+    'a-stalled-read-outlasts-close',
+    'O2',
+    'node/snapshots/stored',
+    '{ signal }), signal)',
+    '{ signal }), undefined)',
+  ),
+  one(
     'files-are-opened-after-close',
     'O2',
     'node/snapshots/durable/open-checkpoint',
