@@ -10,8 +10,6 @@ export const PROMISE_ADVICE = 'use no promise, and end a statement of Drizzle wi
 
 /** Receives the new promises while a function of the app runs. */
 let created: Promise<unknown>[] | undefined;
-/** Gets the rejections of those promises. */
-let handler: ((error: unknown) => void) | undefined;
 let isHooked = false;
 
 /** Switching the hook is slow, so all calls of a synchronous batch share it. */
@@ -42,24 +40,15 @@ export function handlePromises<T>(
 ): T {
   if (!isHooked) hookUntilNextMicrotask();
   const outer = created;
-  const outerHandler = handler;
   created = promises;
-  handler = onRejected;
   try {
     return run();
   } finally {
-    forgetRunningCall();
+    created = undefined;
+    // Unlike `catch`, this cannot throw for a subclass of Promise.
+    for (const promise of promises) void Promise.resolve(promise).catch(onRejected);
     created = outer;
-    handler = outerHandler;
   }
-}
-
-/** Ends `handlePromises`. An interrupted call does not get that far by itself. */
-export function forgetRunningCall(): void {
-  const promises = created ?? [];
-  created = undefined;
-  // Unlike `catch`, this cannot throw for a subclass of Promise.
-  for (const promise of promises) void Promise.resolve(promise).catch(handler);
 }
 
 /** A test cluster replaces the global function during a command, to forbid it to the app. */

@@ -6,6 +6,7 @@ export const VERSION_PENDING = 'VERSION_PENDING';
 
 /** The error code of a call that has not run, because other calls of its function have ended the process. */
 export const FUNCTION_SUSPENDED = 'FUNCTION_SUSPENDED';
+export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
 
 /** @limit Characters of an error message. A longer one is cut, because it is stored and sent. */
 const MAX_MESSAGE = 2_000;

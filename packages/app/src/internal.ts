@@ -50,6 +50,7 @@ export type {
   MigrationStep,
   RecordedTransaction,
   RunningQuery,
+  ThreadLimit,
   StateTransaction,
   StoredCopy,
 } from './machine/engine.js';
@@ -95,4 +96,6 @@ export { decodeRow } from './state/row-codec.js';
 export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
 export { Incidents } from './guard/incidents.js';
+export { noticeService } from './guard/notices.js';
+export { checkDeadline, hasDeadline } from './guard/deadline.js';
 export { Watchdog } from './guard/watchdog.js';

@@ -4,12 +4,11 @@ import path from 'node:path';
 import { expect } from 'chai';
 import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
 import { type Incident, Incidents } from '../src/guard/incidents.js';
-import { AppError, defineApp, effect, Table, type Tracer } from '../src/index.js';
+import { AppError, type Context, defineApp, effect, Table, type Tracer } from '../src/index.js';
 import { hashText } from '../src/state/digest.js';
 import { AppCluster } from './support/cluster.js';
 import { rejection, TestLog, thrown } from './support/log.js';
 import { z } from 'zod';
-import { AsyncResource } from 'node:async_hooks';
 import { BugReports } from '../src/guard/bug-reports.js';
 
 const BUG = new Error('unexpected state');
@@ -18,8 +17,8 @@ function fail(): never {
   throw BUG;
 }
 
-function loop(): void {
-  for (let at = 0; at < 1; at += 0);
+function loop({ rows }: { rows: Table<number> }): void {
+  for (let at = 0; at < 1; at += 0) rows.has(at);
 }
 
 class LowerCase extends AppError {
@@ -118,21 +117,51 @@ describe('a time limit', () => {
     expect(cluster.lines.filter((line) => line.includes('has changed nothing'))).to.have.length(3);
   });
 
-  it('lets a call leave its async scope before it fails', async () => {
-    function work(): void {
-      for (const start = process.cpuUsage(); process.cpuUsage(start).user < 200_000; );
-    }
-    const scoped = () => {
-      AsyncResource.bind(work)();
-      loop();
+  it('throws at each use of a table, a field and the context, and fails a call that catches that', async () => {
+    type Use = (state: { rows: Table<number>; count: number }, context: Context) => unknown;
+    const uses: Use[] = [({ rows }) => rows.size, (state) => state.count++, (_, { random }) => random()];
+    const caught: string[] = [];
+    const catches = (state: Parameters<Use>[0], position: number, context: Context) => {
+      state.rows.set(0, true);
+      try {
+        for (;;) uses[position]!(state, context);
+      } catch (error) {
+        caught.push((error as AppError).appCode);
+      }
+      return 'done';
     };
-    await using cluster = new AppCluster(defineApp({ ...changes, commands: { scoped } }), 1);
+    const state = () => ({ rows: new Table<number>(), count: 0 });
+    await using cluster = new AppCluster(defineApp({ ...changes, state, commands: { catches } }), 1);
     cluster.replicaOptions = { incidents: new Incidents(undefined) };
     await cluster.start();
-    expect((await rejection(cluster.client.commands.scoped())).message).to.include('time limit of 100 ms');
+    for (const position of uses.keys())
+      expect((await rejection(cluster.client.commands.catches(position))).message).to.include('time limit of 100 ms');
+    expect(caught).to.deep.equal(uses.map(() => 'TIME_LIMIT_EXCEEDED'));
+    expect(await cluster.client.queries.size()).to.equal(0);
   });
 
-  it('ends the span of an interrupted command', async () => {
+  it('covers the fields of a state without tables', async () => {
+    const count = (state: { count: number }) => {
+      for (;;) state.count += 0;
+    };
+    const app = {
+      name: 'bugs',
+      state: () => ({ count: 0 }),
+      commands: { add: () => 0, loop: count },
+      queries: { count },
+    };
+    for (const replicate of ['calls', 'changes'] as const) {
+      await using cluster = new AppCluster(defineApp({ ...app, replicate, timeLimits: { query: 100 } }), 1);
+      cluster.replicaOptions = { incidents: new Incidents(undefined) };
+      await cluster.start();
+      await cluster.client.commands.add();
+      const { commands, queries } = cluster.client;
+      for (const call of replicate === 'calls' ? [queries.count] : [queries.count, commands.loop])
+        expect((await rejection(call())).appCode).to.equal('TIME_LIMIT_EXCEEDED');
+    }
+  });
+
+  it('ends the span of its command', async () => {
     const events: string[] = [];
     const tracer: Tracer = {
       current: () => ({ traceparent: `00-${'1'.repeat(32)}-${'1'.repeat(16)}-01` }),
@@ -145,7 +174,7 @@ describe('a time limit', () => {
     cluster.replicaOptions = { incidents: new Incidents(undefined) };
     await cluster.start();
     await rejection(cluster.client.commands.loop());
-    expect(events).to.deep.equal(['start', 'TIME_LIMIT_EXCEEDED', 'start', 'TIME_LIMIT_EXCEEDED']);
+    expect(events).to.deep.equal(['start', 'TIME_LIMIT_EXCEEDED']);
   });
 
   it('keeps a timer that is refused for the inputs of others', async () => {
@@ -193,8 +222,8 @@ describe('the incidents of a node', () => {
     expect(refused({ code: 'corrected' }, { date: Date.now() - 700_000 })).to.deep.equal([false, false]);
   });
 
-  it('never refuse a call for the interruptions of others', () => {
-    const others = Array.from({ length: 8 }, (_, input) => ({ cause: 'interrupted' as const, input }));
+  it('never refuse a call because others have exceeded their limit', () => {
+    const others = Array.from({ length: 8 }, (_, input) => ({ cause: 'exceeded' as const, input }));
     expect(refused(...others)).to.deep.equal([true, false]);
   });
 

@@ -87,6 +87,7 @@ export * from './input/index.js';
 export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';
 export { warnOnce } from './internal/warn-once.js';
 export type { EntrySlot, Evaluator } from './ports/evaluator.js';
+export type { ThreadCall, ThreadCaller, ThreadMethod, ThreadSender } from './ports/thread-call.js';
 export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
 export type { ErasureStep } from './model/service.js';
 export type { ErasureContext } from './ports/durable-state.js';

@@ -12,6 +12,7 @@ import {
 } from '@lolraft/transport-kit';
 import { parseAddress } from './address.js';
 import { StreamOpening } from './dial/stream-opening.js';
+import { prepareCall } from './dial/thread-call.js';
 import { LINK_CODEC } from './stream-codec.js';
 import { CONNECT } from './methods.js';
 import { GrpcListener } from './serve/listener.js';
@@ -53,6 +54,8 @@ export class GrpcCarrier implements Carrier {
     };
     return new StreamOpening({ ...options, destination: parseAddress(address), tls: this.#tls }, events);
   }
+
+  readonly prepareCall = prepareCall;
 
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);

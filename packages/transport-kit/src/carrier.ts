@@ -1,4 +1,6 @@
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
+import type { ThreadCall } from '@lolraft/raft-core/internal';
+import type { CarrierCall } from './client/thread-caller.js';
 import type { ListenAddress } from './address.js';
 import type { Admitted } from './server/admission.js';
 import type { Channel, ChannelSecurity } from './connection/channel.js';
@@ -91,6 +93,8 @@ export interface Carrier {
    * @throws {InvalidArgumentError} if the address is invalid.
    */
   open(address: string, dialler: string, events: OpeningEvents): Opening;
+  /** @internal See `Transport.threadCaller`. @throws {InvalidArgumentError} if the address is invalid. */
+  prepareCall?(address: string, call: CarrierCall): Omit<ThreadCall, 'address'>;
   listener(context: ListenerContext): CarrierListener;
   /**
    * Uses these certificates for new outgoing connections.

@@ -21,10 +21,11 @@ import {
 } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
-import { because, type Failure } from '@lolraft/raft-core/internal';
+import { because, type Failure, type ThreadCaller } from '@lolraft/raft-core/internal';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import { PipelinedClient } from './client/pipelined-client.js';
+import { threadCallerOf } from './client/thread-caller.js';
 import { LocalChannel } from './connection/local-channel.js';
 import type { Channel } from './connection/channel.js';
 import type { ClientMemory } from './server/client-memory.js';
@@ -116,6 +117,8 @@ type State = 'new' | 'starting' | 'started' | 'closing';
  */
 export class FrameTransport implements Transport {
   readonly capabilities: TransportCapabilities;
+  /** @internal */
+  threadCaller?: ThreadCaller | undefined;
   readonly #options: FrameTransportOptions;
   readonly #listen: ListenAddress;
   readonly #limits: TransportLimits;
@@ -161,6 +164,7 @@ export class FrameTransport implements Transport {
     this.#limits = resolveLimits(options.limits);
     this.#timings = resolveTimings(options.timings);
     this.#carrier = carrier(this.#limits, this.#timings);
+    this.threadCaller = threadCallerOf(this.#carrier, options.tls);
     this.#renewals = new Renewals(options.tls);
     const frames = frameLimitsOf(this.#limits);
     this.#connectionOptions = { framing: () => fragmentedFraming(frames), closeTimeout: this.#timings.closeTimeout };
@@ -294,6 +298,7 @@ export class FrameTransport implements Transport {
       this.#carrier.reload(tls);
       this.#listener?.reload(tls);
       this.#tls = tls;
+      this.threadCaller = threadCallerOf(this.#carrier, tls);
       this.#renewals.reload(tls);
     }
     applyPolicy?.();

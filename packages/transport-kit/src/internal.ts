@@ -4,7 +4,8 @@ export { appendLine, appendMadeLine, decodeText, fileNamed, readPemFile, readTex
 export { certificatesIn, identifiesMembers, lostNodeName, trustOptions } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
 export { revocationCheck } from './security/revocation.js';
-export { encodeEarlyCalls } from './client/early-calls.js';
+export { encodeEarlyCalls, encodeFirstFrames } from './client/early-calls.js';
+export type { CarrierCall } from './client/thread-caller.js';
 export { connectRenewing } from './client/renewing-connection.js';
 export { socketReason } from './connection/socket-reason.js';
 export { parseDate, readDate } from './date.js';

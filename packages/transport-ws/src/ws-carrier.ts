@@ -11,6 +11,7 @@ import {
 import type { Server } from 'node:net';
 import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
+import { prepareCall } from './thread-call.js';
 import { WsOpening } from './ws-opening.js';
 
 export interface WsCarrierOptions {
@@ -41,6 +42,8 @@ export class WsCarrier implements Carrier {
   open(address: string, dialler: string, events: OpeningEvents): Opening {
     return new WsOpening(parseAddress(address), { ...this.#options, dialler, tls: this.#tls, mask: false }, events);
   }
+
+  readonly prepareCall = prepareCall;
 
   reload(tls: ClientTlsOptions): void {
     this.#tls = dialTls(tls);

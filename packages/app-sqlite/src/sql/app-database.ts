@@ -1,7 +1,9 @@
 import {
   bugError,
+  checkDeadline,
   columnErrors,
   type Environment,
+  hasDeadline,
   type RunningQuery,
   synchronous,
   warnIfUnhandled,
@@ -42,7 +44,8 @@ export type WorkerRead = (
   now: number,
   query: RunningQuery,
   call?: Pick<Call, 'hasRead'>,
-) => Promise<SqlValue[][]>;
+  shape?: (row: SqlValue[]) => unknown,
+) => Promise<unknown[]>;
 
 interface Prepared extends StatementInfo {
   readonly native: AppStatement;
@@ -70,6 +73,7 @@ export class AppDatabase implements Database {
     this.#connection = connection;
     this.#functions = functions;
     this.#readInWorker = readInWorker;
+    functions.onCall = checkDeadline;
   }
 
   enter(call: Call): Call {
@@ -138,9 +142,10 @@ export class AppDatabase implements Database {
       toRow(row, isRaw ? undefined : columns) as Row;
     const statement: Statement<Row> = {
       run: (...parameters) =>
-        this.#execute(text, parameters, ({ native, columns, kind }, values) => {
+        this.#execute(text, parameters, (prepared, values) => {
+          const { native, columns, kind } = prepared;
           // A binding's `run` may stop at the first row.
-          if (columns.length > 0) native.all(...values);
+          if (columns.length > 0) allRows(prepared, values, () => undefined);
           const { changes, lastInsertRowid } = columns.length > 0 ? this.#current.#counters() : native.run(...values);
           return {
             changes: kind === 'write' ? Number(changes) : 0,
@@ -150,13 +155,11 @@ export class AppDatabase implements Database {
       get: (...parameters) =>
         this.#execute(text, parameters, (prepared, values) => {
           // A write may report a violated constraint only after its last row.
-          const row = prepared.kind === 'read' ? prepared.native.get(...values) : allRows(prepared, values)[0];
+          if (prepared.kind !== 'read') return allRows(prepared, values, shape)[0];
+          const row = prepared.native.get(...values);
           return row && shape(row, prepared);
         }),
-      all: (...parameters) =>
-        this.#execute(text, parameters, (prepared, values) =>
-          allRows(prepared, values).map((row) => shape(row, prepared)),
-        ),
+      all: (...parameters) => this.#execute(text, parameters, (prepared, values) => allRows(prepared, values, shape)),
       allInWorker: (...parameters) =>
         this.#execute(
           text,
@@ -166,9 +169,9 @@ export class AppDatabase implements Database {
             if (query === undefined || prepared.kind !== 'read')
               throw refused('allInWorker', 'it is only for a SELECT of a query');
             const reading =
-              this.#current.#readInWorker?.(prepared.sql, values, now, query, call) ??
-              Promise.resolve(allRows(prepared, values));
-            return HandledPromise.resolve(reading).then((rows) => rows.map((row) => shape(row, prepared)));
+              this.#current.#readInWorker?.(prepared.sql, values, now, query, call, (row) => shape(row, prepared)) ??
+              Promise.resolve(allRows(prepared, values, shape));
+            return HandledPromise.resolve(reading).then((rows) => rows as Row[]);
           },
           true,
         ),
@@ -209,7 +212,7 @@ export class AppDatabase implements Database {
     const values = bindForApp(prepared.parameters, parameters);
     const recording = kind === 'read' || isInWorker ? undefined : running?.call.recording;
     const cells = recording === undefined ? [] : values.map(toCell);
-    return this.#attempt((call) => {
+    const result = this.#attempt((call) => {
       if (kind === 'write' && call.mode === 'read')
         throw bugError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
       if (queryOnly !== undefined && call.mode !== 'read')
@@ -234,6 +237,9 @@ export class AppDatabase implements Database {
         kind === 'schema' ? () => changeSchema(connection, step) : step,
       );
     });
+    // The stack of the error then names the slow statement.
+    checkDeadline();
+    return result;
   }
 
   #attempt<T>(run: (call: Call) => T): T {
@@ -241,6 +247,7 @@ export class AppDatabase implements Database {
     if (call === undefined)
       throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'));
     if (call.failure !== undefined) throw call.failure;
+    checkDeadline();
     const { rowDigest } = this.#current;
     try {
       if (call.hasFailedStatement === true) checkStack();
@@ -277,10 +284,17 @@ function checkStack(): void {
   Reflect.apply(Number, undefined, STACK_MARGIN);
 }
 
-function allRows({ native, columns }: Prepared, values: readonly SqlValue[]): SqlValue[][] {
-  if (columns.length > 0) return native.all(...values);
-  native.run(...values);
-  return [];
+/** A call with a deadline reads row by row, which is slower, so that a large result can stop between two rows. */
+function allRows<T>(prepared: Prepared, values: readonly SqlValue[], shape: (row: SqlValue[], of: Prepared) => T): T[] {
+  const { native, columns } = prepared;
+  const rows: T[] = [];
+  if (columns.length === 0) native.run(...values);
+  else
+    for (const row of hasDeadline() && prepared.kind === 'read' ? native.iterate(...values) : native.all(...values)) {
+      checkDeadline();
+      rows.push(shape(row, prepared));
+    }
+  return rows;
 }
 
 /**

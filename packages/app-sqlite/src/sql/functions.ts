@@ -5,7 +5,7 @@ import { Connection, type NativeStatement } from './binding.js';
 import { calledNames, guardTimeCalls, hasRandom, TIME_VALUES } from './time-calls.js';
 import { hasWord } from './tokens.js';
 
-export type AppStatement = Pick<NativeStatement, 'run' | 'get' | 'all' | 'columns' | 'reader'>;
+export type AppStatement = Pick<NativeStatement, 'run' | 'get' | 'all' | 'iterate' | 'columns' | 'reader'>;
 
 export const CREATE_RESET_TABLE = 'CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)';
 /** Gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands. */
@@ -38,6 +38,8 @@ export class Functions {
   indexed = new Set<string>();
   /** The number of random values since `use`. */
   draws = 0;
+  /** Called before each date and random value. A throw stops the statement. */
+  onCall: (() => void) | undefined;
   readonly #connection: Connection;
   readonly #original: Connection;
   /** The time functions that are still SQLite's own. No binding can restore one. */
@@ -100,6 +102,7 @@ export class Functions {
       run: (...values) => statement.run(...repeated(values)),
       get: (...values) => statement.get(...repeated(values)),
       all: (...values) => statement.all(...repeated(values)),
+      iterate: (...values) => statement.iterate(...repeated(values)),
     };
   }
 
@@ -152,6 +155,7 @@ export class Functions {
   }
 
   #call(name: string, values: readonly SqlValue[]): SqlValue {
+    this.onCall?.();
     const statements = (this.#calls[name] ??= []);
     const statement = (statements[values.length] ??= this.#original.prepare(
       `SELECT ${name}(${values.map(() => '?').join()})`,
@@ -160,6 +164,7 @@ export class Functions {
   }
 
   #random(length: number): Buffer {
+    this.onCall?.();
     if (length > MAX_RANDOM_BYTES) throw this.#refused(`randomblob(${length})`, 'the limit is 4 MiB');
     const { seed, index = 0 } = this.#environment;
     if (seed === undefined) return randomBytes(length);

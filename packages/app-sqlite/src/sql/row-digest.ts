@@ -1,5 +1,6 @@
 // The digest of the rows that a command changes. Its values are in logs, so the hash never changes.
 import { crc32 } from 'node:zlib';
+import { checkDeadline } from '@lolraft/app/internal';
 import { avalanche } from '@lolraft/raft-core/internal';
 import type { SqlValue } from '../database.js';
 import type { Connection } from './binding.js';
@@ -42,6 +43,8 @@ function hashRow(values: readonly SqlValue[], from = 0, to = values.length): num
 export function defineDigest(connection: Connection, add: (change: number) => void): void {
   const define = (event: Event, change: (values: SqlValue[]) => number): void =>
     connection.define(`_lol_${event}`, false, (...values) => {
+      // This stops a statement that changes many rows.
+      checkDeadline();
       add(change(values));
       return null;
     });

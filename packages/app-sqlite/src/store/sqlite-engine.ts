@@ -380,7 +380,7 @@ export class SqliteEngine implements Engine {
       const sql = `SELECT count(*) FROM ${quoteName(name)}`;
       // A count reads the entire table. Other queries get the worker thread between two tables.
       const rows = file === undefined ? writer.connection.all(sql) : await file.reads.add(sql, [], 0, query);
-      counts.push([name, Number(rows[0]?.[0])]);
+      counts.push([name, Number(rows.flat()[0])]);
     }
     return counts;
   }

@@ -3,9 +3,21 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from '../sql/functions.js';
 import { withRankErrorCode } from '../sql/rank-errors.js';
-import type { MigrationRequest, ThreadData, ThreadError, ThreadRequest, ThreadResponse } from './thread.js';
+import type {
+  MigrationRequest,
+  Page,
+  PageRequest,
+  Request,
+  ThreadData,
+  ThreadError,
+  ThreadRequest,
+  ThreadResponse,
+} from './thread.js';
 import type { SqlValue } from '../database.js';
 import { replayMigrations } from '../sql/replay.js';
+
+/** Milliseconds for which the rows of one page are read. The main thread needs about as long to receive them. */
+const PAGE_TIME = 10;
 
 const { module, file, access, aborted } = workerData as ThreadData;
 
@@ -16,6 +28,8 @@ function refused(what: string, reason: string): Error {
 /** They stay open only during a transaction. */
 let connection: Connection | undefined;
 let functions: Functions | undefined;
+/** The statement that has further rows. */
+let cursor: { readonly sql: string; readonly rows: Iterator<SqlValue[]> } | undefined;
 
 function open(): [Connection, Functions] {
   if (connection !== undefined && functions !== undefined) return [connection, functions];
@@ -32,13 +46,39 @@ function close(): void {
   connection = functions = undefined;
 }
 
-function run({ sql, values, now }: ThreadRequest): SqlValue[][] {
+function run({ sql, values, now, inPages }: ThreadRequest): Page {
   const [connection, functions] = open();
   functions.use({ now });
-  if (sql !== 'BEGIN' && sql !== 'COMMIT')
-    return withRankErrorCode(connection, sql, () => functions.prepare(sql).all(...values));
+  if (inPages === true) {
+    cursor = { sql, rows: functions.prepare(sql).iterate(...values) };
+    return readPage({ page: 'next' });
+  }
+  if (sql !== 'BEGIN' && sql !== 'COMMIT') return { rows: functions.prepare(sql).all(...values) };
   connection.exec(sql);
-  return [];
+  return { rows: [] };
+}
+
+function readPage({ page }: PageRequest): Page {
+  const { sql, rows: source } = cursor as NonNullable<typeof cursor>;
+  const rows: SqlValue[][] = [];
+  const end = performance.now() + PAGE_TIME;
+  let hasMore = false;
+  try {
+    if (page === 'next')
+      hasMore = withRankErrorCode(open()[0], sql, () => {
+        for (let row = source.next(); row.done !== true; row = source.next()) {
+          rows.push(row.value);
+          if (performance.now() >= end) return true;
+        }
+        return false;
+      });
+    return { rows, hasMore };
+  } finally {
+    if (!hasMore) {
+      cursor = undefined;
+      source.return?.();
+    }
+  }
 }
 
 function throwIfAborted(): void {
@@ -67,18 +107,18 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
   return [];
 }
 
-async function respond(request: ThreadRequest | MigrationRequest): Promise<ThreadResponse> {
+async function respond(request: Request): Promise<ThreadResponse> {
   try {
-    return { rows: 'sql' in request ? run(request) : await migrate(request) };
+    return 'sql' in request ? run(request) : 'page' in request ? readPage(request) : { rows: await migrate(request) };
   } catch (error) {
     if (access === 'write') close();
     const { message, appCode, code, errcode, refused } = error as ThreadError;
     return { message, appCode, code, errcode, refused };
   } finally {
-    if (connection?.inTransaction === false) close();
+    if (cursor === undefined && connection?.inTransaction === false) close();
   }
 }
 
-parentPort?.on('message', (request: ThreadRequest | MigrationRequest) => {
+parentPort?.on('message', (request: Request) => {
   void respond(request).then((response) => parentPort?.postMessage(response));
 });

@@ -23,6 +23,12 @@ export interface ThreadRequest {
   readonly values: readonly SqlValue[];
   /** Milliseconds since 1970. */
   readonly now: number;
+  /** If set, the response may have only the first rows: see `Thread.hasMore`. */
+  readonly inPages?: true;
+}
+
+export interface PageRequest {
+  readonly page: 'next' | 'stop';
 }
 
 export type BoundStatement = readonly [sql: string, ...values: SqlValue[]];
@@ -39,6 +45,8 @@ export type MigrationRequest =
   | { readonly replay: RecordedMigrations }
   | { readonly finish: readonly BoundStatement[] };
 
+export type Request = ThreadRequest | PageRequest | MigrationRequest;
+
 export interface ThreadError {
   readonly appCode: string | undefined;
   readonly message: string;
@@ -48,7 +56,12 @@ export interface ThreadError {
   readonly refused: string | undefined;
 }
 
-export type ThreadResponse = { readonly rows: SqlValue[][] } | ThreadError;
+export interface Page {
+  readonly rows: SqlValue[][];
+  readonly hasMore?: boolean;
+}
+
+export type ThreadResponse = Page | ThreadError;
 
 const PROGRAM = 'thread-main.js';
 let program: string | undefined;
@@ -75,6 +88,8 @@ export class Thread {
   #worker: Worker | undefined;
   /** Resolves when the running statement has ended. */
   idle: Promise<unknown> = Promise.resolve();
+  /** Whether the last statement may have further rows. The next request must then be a `PageRequest`. */
+  hasMore = false;
 
   constructor(data: ThreadData) {
     this.#data = data;
@@ -82,7 +97,7 @@ export class Thread {
   }
 
   /** The previous statement must have ended. @throws {AppError} if the statement is at fault. */
-  run(request: ThreadRequest | MigrationRequest): Promise<SqlValue[][]> {
+  run(request: Request): Promise<SqlValue[][]> {
     const rows = this.#run(request);
     this.idle = Promise.allSettled([rows]);
     return rows;
@@ -105,13 +120,17 @@ export class Thread {
     return worker;
   }
 
-  async #run(request: ThreadRequest | MigrationRequest): Promise<SqlValue[][]> {
+  async #run(request: Request): Promise<SqlValue[][]> {
     const worker = (this.#worker ??= this.#start());
+    this.hasMore = false;
     worker.postMessage(request);
     worker.ref();
     const [response] = (await once(worker, 'message')) as [ThreadResponse];
     worker.unref();
-    if ('rows' in response) return response.rows;
+    if ('rows' in response) {
+      this.hasMore = response.hasMore === true;
+      return response.rows;
+    }
     if (response.appCode !== undefined) throw new AppError(response.appCode, response.message);
     if (response.refused !== undefined) throw refused(response.refused, response.message);
     const error = Object.assign(new Error(response.message), response);

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { errorMessage, type RunningQuery, warnIfUnhandled } from '@lolraft/app/internal';
+import { errorMessage, type RunningQuery, type ThreadLimit, warnIfUnhandled } from '@lolraft/app/internal';
 import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { Call, WorkerRead } from '../sql/app-database.js';
@@ -18,7 +18,8 @@ interface Read {
   readonly timeout: number;
   /** By `performance.now`. */
   readonly deadline: number;
-  resolve(rows: SqlValue[][]): void;
+  readonly shape: (row: SqlValue[]) => unknown;
+  resolve(rows: unknown[]): void;
   reject(error: unknown): void;
 }
 
@@ -60,7 +61,7 @@ export class WorkerReads {
   }
 
   /** If a statement is dropped, its query is aborted, and its promise never settles. */
-  readonly add: WorkerRead = (sql, values, now, query, call) =>
+  readonly add: WorkerRead = (sql, values, now, query, call, shape = (row) => row) =>
     new Promise((resolve, reject) => {
       if (this.#waiting.length >= MAX_WAITING) this.#dropAbandoned();
       if (this.#waiting.length >= MAX_WAITING) {
@@ -68,9 +69,10 @@ export class WorkerReads {
         return;
       }
       // The caller may change a blob while the statement waits.
-      const request = structuredClone({ sql, values, now });
+      const request = structuredClone({ sql, values, now, inPages: true } as const);
       const timeout = query.timeLeft();
-      this.#waiting.push({ request, query, call, timeout, deadline: performance.now() + timeout, resolve, reject });
+      const deadline = performance.now() + timeout;
+      this.#waiting.push({ request, query, call, shape, timeout, deadline, resolve, reject });
       this.#draining ??= Promise.resolve().then(() => this.#drain());
     });
 
@@ -106,7 +108,7 @@ export class WorkerReads {
       `the query ${query.name} has occupied the worker thread for ${SLOW_STATEMENT} ms. Other such queries and ` +
       'a shutdown wait for it. If it never ends, see docs/bugs.md';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
-    const endLimit = query.limits?.ofThread();
+    const limit = query.limits?.ofThread();
     try {
       const thread = (this.#thread ??= new Thread(this.#data));
       const isMixed = call?.hasRead === true;
@@ -114,7 +116,7 @@ export class WorkerReads {
       if (hasTransaction) await control(thread, 'BEGIN');
       if (isMixed) await (this.#holding = this.#repeat(thread, query)).finally(() => (this.#holding = undefined));
       for (let [read] = this.#running; read !== undefined; [read] = this.#running) {
-        await this.#run(thread, read);
+        await this.#run(thread, read, limit);
         this.#running.shift();
       }
       if (hasTransaction) await control(thread, 'COMMIT');
@@ -128,7 +130,7 @@ export class WorkerReads {
       this.#thread = undefined;
     } finally {
       clearTimeout(timer);
-      endLimit?.();
+      limit?.end();
     }
   }
 
@@ -151,11 +153,11 @@ export class WorkerReads {
     this.#running = this.#waiting.splice(0, Infinity, ...others);
   }
 
-  async #run(thread: Thread, read: Read): Promise<void> {
+  async #run(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<void> {
     if (isAbandoned(read)) return;
     try {
-      const rows = await thread.run(read.request).finally(() => read.query.limits?.ofCallbacks());
-      if (this.#running[0] === read) read.resolve(rows);
+      const rows = await readRows(thread, read, limit).finally(() => read.query.limits?.ofCallbacks());
+      if (rows !== undefined && this.#running[0] === read) read.resolve(rows);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
       if (this.#running[0] === read) read.reject(warnIfUnhandled(error));
@@ -181,6 +183,17 @@ export class WorkerReads {
 
   #dropAbandoned(): void {
     for (const read of this.#waiting.splice(0)) if (!isAbandoned(read)) this.#waiting.push(read);
+  }
+}
+
+/** Reads page by page, so that a large result neither blocks this thread nor outlasts its query. Undefined after that. */
+async function readRows(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<unknown[] | undefined> {
+  const rows: unknown[] = [];
+  for (let page = await thread.run(read.request); ; page = await thread.run({ page: 'next' })) {
+    for (const row of page) rows.push(read.shape(row));
+    if (!thread.hasMore) return rows;
+    limit?.checkHeap();
+    if (isAbandoned(read)) return void (await thread.run({ page: 'stop' }));
   }
 }
 

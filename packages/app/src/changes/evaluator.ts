@@ -31,11 +31,6 @@ export class LeaderEvaluator implements Evaluator {
     this.#machine = machine;
     this.#runner = runner;
     this.#mayRun = mayRun;
-    runner.onInterruptedCommand = (error) => {
-      this.#working?.interrupted(error);
-      // Rule 31. The entry may have changed tasks before its command ran.
-      this.drop();
-    };
   }
 
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined {
@@ -61,10 +56,6 @@ export class LeaderEvaluator implements Evaluator {
     this.#lastIndex = slot.index;
     this.#machine.changes.ownEntries.set(slot.index, evaluated);
     return evaluated.payload;
-  }
-
-  waitsForApply(term: number, appliedIndex: number): boolean {
-    return this.#working === undefined && term === this.#term && this.#lastIndex > appliedIndex;
   }
 
   placeholder(payload: Uint8Array): Uint8Array {

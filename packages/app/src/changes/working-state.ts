@@ -31,7 +31,6 @@ interface Run {
   readonly maxBytes: number;
   /** The heap bytes of the timer that fires. */
   freed?: number;
-  endSpan?: (error: AppError) => void;
   outcome?: Outcome;
   hasRun?: true;
   now?: number;
@@ -88,11 +87,6 @@ export class WorkingState implements Target, Commands {
     return { term: slot.term, base: this.#base, entry, changes, state: run.state, statements: run.statements, payload };
   }
 
-  /** The running command never returns. */
-  interrupted(error: AppError): void {
-    this.#run.endSpan?.(error);
-  }
-
   readonly onCommand = (): void => {
     this.#run.hasRun = true;
   };
@@ -105,7 +99,6 @@ export class WorkingState implements Target, Commands {
     const { tracing } = this.#code;
     if (info.trace === undefined || tracing === undefined) return this.#runCommand(name, input, info);
     return tracing.span(info.isTimer === true ? 'timer' : 'command', name, info.trace, (end) => {
-      this.#run.endSpan = end;
       const result = this.#runCommand(name, input, { ...info, trace: tracing.current() ?? info.trace });
       end(result instanceof AppError ? result : undefined);
       return result;

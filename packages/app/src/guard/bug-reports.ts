@@ -1,9 +1,9 @@
-import { bugError, errorMessage, errorStack, isUnexpected } from '../errors.js';
+import { bugError, errorMessage, errorStack, isUnexpected, LIMIT_EXCEEDED } from '../errors.js';
 import { type FailureLog, failureLog } from './failure-log.js';
 import type { CommandInfo } from '../machine/context.js';
-import { LIMIT_EXCEEDED, refusals } from './call-limits.js';
+import { refusals } from './call-limits.js';
 import type { ErrorHook, FailedCall } from './error-hook.js';
-import { describeEnd, type Incident } from './incidents.js';
+import { describeEnd, type Incident, parseCode } from './incidents.js';
 import { schemaResults } from '../schema.js';
 import { isPlainObject } from '../state/check-value.js';
 
@@ -63,12 +63,8 @@ export class BugReports {
   /** For the call during which the previous process has ended. */
   ofIncident(incident: Incident): void {
     const { code, cause, index } = incident;
-    const [kind, ...words] = code.split(' ');
-    const call = {
-      kind: kind === 'query' ? kind : 'command',
-      name: words.slice(0, -1).join(' '),
-      index: index || undefined,
-    } as const;
+    const { kind, name } = parseCode(code);
+    const call = { kind: kind === 'query' ? kind : 'command', name, index: index || undefined } as const;
     if (cause === 'stuck') this.#deps.onError?.(bugError(LIMIT_EXCEEDED, describeEnd(incident)), call);
   }
 }

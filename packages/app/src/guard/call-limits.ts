@@ -1,20 +1,24 @@
 import { crc32 } from 'node:zlib';
 import { type AppError, type AppHost, DEFAULT_GROUP } from '@lolraft/raft-core';
-import { forgetRunningCall } from '../dropped-promises.js';
-import { bugError, FUNCTION_SUSPENDED } from '../errors.js';
+import { onAbort } from '@lolraft/raft-core/internal';
+import { bugError, FUNCTION_SUSPENDED, LIMIT_EXCEEDED } from '../errors.js';
+import type { ThreadLimit } from '../machine/engine.js';
 import { hashText } from '../state/digest.js';
 import { trackCallbacks } from './callback-origins.js';
-import type { Incidents } from './incidents.js';
-import { type Excess, type RunningCall, STUCK_GRACE, Watchdog } from './watchdog.js';
-import { endProcess, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
+import { checkDeadline, setDeadline } from './deadline.js';
+import { HeapBudget } from './heap-budget.js';
+import { ADVICE, type Incident, type Incidents } from './incidents.js';
+import { NOTICE } from './notices.js';
+import { type Excess, STUCK_GRACE, Watchdog } from './watchdog.js';
+import { endProcess, type Peers, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
 import type { CheckedTimeLimits } from './time-limits.js';
 import type { Schemas } from '../declaration.js';
 import { schemaLimits } from '../schema.js';
 
-export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
-
 /** Up to this many characters, a loop is quicker than a native call. */
 const SHORT_INPUT = 64;
+/** The frames of lol and of a library, such as Drizzle, would hide those of the app. */
+const STACK_FRAMES = 32;
 
 /**
  * Rule 31: what every node runs for an entry has no limit and is never refused, because the nodes would differ. It is
@@ -36,12 +40,15 @@ export interface LimitedCall {
   readonly index?: number;
   /** Equal for each attempt of the call. */
   readonly input?: string;
-  /** Gets the error of an interruption, which skips all `finally` blocks. Without it, there is none. */
-  readonly onInterrupted?: ((error: AppError) => void) | undefined;
+}
+
+interface RunningCall extends WatchedCall {
+  /** Set once the call has exceeded its limit. */
+  error: AppError | undefined;
 }
 
 interface CallLimitsDeps {
-  readonly host: Pick<AppHost, 'node' | 'group'>;
+  readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls'>;
   readonly limits: CheckedTimeLimits;
   readonly incidents: Incidents;
 }
@@ -51,73 +58,98 @@ export const refusals = new WeakSet<object>();
 
 /** The time limits of the calls of one group. */
 export class CallLimits {
-  readonly #deps: CallLimitsDeps;
+  readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'group'>;
   readonly #watchdog = Watchdog.shared;
   readonly #subjects: Partial<Record<LimitedCall['kind'], Map<string, Subject>>> = {};
+  /** What the watchdog's thread has got. */
+  #peers: Peers = { id: this.#watchdog.newId(), calls: [] };
+  #currentCalls: (() => Peers['calls']) | undefined;
 
-  constructor(deps: CallLimitsDeps) {
-    this.#deps = deps;
+  constructor({ host, limits, incidents }: CallLimitsDeps) {
+    this.#deps = { node: host.node, group: host.group, limits, incidents };
+    this.#currentCalls = host.threadCalls?.(NOTICE);
+    // The schemas and the thread outlive the node, and must keep neither it nor its keys.
+    onAbort(host.signal, () => {
+      this.#currentCalls = undefined;
+      this.#setPeers([]);
+    });
   }
 
-  /** See `RaftApp.runCalls`. */
-  runCalls(kind: 'command' | 'query', loop: () => void): void {
-    if (this.#deps.limits[kind] !== Infinity) this.#watchdog.interruptible(loop);
-    else loop();
+  /** Whether queries have a limit. */
+  get ofQueries(): boolean {
+    return this.#deps.limits.query !== Infinity;
   }
 
   /** @throws {AppError} `TIME_LIMIT_EXCEEDED`, and whatever `work` throws. */
   run<T>(limited: LimitedCall, work: () => T): T {
-    const { kind, index = this.#watchdog.running?.index ?? 0, onInterrupted } = limited;
+    const outer = this.#watchdog.running;
+    const { kind, index = outer?.index ?? 0 } = limited;
     const subject = this.#subjectOf(limited);
     const mayFail = KINDS[kind].limit !== undefined;
-    const call: RunningCall = {
-      subject,
-      index,
-      input: mayFail ? hashOfInput(limited) : 0,
-      onInterrupted:
-        onInterrupted &&
-        ((excess) => {
-          forgetRunningCall();
-          onInterrupted(this.#exceeded(call, excess));
-        }),
-    };
+    const call: RunningCall = { subject, index, input: mayFail ? hashOfInput(limited) : 0, error: undefined };
     if (mayFail) this.#throwIfRefused(call);
-    const outer = this.#watchdog.enter(call);
+    const hasLimit = subject.limit !== Infinity;
+    if (hasLimit) this.#setPeers(this.#currentCalls?.());
+    const outerDeadline = setDeadline(hasLimit ? this.#check : undefined);
+    this.#watchdog.running = call;
     try {
       return kind === 'loggedCommand' ? trackCallbacks(call, work) : work();
     } finally {
+      setDeadline(outerDeadline);
       this.#leave(call, outer);
     }
   }
 
-  #leave(call: RunningCall, outer: RunningCall | undefined): void {
-    const excess = this.#watchdog.leave(outer);
-    if (excess !== undefined) throw this.#exceeded(call, excess);
+  #setPeers(calls = this.#peers.calls): void {
+    if (calls !== this.#peers.calls) this.#watchdog.post((this.#peers = { id: this.#peers.id, calls }));
   }
 
-  /** Limits a query that occupies a worker thread. Returns the function to call when the thread is free again. */
-  limitThread(query: LimitedCall, fail: (error: AppError) => void): () => void {
+  readonly #check = (): void => {
+    const error = this.#errorOf(this.#watchdog.running as RunningCall);
+    if (error !== undefined) throw error;
+  };
+
+  #errorOf(call: RunningCall): AppError | undefined {
+    const excess = call.error === undefined ? this.#watchdog.check() : undefined;
+    return excess === undefined ? call.error : (call.error = exceeded(call, excess));
+  }
+
+  /** Rule 31: the call fails even if it has caught its error. */
+  #leave(call: RunningCall, outer: WatchedCall | undefined): void {
+    const error = this.#errorOf(call);
+    const { notice } = this.#watchdog;
+    this.#watchdog.running = outer;
+    if (error !== undefined) throw this.#failed(call, error, notice);
+    if (notice !== undefined) this.#addIncident(call, 'passed');
+  }
+
+  /** Limits a query that occupies a worker thread. */
+  limitThread(query: LimitedCall, fail: (error: AppError) => void): ThreadLimit | undefined {
     const limit = this.#deps.limits.worker;
+    if (limit === Infinity) return undefined;
     const call = { subject: { ...this.#subjectOf(query), limit }, index: 0, input: hashOfInput(query) };
-    const expire = (): void => {
+    let heap: HeapBudget | undefined;
+    const stop = (excess: Excess): void => {
+      clearTimeout(timer);
       timer = setTimeout(() => endProcess(call, recordCall, printCall), STUCK_GRACE);
-      fail(this.#exceeded(call, { of: 'time', frames: [] }));
+      fail(this.#failed(call, exceeded(call, excess)));
     };
-    let timer = limit === Infinity ? undefined : setTimeout(expire, limit);
-    return () => clearTimeout(timer);
+    let timer = setTimeout(() => stop('time'), limit);
+    return {
+      checkHeap: () => void ((heap ??= new HeapBudget()).isExceeded && stop('memory')),
+      end: () => clearTimeout(timer),
+    };
   }
 
-  /** Watches all microtasks that follow, because a promise can reach the query's code in many ways. */
+  /**
+   * Watches all microtasks that follow, because a promise can reach the query's code in many ways. They have no
+   * deadline, because they may be lol's own, and the query's state has ended.
+   */
   limitCallbacks(query: LimitedCall): void {
     if (this.#watchdog.running !== undefined) return;
-    this.#watchdog.enter({
-      subject: this.#subjectOf(query),
-      index: 0,
-      input: hashOfInput(query),
-      onInterrupted: undefined,
-    });
+    this.#watchdog.running = { subject: this.#subjectOf(query), index: 0, input: hashOfInput(query) };
     // The caller has its result by then, so only an endless callback matters.
-    process.nextTick(() => this.#watchdog.leave(undefined));
+    process.nextTick(() => (this.#watchdog.running = undefined));
   }
 
   /** Each later run of these schemas has the limit of a command. */
@@ -137,33 +169,51 @@ export class CallLimits {
     throw error;
   }
 
-  #exceeded({ subject: { what, code, limit }, index, input }: WatchedCall, { of, frames }: Excess): AppError {
-    const problem = of === 'time' ? `has exceeded its time limit of ${limit} ms` : 'was about to fill the heap';
-    const message = `${what} ${problem}: correct it, split its work, or see docs/bugs.md`;
-    this.#deps.incidents.add({ cause: 'interrupted', what, code, input, index, message, date: Date.now() });
-    const error = bugError(LIMIT_EXCEEDED, message);
-    error.stack = [String(error), ...frames].join('\n');
+  #failed(call: WatchedCall, error: AppError, cause: Incident['cause'] = 'exceeded'): AppError {
+    this.#addIncident(call, cause, error.message);
     return error;
+  }
+
+  #addIncident(
+    { subject: { what, code }, index, input }: WatchedCall,
+    cause: Incident['cause'],
+    message?: string,
+  ): void {
+    this.#deps.incidents.add({ cause, what, code, input, index, message, date: Date.now() });
   }
 
   #subjectOf({ kind, name, code }: LimitedCall): Subject {
     const byName = (this.#subjects[kind] ??= new Map<string, Subject>());
     const known = byName.get(name);
     if (known !== undefined) return known;
-    const { host, limits, incidents } = this.#deps;
+    const { node, group, limits, incidents } = this.#deps;
     const { noun, limit } = KINDS[kind];
-    const subject = this.#watchdog.register({
-      node: host.node,
-      group: host.group,
-      what: noun + name + (host.group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${host.group}`),
+    const subject: Subject = {
+      id: this.#watchdog.newId(),
+      peers: this.#peers.id,
+      node,
+      group,
+      isQuery: kind === 'query',
+      what: noun + name + (group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${group}`),
       code: `${kind} ${name} ${hashText(String(code))}`,
       limit: limit === undefined ? Infinity : limits[limit],
       file: incidents.file,
       earlier: incidents.earlier ?? [],
-    });
+    };
+    this.#watchdog.post(subject);
     byName.set(name, subject);
     return subject;
   }
+}
+
+function exceeded({ subject: { what, limit } }: WatchedCall, excess: Excess): AppError {
+  const problem = excess === 'time' ? `has exceeded its time limit of ${limit} ms` : 'was about to fill the heap';
+  const { stackTraceLimit } = Error;
+  Reflect.set(Error, 'stackTraceLimit', STACK_FRAMES);
+  const error = bugError(LIMIT_EXCEEDED, `${what} ${problem}: ${ADVICE}`);
+  Error.captureStackTrace(error, checkDeadline);
+  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
+  return error;
 }
 
 function hashOfInput({ input = '' }: LimitedCall): number {

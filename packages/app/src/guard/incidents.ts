@@ -2,10 +2,9 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { errorMessage } from '../errors.js';
 
-/** A call that has not ended by itself. */
+/** A call that has exceeded its limit, blocked a node, or ended a process. */
 export interface Incident {
-  /** `stuck`: it has ended the process. `crashed`: the process has ended meanwhile, perhaps for another reason. */
-  readonly cause: 'interrupted' | 'stuck' | 'crashed';
+  readonly cause: keyof typeof RULES;
   /** See `Subject`. */
   readonly what: string;
   readonly group?: string | undefined;
@@ -18,6 +17,17 @@ export interface Incident {
   readonly date: number;
   /** That of the call's error. */
   readonly message?: string | undefined;
+  /** Set if the call has run on another member. */
+  readonly notice?: Notice | undefined;
+}
+
+/** What a member sends about a call that blocks it. Its later notices with the same `id` replace the earlier ones. */
+export interface Notice extends Pick<Incident, 'code' | 'input'> {
+  readonly cause: 'slow' | 'overrun' | 'passed';
+  readonly node: string;
+  readonly id: number;
+  /** Milliseconds on the sender's monotonic clock. */
+  readonly sentAt: number;
 }
 
 interface Refusal extends Pick<Incident, 'message'> {
@@ -28,13 +38,24 @@ interface Refusal extends Pick<Incident, 'message'> {
 
 /** By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. */
 const RULES = {
-  interrupted: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
+  /** It has failed for its limit before it has blocked its node. */
+  exceeded: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
+  /** It has blocked a node. For this and the next two causes, see `runWatchdog`. */
+  slow: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
+  overrun: { sameInput: 1, anyInput: Infinity, duration: 600_000 },
+  passed: { sameInput: Infinity, anyInput: Infinity, duration: 0 },
+  /** It has ended the process. */
   stuck: { sameInput: 1, anyInput: 2, duration: 600_000 },
+  /** The process has ended during the call, perhaps for another reason. */
   crashed: { sameInput: 2, anyInput: 3, duration: 600_000 },
 } as const;
 /** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
 const LIMIT_FACTOR = 10;
 const MAX_INCIDENTS = 100;
+/** A function is a problem once `count` of its calls have blocked a node within `duration` milliseconds. */
+const OFTEN = { count: 3, duration: 600_000 };
+
+export const ADVICE = 'correct it, split its work, or see docs/bugs.md';
 
 /** In the folder of the app. */
 const RUNNING_CALL_FILE = 'running-call.json';
@@ -94,15 +115,40 @@ export class Incidents {
     this.#all = [...this.#all, incident].slice(-MAX_INCIDENTS);
   }
 
+  /** Notices may overtake each other. */
+  receive(notice: Notice): void {
+    const { node, id, code, input, cause, sentAt } = notice;
+    const earlier = this.#all.find((each) => each.notice?.node === node && each.notice.id === id);
+    if (earlier?.notice !== undefined && earlier.notice.sentAt > sentAt) return;
+    const { kind, name } = parseCode(code);
+    const what = `the ${kind === 'schema' ? 'schema of' : kind} ${name}`;
+    const message = `${what} has blocked ${node}`;
+    this.#all = this.#all.filter((each) => each !== earlier);
+    this.add({ cause, what, code, input, index: 0, date: Date.now(), message: `${message}: ${ADVICE}`, notice });
+    if (earlier === undefined) this.#log?.(`${message}, so this node refuses its input for a while: see docs/bugs.md`);
+  }
+
+  /** The functions whose calls have lately blocked this node or other members often, such as "query report". */
+  oftenBlocking(): string[] {
+    const names = this.#all
+      .filter(({ cause, date }) => cause !== 'exceeded' && cause !== 'crashed' && Date.now() - date < OFTEN.duration)
+      .map(({ code }) => Object.values(parseCode(code)).join(' '));
+    return [...new Set(names)].filter((name) => names.filter((each) => each === name).length >= OFTEN.count);
+  }
+
   /** Why a call is refused, if it is. @param limit its time limit in milliseconds. */
   refusal(code: string, input: number, limit: number): Refusal | undefined {
     if (!this.#all.some((each) => each.code === code)) return undefined;
     const extension = limit === Infinity ? 0 : LIMIT_FACTOR * limit;
     const timeLeft = ({ cause, date }: Incident): number =>
       RULES[cause].duration + extension - Math.abs(Date.now() - date);
-    this.#all = this.#all.filter((each) => each.code !== code || timeLeft(each) > 0);
+    // Another member may run a build with other limits.
+    const current = this.#all.filter(
+      (each) => each.code === code && timeLeft(each) > 0 && (each.notice === undefined || limit !== Infinity),
+    );
+    this.#all = this.#all.filter((each) => Date.now() - each.date < OFTEN.duration + extension || each.code !== code);
     for (const [cause, { sameInput, anyInput }] of Object.entries(RULES)) {
-      const all = this.#all.filter((each) => each.code === code && each.cause === cause);
+      const all = current.filter((each) => each.cause === cause);
       const same = all.filter((each) => each.input === input).at(-sameInput);
       const oldest = same ?? all.at(-anyInput);
       if (oldest === undefined) continue;
@@ -110,6 +156,12 @@ export class Incidents {
     }
     return undefined;
   }
+}
+
+/** See `Incident.code`. */
+export function parseCode(code: string): { readonly kind: string; readonly name: string } {
+  const [kind = '', ...words] = code.split(' ');
+  return { kind, name: words.slice(0, -1).join(' ') };
 }
 
 export function describeEnd({ what, index }: Incident): string {

@@ -28,8 +28,3 @@ export function readTimeLimits(mode: 'calls' | 'changes', options: TimeLimits = 
     );
   return limits;
 }
-
-/** Whether calls on the main thread may have to be interrupted. */
-export function hasLimits({ command, query }: CheckedTimeLimits): boolean {
-  return command !== Infinity || query !== Infinity;
-}

@@ -1,7 +1,7 @@
 // The program of the watchdog's thread. It runs from the source text of these functions, so that a bundle needs no
 // further file. They may therefore use nothing but their arguments and globals.
-import type { Session } from 'node:inspector';
-import type { Incident } from './incidents.js';
+import type { ThreadCall, ThreadSender } from '@lolraft/raft-core/internal';
+import type { Incident, Notice } from './incidents.js';
 
 /** The positions in the shared memory. */
 export const CELL = {
@@ -9,22 +9,27 @@ export const CELL = {
   running: 0,
   /** That of the latest call. */
   latest: 1,
-  /** That of the latest call that has exceeded its limit. */
-  overdue: 2,
-  /** The milliseconds by which it has. */
-  excess: 3,
-  subject: 4,
-  input: 5,
-  probe: 6,
-  isAsleep: 7,
+  /** That of the latest call that has failed for its limit. */
+  failed: 2,
+  /** That of the latest call that the thread has measured. The next two cells are about that call. */
+  measured: 3,
+  /** The milliseconds by which it has exceeded its limit. */
+  excess: 4,
+  /** The position of its latest notice in `CAUSES`. */
+  notice: 5,
+  subject: 6,
+  input: 7,
+  isDebugged: 8,
+  isAsleep: 9,
 } as const;
 
-/** The states of a probe. The main thread runs one in the middle of a call, unless that is in native code. */
-export const PROBE = { none: 0, sent: 1, terminate: 2, isDebugged: 3 } as const;
+export const CAUSES = [undefined, 'slow', 'overrun'] as const;
 
 /** A function of the app in one group, or other work that may not end. */
 export interface Subject {
   readonly id: number;
+  /** See `Peers.id`. */
+  readonly peers: number;
   /** Begins each line that the thread prints. */
   readonly node: string;
   readonly group: string;
@@ -32,11 +37,18 @@ export interface Subject {
   readonly what: string;
   /** See `Incident.code`. */
   readonly code: string;
+  readonly isQuery: boolean;
   /** Milliseconds. */
   readonly limit: number;
   /** See `Incidents`. */
   readonly file: string | undefined;
   readonly earlier: readonly Incident[];
+}
+
+/** The other members of one group. They replace those with the same id. */
+export interface Peers {
+  readonly id: number;
+  readonly calls: readonly ThreadCall[];
 }
 
 export interface WatchedCall {
@@ -51,20 +63,22 @@ export interface ThreadData {
   readonly cells: Int32Array;
   readonly index: Float64Array;
   readonly cell: typeof CELL;
-  readonly probe: typeof PROBE;
-  /** Runs a probe. */
-  readonly expression: string | undefined;
+  readonly causes: typeof CAUSES;
   /** Milliseconds beyond its limit after which a call ends the process. */
   readonly grace: number;
+  /** The bytes by which the process may grow during a call before that is announced. */
+  readonly maxGrowth: number;
+  /** Whether the inspector can reach the watched thread. */
+  readonly canInspect: boolean;
   /** The descriptor of the watched thread's file in /proc. */
   readonly statistics: number | undefined;
 }
 
 /** Writes to standard error, because the log may need the event loop. */
-export function printCall({ subject, index }: WatchedCall, text: string): void {
+export function printCall({ subject, index }: WatchedCall, text: string, frames = ''): void {
   const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}`} ${text}`;
   try {
-    process.getBuiltinModule('node:fs').writeSync(2, `${line}: see docs/bugs.md\n`);
+    process.getBuiltinModule('node:fs').writeSync(2, `${line}: see docs/bugs.md${frames}\n`);
   } catch {
     // Standard error is closed or full. The next start logs the recorded call.
   }
@@ -87,9 +101,9 @@ export function recordCall(call: WatchedCall, cause: Incident['cause'] | undefin
   }
 }
 
-export function endProcess(call: WatchedCall, record: typeof recordCall, print: typeof printCall): void {
+export function endProcess(call: WatchedCall, record: typeof recordCall, print: typeof printCall, frames = ''): void {
   record(call, 'stuck', print);
-  print(call, 'has exceeded its time limit, and cannot be interrupted. This process ends, and needs a restart');
+  print(call, 'has exceeded its time limit, and does not return. This process ends, and needs a restart', frames);
   process.kill(process.pid, 'SIGKILL');
   if (process.pid !== 1) return;
   // The first process of a container ignores its own signals, and a thread has no `process.abort`.
@@ -97,22 +111,35 @@ export function endProcess(call: WatchedCall, record: typeof recordCall, print: 
   process.getBuiltinModule('node:vm').runInThisContext('%AbortJS("an endless call")');
 }
 
+/**
+ * Measures the running call at each tick. For one with a finite limit, these rules hold:
+ *
+ * 1. Once it has blocked its node for that limit and `MIN_BLOCKED`, or the process has grown by `maxGrowth`, the other
+ *    members get the notice `slow`. Elapsed time counts for this, because a call that waits blocks too.
+ * 2. `OVERRUN` beyond its limit, they get `overrun`. `grace` beyond it, the process ends.
+ * 3. If it then passes, a last notice withdraws the others. That of a command stays `slow`: its node may have lost the
+ *    leadership, and the retry would block the next leader.
+ */
 export function runWatchdog(print: typeof printCall, record: typeof recordCall, end: typeof endProcess): void {
   // Times are milliseconds.
-  const TICK = 20;
-  const IDLE_TICKS = 50;
-  const REPORT_AFTER = 2_000;
+  const [TICK, MIN_BLOCKED, OVERRUN, REPEAT_NOTICE, REPORT_AFTER, STACK_TIMEOUT] = [20, 500, 500, 1_000, 2_000, 500];
+  /** After this long without processor time, a call is at a breakpoint, if the inspector's port is open. */
+  const BREAKPOINT = 250;
+  /** The thread sleeps this long after the last call, and so late after a notice that its connections have ended. */
+  const [IDLE, IDLE_AFTER_NOTICE] = [1_000, 5_000];
   /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
   const WAIT_WEIGHT = 0.1;
   const threads = process.getBuiltinModule('node:worker_threads');
-  const { cells, index, cell, probe, expression, grace, statistics } = threads.workerData as ThreadData;
+  const { cells, index, cell, causes, grace, maxGrowth, canInspect, statistics } = threads.workerData as ThreadData;
   const buffer = Buffer.alloc(1_024);
   const subjects = new Map<number, Subject>();
-  /** Those of the inspector that have no response yet. */
-  const requests = new Set<object>();
+  const peers = new Map<number, Peers['calls']>();
   let call: WatchedCall | undefined;
-  let session: Session | undefined;
-  let [serial, latest, idleTicks, elapsed, time, processorTime] = [0, 0, 0, 0, 0, 0];
+  let notice: Notice | undefined;
+  let isReported = false;
+  let [serial, latest, awakeUntil, time, processorTime, maxBytes] = [0, 0, 0, 0, 0, 0];
+  /** Of the running call: the time that counts for its limit, the elapsed time, and the length of its present wait. */
+  let [spent, blocked, waited] = [0, 0, 0];
 
   /** Other threads compile, collect garbage and run SQL. Only Linux gives the time of the watched one. */
   function readProcessorTime(): number {
@@ -120,52 +147,63 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
       const { user, system } = process.cpuUsage();
       return (user + system) / 1_000;
     }
-    const text = buffer.toString(
-      'latin1',
-      0,
-      process.getBuiltinModule('node:fs').readSync(statistics, buffer, { position: 0 }),
-    );
+    const length = process.getBuiltinModule('node:fs').readSync(statistics, buffer, { position: 0 });
+    const text = buffer.toString('latin1', 0, length);
     // See proc_pid_stat(5): `utime` and `stime`, in hundredths of a second.
     const fields = text.slice(text.lastIndexOf(')')).split(' ');
     return 10 * (Number(fields[12]) + Number(fields[13]));
   }
 
-  /** The time that counts since the last tick. A suspended process gets none. */
-  function measure(): number {
+  function measure(): void {
     const [passed, used] = [performance.now() - time, readProcessorTime() - processorTime];
     time += passed;
     processorTime += used;
-    return Math.max(Math.min(passed + TICK / 2, used), WAIT_WEIGHT * TICK);
+    const isDebugged = cells[cell.isDebugged] === 1;
+    spent += Math.max(Math.min(passed + TICK / 2, used), isDebugged ? 0 : WAIT_WEIGHT * TICK);
+    waited = used < WAIT_WEIGHT * TICK ? waited + TICK : 0;
+    // The debugger's own work at each step must not add up.
+    if (isDebugged && waited >= BREAKPOINT) spent = 0;
+    // A suspended process has no ticks.
+    blocked = isDebugged ? spent : blocked + Math.min(passed, 5 * TICK);
   }
 
-  /** The main thread gives its result in the shared memory. A request that has failed is sent again. */
-  function post(method: string, parameters: object): void {
-    requests.add(parameters);
-    session?.post(method, parameters, () => requests.delete(parameters));
+  function announce(about: WatchedCall, cause: Notice['cause']): void {
+    const { node, code } = about.subject;
+    const isFirst = notice === undefined;
+    notice = { node, code, input: about.input, cause, id: notice?.id ?? Date.now(), sentAt: performance.now() };
+    awakeUntil = notice.sentAt + IDLE_AFTER_NOTICE;
+    const payload = Buffer.from(JSON.stringify(notice));
+    for (const { address, source, data } of peers.get(about.subject.peers) ?? []) {
+      const onError = (error: unknown): void => {
+        if (isFirst) print(about, `blocks this node, and ${address} cannot be notified (${String(error)})`);
+      };
+      try {
+        (process.getBuiltinModule('node:vm').runInThisContext(`(${source})`) as ThreadSender)(data, payload, onError);
+      } catch (error) {
+        onError(error);
+      }
+    }
   }
 
-  function sendProbe(): void {
-    if (expression === undefined) return;
-    if (session === undefined) {
-      session = new (process.getBuiltinModule('node:inspector').Session)();
+  /** The inspector evaluates an expression on top of the watched stack, unless that is in native code. */
+  function endWithStack(stuck: WatchedCall): void {
+    clearInterval(ticker);
+    setTimeout(() => end(stuck, record, print), STACK_TIMEOUT);
+    if (!canInspect) return;
+    try {
+      const session = new (process.getBuiltinModule('node:inspector').Session)();
       session.connectToMainThread();
+      // The first two lines of the stack are those of the expression.
+      const expression = "Error.stackTraceLimit = 32; new Error().stack.replace(/.*\\n.*/, '')";
+      session.post('Runtime.evaluate', { expression }, (error, response) =>
+        end(stuck, record, print, error === null ? String(response.result.value ?? '') : ''),
+      );
+    } catch (error) {
+      print(stuck, `has no stack (${String(error)})`);
     }
-    // A probe right behind a termination would be terminated instead of the call.
-    if (requests.size === 0 && Atomics.load(cells, cell.probe) !== probe.isDebugged) {
-      Atomics.compareExchange(cells, cell.probe, probe.none, probe.sent);
-      post('Runtime.evaluate', { expression });
-    }
-    Atomics.wait(cells, cell.probe, probe.sent, TICK);
-    const response = Atomics.load(cells, cell.probe);
-    if (response === probe.sent || response === probe.none) return;
-    if (response === probe.isDebugged) elapsed = 0;
-    // The main thread waits in its probe, so this cannot reach other code.
-    if (response === probe.terminate) post('Runtime.terminateExecution', {});
-    Atomics.store(cells, cell.probe, probe.none);
-    Atomics.notify(cells, cell.probe);
   }
 
-  function follow(spent: number): void {
+  function follow(): void {
     if (call === undefined) {
       const subject = subjects.get(Atomics.load(cells, cell.subject));
       const seen = subject && { subject, index: index[0] as number, input: Atomics.load(cells, cell.input) };
@@ -174,34 +212,48 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
       record((call = seen), 'crashed', print);
     }
     const { limit } = call.subject;
-    elapsed += spent;
-    Atomics.store(cells, cell.excess, elapsed - limit);
-    if (elapsed >= limit) Atomics.store(cells, cell.overdue, serial);
-    if (limit !== Infinity) sendProbe();
-    else if (elapsed >= REPORT_AFTER && elapsed - spent < REPORT_AFTER)
+    if (limit === Infinity) {
+      if (spent < REPORT_AFTER || isReported) return;
+      isReported = true;
       print(call, `has blocked this node for over ${REPORT_AFTER} ms. If it never ends`);
-    if (elapsed >= limit + grace && Atomics.load(cells, cell.running) === serial) end(call, record, print);
+      return;
+    }
+    const isSlow = blocked >= Math.max(limit, MIN_BLOCKED) || process.memoryUsage.rss() > maxBytes;
+    const cause = spent >= limit + OVERRUN ? 'overrun' : isSlow || notice !== undefined ? 'slow' : undefined;
+    Atomics.store(cells, cell.excess, Math.floor(spent - limit));
+    Atomics.store(cells, cell.notice, causes.indexOf(cause));
+    Atomics.store(cells, cell.measured, serial);
+    if (cause !== undefined && (cause !== notice?.cause || time - notice.sentAt >= REPEAT_NOTICE))
+      announce(call, cause);
+    if (spent >= limit + grace && Atomics.load(cells, cell.running) === serial) endWithStack(call);
+  }
+
+  function endCall(ended: WatchedCall): void {
+    record(ended, undefined, print);
+    if (isReported) print(ended, 'has ended, so it was only slow');
+    if (notice !== undefined && Atomics.load(cells, cell.failed) !== serial)
+      announce(ended, ended.subject.isQuery ? 'passed' : 'slow');
   }
 
   function sleepIfIdle(): void {
-    idleTicks = latest === Atomics.load(cells, cell.latest) ? idleTicks + 1 : 0;
+    if (latest !== Atomics.load(cells, cell.latest)) awakeUntil = Math.max(awakeUntil, performance.now() + IDLE);
     latest = Atomics.load(cells, cell.latest);
-    if (idleTicks < IDLE_TICKS) return;
-    idleTicks = 0;
+    if (performance.now() < awakeUntil) return;
     Atomics.store(cells, cell.isAsleep, 1);
     if (Atomics.load(cells, cell.running) === 0) Atomics.wait(cells, cell.isAsleep, 1);
   }
 
-  threads.parentPort?.on('message', (subject: Subject) => subjects.set(subject.id, subject));
-  setInterval(() => {
+  threads.parentPort?.on('message', (message: Subject | Peers) =>
+    'calls' in message ? peers.set(message.id, message.calls) : subjects.set(message.id, message),
+  );
+  const ticker = setInterval(() => {
     const running = Atomics.load(cells, cell.running);
-    const spent = running === 0 ? 0 : measure();
+    if (running !== 0) measure();
     if (running !== serial) {
-      if (call !== undefined) record(call, undefined, print);
-      if (call?.subject.limit === Infinity && elapsed >= REPORT_AFTER) print(call, 'has ended, so it was only slow');
-      session?.disconnect();
-      [serial, elapsed, call, session] = [running, 0, undefined, undefined];
+      if (call !== undefined) endCall(call);
+      [serial, spent, blocked, isReported, call, notice] = [running, 0, 0, false, undefined, undefined];
+      maxBytes = process.memoryUsage.rss() + maxGrowth;
     } else if (running === 0) sleepIfIdle();
-    else follow(spent);
+    else follow();
   }, TICK);
 }

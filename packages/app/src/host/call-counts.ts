@@ -18,6 +18,8 @@ export interface CallCount {
 export interface LocalReport extends AppReport {
   readonly calls: readonly CallCount[];
   readonly errors: readonly ErrorRow[];
+  /** See `Incidents.oftenBlocking`. */
+  readonly oftenBlocking?: readonly string[];
 }
 
 /**

@@ -70,7 +70,12 @@ export function hostedApp<A extends DeclaredApp>(
   const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),
-    localReport: () => ({ ...replica.report(), calls: workers.calls.list(), errors: workers.calls.errors.list() }),
+    localReport: () => ({
+      ...replica.report(),
+      calls: workers.calls.list(),
+      errors: workers.calls.errors.list(),
+      oftenBlocking: incidents.oftenBlocking(),
+    }),
     restorePlan: () => restorePlan(replica.machine),
     replicatesChanges: () => replica.machine.replicatesChanges,
     pauseWork: () => void (workers.isPaused = true),

@@ -35,7 +35,7 @@ import { BugReports } from '../guard/bug-reports.js';
 import { CallLimits } from '../guard/call-limits.js';
 import type { ErrorHook } from '../guard/error-hook.js';
 import type { Incidents } from '../guard/incidents.js';
-import { hasLimits } from '../guard/time-limits.js';
+import { noticeService } from '../guard/notices.js';
 import { expireKeys } from './expire-keys.js';
 
 export interface ReplicaOptions extends EngineOptions {
@@ -205,7 +205,6 @@ export class Replica {
       },
       prepareEntry: (payload) => requests.prepare(payload),
       ...(this.#evaluator && { entryEvaluator: this.#evaluator }),
-      ...(hasLimits(machine.latest.timeLimits) && { runCalls: (kind, loop) => this.#runner.runCalls(kind, loop) }),
       describeCode: () =>
         description({
           oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,
@@ -228,6 +227,7 @@ export class Replica {
       servicesToMount: [
         watchService(() => watches),
         inspectService({ app: machine.latest.app, replicas: () => [this] }),
+        noticeService(this.#options.incidents),
       ],
       comparison: {
         state: () => machine.comparableState(),
@@ -322,14 +322,13 @@ export class Replica {
     );
   }
 
-  #limitCalls({ node, group }: AppHost): void {
+  #limitCalls(host: AppHost): void {
     const { incidents } = this.#options;
     const { latest } = this.machine;
     if (incidents === undefined) return;
     const last = incidents.load();
     if (last !== undefined) this.#runner.bugs?.ofIncident(last);
-    // The schemas keep these limits, which must not keep a stopped node.
-    const limits = new CallLimits({ host: { node, group }, incidents, limits: latest.timeLimits });
+    const limits = new CallLimits({ host, incidents, limits: latest.timeLimits });
     for (const schemas of [latest.app.input, latest.app.effects]) limits.limitSchemas(schemas);
     this.#runner.limits = limits;
   }

@@ -4,7 +4,14 @@ import { Build } from '../changes/build.js';
 import { droppedBySchema, missingPaths } from '../changes/dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
-import { callerError, migrating, VERSION_PENDING, versionPending } from '../errors.js';
+import {
+  callerError,
+  FUNCTION_SUSPENDED,
+  LIMIT_EXCEEDED,
+  migrating,
+  VERSION_PENDING,
+  versionPending,
+} from '../errors.js';
 import { idempotencyOf } from '../machine/idempotency.js';
 import { encodeInitialState, type InitialState } from '../calls/initial-state.js';
 import type { Machine } from '../machine/machine.js';
@@ -114,13 +121,20 @@ export class Requests {
       if (replicatesChanges || request.version < app.version) throw this.#unknownFunction('command', request, app);
     } catch (error) {
       // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
-      if (!(error instanceof AppError) || (idempotency === undefined && error.appCode !== VERSION_PENDING)) throw error;
+      // Likewise for a retry within a session, whose first attempt may have committed.
+      if (!(error instanceof AppError) || (idempotency === undefined && !this.#mayHaveRun(error))) throw error;
       refusal = { appCode: error.appCode, message: error.message, data: error.data };
     }
     // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
     // command.
     const shortName = name.slice(0, MAX_NAME + 1);
     return this.#stamp({ type: 'command', name: shortName, version: UNCHECKED, key, data, idempotency, refusal });
+  }
+
+  /** Whether another leader may have accepted a call that this one refuses with that error. */
+  #mayHaveRun({ appCode }: AppError): boolean {
+    const isOfLimit = appCode === LIMIT_EXCEEDED || appCode === FUNCTION_SUSPENDED;
+    return appCode === VERSION_PENDING || (isOfLimit && this.#machine.replicatesChanges);
   }
 
   #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {

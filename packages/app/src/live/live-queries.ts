@@ -89,8 +89,6 @@ export class LiveQueries {
   readonly #impure = new Set<string>();
   /** Watchers that wait for the next linearizable read to start. */
   readonly #joining = new Map<Watcher, SharedQuery>();
-  /** The query that runs on this thread. An interruption leaves it set. */
-  #current: SharedQuery | undefined;
   #bytes = 0;
   #isAllChanged = false;
   #isConfirming = false;
@@ -232,7 +230,7 @@ export class LiveQueries {
       this.#schedule();
       return;
     }
-    const isUnfinished = this.#runInterruptibly(index, startedAt + SLICE);
+    const isUnfinished = this.#runSlice(index, startedAt + SLICE);
     this.#ranAt = clock.now();
     this.#pausedUntil = this.#ranAt + PAUSE_FACTOR * (this.#ranAt - startedAt);
     if (isUnfinished) this.#schedule();
@@ -246,15 +244,6 @@ export class LiveQueries {
     const result = this.#due.has(query) ? undefined : query.result;
     query.watchers.set(watcher, result === undefined ? query.runs + 1 : 0);
     if (result !== undefined) watcher.result(result, index);
-  }
-
-  #runInterruptibly(index: number, end: number): boolean {
-    let isUnfinished = false;
-    this.#machine.runner.runCalls('query', () => {
-      if (this.#current !== undefined) this.#run(this.#current, index, false);
-      isUnfinished = this.#runSlice(index, end);
-    });
-    return isUnfinished;
   }
 
   /** Returns whether its time has run out. */
@@ -286,7 +275,6 @@ export class LiveQueries {
     this.#remove(query);
     this.#queries.set(key, query);
     query.runs++;
-    this.#current = query;
     try {
       this.checkServed?.(request);
       const result = this.#requests.query(request, timeLeft, reads);
@@ -297,8 +285,6 @@ export class LiveQueries {
       else finish(result);
     } catch (error) {
       this.#fail(query, error);
-    } finally {
-      this.#current = undefined;
     }
   }
 

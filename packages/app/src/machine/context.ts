@@ -4,6 +4,7 @@ import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
+import { checkDeadline } from '../guard/deadline.js';
 import type { Trace } from '../tracing.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
@@ -115,6 +116,7 @@ export class CommandScope {
   }
 
   #checkOpen(): void {
+    checkDeadline();
     if (this.#hasEnded)
       throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the context was used after its command had ended'));
   }

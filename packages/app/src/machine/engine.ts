@@ -71,10 +71,17 @@ export interface RunningQuery {
 
 /** The time limits of a query after its function has returned. */
 export interface QueryLimits {
-  /** Starts the limit for the worker thread. Returns the function to call when that thread is free again. */
-  ofThread(): (() => void) | undefined;
+  /** Starts the limit for the worker thread. */
+  ofThread(): ThreadLimit | undefined;
   /** Call it in the microtask that settles the promise of a statement. */
   ofCallbacks(): void;
+}
+
+export interface ThreadLimit {
+  /** Aborts the query if its rows are about to fill the heap. */
+  checkHeap(): void;
+  /** Call it when the thread is free again. */
+  end(): void;
 }
 
 export interface MigrationStep {

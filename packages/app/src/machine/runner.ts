@@ -10,7 +10,7 @@ import type { ReadSet } from '../state/read-set.js';
 import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
-import type { Engine, StateTransaction } from './engine.js';
+import type { Engine, StateTransaction, ThreadLimit } from './engine.js';
 import { checkStorable } from './idempotency.js';
 import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
@@ -69,7 +69,6 @@ export class Runner {
   bugs: BugReports | undefined;
   /** Only a running node has them. */
   limits: CallLimits | undefined;
-  onInterruptedCommand: ((error: AppError) => void) | undefined;
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
   readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
@@ -92,17 +91,8 @@ export class Runner {
     const transaction: StateTransaction =
       call.engine?.begin(app, 'write', name, { now, seed, index, savepoint: () => scope.savepoint() }) ??
       new Transaction(stored, call.commit === undefined ? 'write' : 'evaluate', info.key);
-    const end = (): void => {
-      scope.end();
-      transaction.end();
-    };
-    const onInterrupted = (error: AppError): void => {
-      this.bugs?.ofCall('command', name, error, index);
-      this.#endInterrupted(end);
-      this.onInterruptedCommand?.(error);
-    };
     const kind = call.commit === undefined ? 'loggedCommand' : 'command';
-    const limited: LimitedCall = { kind, name, code: run, index, input: info.timer ?? call.input, onInterrupted };
+    const limited: LimitedCall = { kind, name, code: run, index, input: info.timer ?? call.input };
     let done: CommandResult;
     try {
       const input = decode(call.input);
@@ -127,7 +117,8 @@ export class Runner {
       else this.bugs?.ofEntry(name, error, info);
       return callerError(error, 'COMMAND_FAILED');
     } finally {
-      end();
+      scope.end();
+      transaction.end();
     }
     // Outside the `try`: the command is already applied, so a logger error must not be reported as its failure.
     this.#warnIfLarge(done.state);
@@ -159,22 +150,15 @@ export class Runner {
     const query = new PendingQuery(name, timeLeft);
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
     const transaction: StateTransaction =
-      engine?.begin(app, 'read', name, { now, query }) ?? new Transaction(stored, 'read', key, reads);
+      engine?.begin(app, 'read', name, { now, query }) ??
+      new Transaction(stored, 'read', key, reads, this.limits?.ofQueries);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (thrown: unknown): never => {
       const error = engine === undefined ? thrown : statementError(thrown);
       this.bugs?.ofCall('query', name, error);
       throw callerError(error, 'QUERY_FAILED');
     };
-    const end = (): void => {
-      query.returned();
-      transaction.end();
-    };
-    const onInterrupted = (error: AppError): void => {
-      this.bugs?.ofCall('query', name, error);
-      this.#endInterrupted(end);
-    };
-    const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input, onInterrupted };
+    const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input };
     if (engine !== undefined)
       query.limits = {
         ofThread: () => this.#limitThread(limited, query),
@@ -200,11 +184,12 @@ export class Runner {
     } catch (error) {
       return fail(error);
     } finally {
-      end();
+      query.returned();
+      transaction.end();
     }
   }
 
-  #limitThread(call: LimitedCall, query: PendingQuery): (() => void) | undefined {
+  #limitThread(call: LimitedCall, query: PendingQuery): ThreadLimit | undefined {
     return this.limits?.limitThread(call, (error) => {
       this.bugs?.ofCall('query', call.name, error);
       query.abort(error);
@@ -224,21 +209,6 @@ export class Runner {
   /** See `CallLimits.run`. */
   limited<T>(call: LimitedCall, work: () => T): T {
     return this.limits === undefined ? work() : this.limits.run(call, work);
-  }
-
-  /** See `RaftApp.runCalls`. */
-  runCalls(kind: 'command' | 'query', loop: () => void): void {
-    if (this.limits === undefined) loop();
-    else this.limits.runCalls(kind, loop);
-  }
-
-  /** The call fails anyway, and an engine stops its group by itself if it must. */
-  #endInterrupted(end: () => void): void {
-    try {
-      end();
-    } catch (error) {
-      this.log(`the database has failed during an interrupted call: ${errorMessage(error)}`);
-    }
   }
 
   /** See the function `migrate`. */

@@ -8,6 +8,7 @@ import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
 import { bugError, errorMessage, invalidValue } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
+import { checkDeadline } from '../guard/deadline.js';
 
 /** The access rights of a command or query to the tables of the state. */
 export interface Access {
@@ -76,6 +77,7 @@ export class Rows {
   }
 
   #readable(): RowTree {
+    checkDeadline();
     if (this.#access?.mode === 'ended')
       throw warnIfUnhandled(
         bugError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),

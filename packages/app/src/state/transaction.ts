@@ -1,4 +1,5 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
+import { checkDeadline } from '../guard/deadline.js';
 import type { StateChanges } from './changes.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
@@ -25,12 +26,19 @@ export class Transaction {
   /** Defined once the object has its properties: the getters among them, each with its part unless it is a table. */
   #getters: Map<unknown, Part | undefined> | undefined;
 
-  constructor(stored: StoredState, mode: Exclude<Access['mode'], 'ended'>, shardKey?: string, reads?: ReadSet) {
+  /** @param hasLimit whether the call will have a deadline, which only a getter can check. */
+  constructor(
+    stored: StoredState,
+    mode: Exclude<Access['mode'], 'ended'>,
+    shardKey?: string,
+    reads?: ReadSet,
+    hasLimit = false,
+  ) {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads };
     if (tables.size > 0) this.state = new Proxy<FieldValues>(newTarget(), new Traps(this));
-    else if (fields.isSplit || reads !== undefined) this.state = this.expand({});
+    else if (fields.isSplit || reads !== undefined || hasLimit) this.state = this.expand({});
     else {
       this.#getters = new Map();
       this.state = (fields.parts[0] as Part).decode();
@@ -90,12 +98,14 @@ export class Transaction {
   }
 
   #valuesOf(part: Part): FieldValues {
+    checkDeadline();
     let values = this.#values.get(part);
     if (values === undefined) this.#values.set(part, (values = part.decode()));
     return values;
   }
 
   #table(name: string): Table<Key> {
+    checkDeadline();
     let table = this.#tables.get(name);
     if (table === undefined)
       this.#tables.set(name, (table = tableOver(new Rows(this.#stored.tables.get(name), this.#access, name))));

@@ -42,7 +42,12 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     waitingTasks &&
     `the leader's code lacks the name or refuses the input of due tasks (${waitingTasks.join(', ')}): ` +
       'deploy code that accepts them, or see "raftctl app tasks"';
+  const blocking = (names: readonly string[] = []): string | undefined =>
+    names.length === 0
+      ? undefined
+      : `calls often block a node (${names.join(', ')}): add an index, split their work, or see docs/bugs.md`;
   const warnings = [
+    { name: 'calls', problem: () => blocking(local.localReport().oftenBlocking) },
     { name: 'migration', problem: () => (hasFailed(statusOf()) ? migration() : undefined) },
     { name: 'tasks', problem: () => waiting(statusOf()) ?? (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },

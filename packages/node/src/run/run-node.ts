@@ -159,6 +159,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         : { groups: {}, storedGroups: placed, ...(await placedRestore(options, placed, membership, stored, restore)) }),
       storage,
       ...(snapshots && { snapshots }),
+      credential,
       problems: monitoring.notes,
       services: (starting) => {
         // A peer may be refused, or a group may stop, before the start resolves.

@@ -19,7 +19,7 @@ export function captureRootContext(Resource: new (type: string) => AsyncResource
   runDetached ??= (run) => root.runInAsyncScope(create).runInAsyncScope(run);
 }
 
-/** Calls `run` in the async context of `captureRootContext`, if any. A time limit cannot interrupt across it. */
+/** Calls `run` in the async context of `captureRootContext`, if any. */
 export function detached<T>(run: () => T): T {
   return runDetached === undefined ? run() : runDetached(run);
 }

@@ -2,6 +2,7 @@ import type { EntryBatch } from '../model/entry-batch.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
 import type { LeadershipControl, SuccessorPolicy } from './leadership.js';
+import type { ThreadCall, ThreadMethod } from './thread-call.js';
 
 /** @internal See `AppHost.members`. */
 export interface DescribedMember {
@@ -63,6 +64,12 @@ export interface AppHost {
 
   /** @internal For an app whose builds differ in what they can lead. It needs `onHandover` too. */
   controlLeadership?(policy: SuccessorPolicy): LeadershipControl;
+
+  /**
+   * @internal Prepares a call of `method` at each other member. The result of the function changes only with the members
+   * and the certificates, and is empty if the transport has no such calls.
+   */
+  threadCalls?(method: ThreadMethod): () => readonly ThreadCall[];
 
   /** @internal The size of the largest payload that `write` accepts. */
   maxPayloadBytes?(): number;

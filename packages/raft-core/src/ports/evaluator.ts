@@ -22,8 +22,6 @@ export interface Evaluator {
    * @returns the bytes that enter the log. Undefined keeps this and all later writes queued until a later turn.
    */
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined;
-  /** Whether `evaluate` would run no command in this turn, so that the cost of `RaftApp.runCalls` can be saved. */
-  waitsForApply?(term: number, appliedIndex: number): boolean;
   /** The bytes for a command that must not run, because its session is expected to skip it. */
   placeholder(payload: Uint8Array): Uint8Array;
   /**

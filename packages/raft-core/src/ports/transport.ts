@@ -12,6 +12,7 @@ import type {
   StreamItem,
   StreamRequest,
 } from '../model/service.js';
+import type { ThreadCaller } from './thread-call.js';
 
 /** The identity of a peer, from its handshake. */
 export interface PeerIdentity {
@@ -226,6 +227,9 @@ export interface Transport {
   certificateFailures?(): ReadonlyMap<NodeId, string>;
   /** @internal The same, with each reason as a field. */
   certificateRefusals?(): ReadonlyMap<NodeId, Failure>;
+
+  /** @internal It is another function after each change of the certificates. */
+  readonly threadCaller?: ThreadCaller | undefined;
 
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
   close(): Promise<void>;

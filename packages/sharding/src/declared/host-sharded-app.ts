@@ -8,6 +8,7 @@ import {
   hasEffects,
   Incidents,
   inspectService,
+  noticeService,
   type ReplicaOptions,
   ShardReplica,
   Workers,
@@ -87,6 +88,7 @@ export function hostShardedApp<A extends DeclaredApp>(
       ]),
       calls: workers.calls.list(),
       errors: workers.calls.errors.list(),
+      oftenBlocking: shared.incidents.oftenBlocking(),
     }),
     pauseWork: () => void (workers.isPaused = true),
     failedMigrations: () =>
@@ -96,6 +98,7 @@ export function hostShardedApp<A extends DeclaredApp>(
     services: [
       shardWatchService(shardOf),
       inspectService({ app, keys, replicas: () => [...running.values()].map(({ replica }) => replica) }),
+      noticeService(shared.incidents),
     ],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     holdEffects: hasEffects(app) ? holdEffects : undefined,

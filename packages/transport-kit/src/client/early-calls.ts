@@ -1,7 +1,19 @@
 import type { ServiceRequest, ServiceResponse } from '@lolraft/raft-core';
 import { type EarlyCall, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
-import { encodeClientFrame } from '@lolraft/raft-wire';
+import {
+  encodeClientFrame,
+  encodeHello,
+  type FrameClass,
+  type FrameLimits,
+  type FrameType,
+  FrameWriter,
+  type Hello,
+  PROTOCOL_MAX,
+  PROTOCOL_MIN,
+} from '@lolraft/raft-wire';
 import { UnaryCall } from './client-call.js';
+
+export const HELLO: Hello = { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
 
 /** The first calls of a connection, encoded before it opens. `PipelinedClient.adopt` receives their responses. */
 export interface EarlyCalls {
@@ -31,4 +43,17 @@ export function encodeEarlyCalls(early: readonly EarlyCall[] = []): EarlyCalls |
     if (error instanceof InvalidArgumentError) return undefined;
     throw error;
   }
+}
+
+/** The frames that a client's `Dial` sends before the reply to its hello. */
+export function encodeFirstFrames(calls: EarlyCalls | undefined, limits?: FrameLimits): Uint8Array[] {
+  const writer = new FrameWriter(limits);
+  const frames: Uint8Array[] = [];
+  const add = (type: FrameType, cls: FrameClass, bytes: Uint8Array): void => {
+    writer.offer(type, cls, bytes, 1);
+    for (let frame = writer.nextFrame(); frame !== undefined; frame = writer.nextFrame()) frames.push(frame);
+  };
+  add('hello', 'control', encodeHello(HELLO));
+  if (calls !== undefined) add('client', 'service', calls.bytes);
+  return frames;
 }

@@ -8,15 +8,7 @@ import {
   UnavailableError,
   onAbort,
 } from '@lolraft/raft-core/client/internal';
-import {
-  encodeHello,
-  type FrameClass,
-  type FrameType,
-  type Hello,
-  PROTOCOL_MAX,
-  PROTOCOL_MIN,
-  type RefusalReason,
-} from '@lolraft/raft-wire';
+import type { RefusalReason } from '@lolraft/raft-wire';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from '../connection/close-codes.js';
 import { Dial } from '../connection/dial.js';
@@ -34,9 +26,7 @@ import { connectRenewing } from './renewing-connection.js';
 import { Renewals } from '../security/renewals.js';
 import { dialTls, type ClientTlsOptions, type DialTls } from '../security/tls.js';
 import { FlushScheduler } from '../connection/flush-scheduler.js';
-import { type EarlyCalls, encodeEarlyCalls } from './early-calls.js';
-
-const HELLO: Hello = { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
+import { encodeEarlyCalls, encodeFirstFrames, HELLO } from './early-calls.js';
 
 export interface FrameClientTransportOptions {
   /** For addresses with TLS. */
@@ -112,19 +102,6 @@ export class FrameClientTransport implements ClientTransport {
     return connectRenewing(this.#renewals, (each) => this.#dial(address, each), options);
   }
 
-  /** The frames that `Dial` sends before the reply to its hello. */
-  #firstFrames(calls: EarlyCalls | undefined): Uint8Array[] {
-    const { writer } = fragmentedFraming(frameLimitsOf(this.#limits));
-    const frames: Uint8Array[] = [];
-    const add = (type: FrameType, cls: FrameClass, bytes: Uint8Array): void => {
-      writer.offer(type, cls, bytes, 1);
-      for (let frame = writer.nextFrame(); frame !== undefined; frame = writer.nextFrame()) frames.push(frame);
-    };
-    add('hello', 'control', encodeHello(HELLO));
-    if (calls !== undefined) add('client', 'service', calls.bytes);
-    return frames;
-  }
-
   async #dial(address: string, { signal, isBounded, early }: ClientDialOptions): Promise<PipelinedClient> {
     this.checkAddress(address);
     const { maxFrameBytes } = this.#limits;
@@ -132,7 +109,7 @@ export class FrameClientTransport implements ClientTransport {
     const handshakeTimeout = isBounded === true ? this.#boundedTimeout : this.#timings.handshakeTimeout;
     const calls = encodeEarlyCalls(early);
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-    const firstFrames = this.#firstFrames(calls);
+    const firstFrames = encodeFirstFrames(calls, frameLimitsOf(this.#limits));
     return new Promise((resolve, reject) => {
       const dial = new Dial(
         HELLO,

@@ -114,7 +114,7 @@ export function trustOptions(
   return anchors.length === 0 ? { ca } : { ca: [...anchors.map(asTrustAnchor), ...ca], allowPartialTrustChain: true };
 }
 
-function credentials(tls: ClientTlsOptions): SecureContextOptions {
+export function credentials(tls: ClientTlsOptions): SecureContextOptions {
   warnOfUnknownOptions<Partial<TlsOptions>>('tls', tls, TLS_OPTIONS);
   return {
     minVersion: 'TLSv1.2',

@@ -10,6 +10,7 @@ import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { AppHost, DescribedMember } from '../../ports/app-host.js';
 import type { SuccessorPolicy } from '../../ports/leadership.js';
+import type { ThreadCall, ThreadMethod } from '../../ports/thread-call.js';
 import type { CallerOptions, ReadOptions } from '../calls/call-options.js';
 import { maxPayloadBytes } from '../message-size.js';
 import { waitAtMost } from '../wait-for.js';
@@ -76,6 +77,7 @@ export class Attachment {
       readState: (level, timeout, read) => this.#readState({ level, timeout }, read),
       describeMembers: () => this.#describeMembers(),
       members: () => this.#members(),
+      threadCalls: (method) => this.#threadCalls(method),
       onHandover: (drain) => {
         this.#drains.push(drain);
         consensus.setAppDrains();
@@ -248,6 +250,20 @@ export class Attachment {
 
   async #describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>> {
     return new Map(await Promise.all(this.#members().map(async (each) => [each.id, await each.describe()] as const)));
+  }
+
+  #threadCalls(method: ThreadMethod): () => readonly ThreadCall[] {
+    const { host, consensus } = this.#deps;
+    let last: { configuration: object; caller: unknown; calls: ThreadCall[] } | undefined;
+    return () => {
+      const { configuration, identity } = consensus.state;
+      const caller = host.transport.threadCaller;
+      if (last?.configuration === configuration && last.caller === caller) return last.calls;
+      const others = membersOf(configuration).filter(({ id }) => id !== identity.node);
+      const calls = others.flatMap(({ address }) => caller?.(address, method, host.credential) ?? []);
+      last = { configuration, caller, calls };
+      return calls;
+    };
   }
 
   #members(): DescribedMember[] {

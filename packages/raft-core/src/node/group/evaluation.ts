@@ -57,8 +57,7 @@ export class Evaluation {
     try {
       this.#forgetApplied();
       const deadline = host.clock.now() + SLICE_MS;
-      if (this.#evaluator.waitsForApply?.(term, applier.applied) === true) this.#fillDraft(queued, deadline);
-      else runCalls(app, 'command', () => this.#fillDraft(queued.slice(draft.count), deadline));
+      runCalls(app, 'command', () => this.#fillDraft(queued.slice(draft.count), deadline));
       this.#evaluator.endBatch(log.lastIndex + draft.count);
     } catch (error) {
       this.#proposals.requeue(queued);

@@ -38,6 +38,7 @@ export interface CheckedHostOptions {
   readonly storage: RaftStorage;
   readonly snapshots: SnapshotStore | undefined;
   readonly forward: ForwardOptions | undefined;
+  readonly credential: string | undefined;
   readonly problems: readonly ProblemCheck[];
   readonly services: Mounting<unknown>;
   readonly autoRenew: boolean | undefined;
@@ -118,6 +119,7 @@ export function checkedOptions(input: HostOptions): CheckedHostOptions {
     storage: options.storage,
     snapshots: options.snapshots,
     forward: options.forward,
+    credential: options.credential,
     problems: options.problems ?? [],
     services: options.services ?? [],
     autoRenew: options.autoRenew,

@@ -82,6 +82,8 @@ export interface HostOptions {
    * with a `NotLeaderError` that names the leader. Example: `{ transport: new WsClientTransport() }`.
    */
   readonly forward?: ForwardOptions;
+  /** @internal The token for `AppHost.threadCalls`. */
+  readonly credential?: string | undefined;
   /**
    * Checks whose findings appear in the status. The list is read at each status request. Everyone who may read the
    * status sees their text.

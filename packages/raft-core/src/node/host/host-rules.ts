@@ -142,6 +142,7 @@ export const HOST_RULES: OptionRules<CommonOptions> = {
   storage: { required: aStorage },
   snapshots: lenient(aSnapshotStore, isFalsy),
   forward: lenient(forwardRule, isFalsy),
+  credential: lenient(rule('a token', (value) => typeof value === 'string')),
   problems: listOf(
     'a list of objects with a name and a method problem',
     ({ name, problem }) => typeof name === 'string' && typeof problem === 'function',

@@ -5,7 +5,7 @@ import type { GroupMessage } from '../../model/messages.js';
 import type { PeerBuild } from '../../model/versions.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SnapshotStore } from '../../ports/snapshots.js';
-import type { PeerIdentity } from '../../ports/transport.js';
+import type { PeerIdentity, Transport } from '../../ports/transport.js';
 import type { Events, HostEvents } from '../events.js';
 import type { Elections } from './elections.js';
 import type { Forwarder } from '../calls/forwarder.js';
@@ -29,6 +29,9 @@ export interface HostServices {
   readonly clock: Clock;
   /** @throws {InvalidArgumentError} if the address cannot be dialled (see `Transport`). */
   checkAddress(address: string): void;
+  readonly transport: Pick<Transport, 'threadCaller'>;
+  /** See `HostOptions.credential`. */
+  readonly credential: string | undefined;
   readonly storage: GroupStorage;
   /** The smallest message size limit of this host's transport and of the peers that have announced one. */
   readonly maxMessageBytes: number;

@@ -333,6 +333,8 @@ export class RaftHost {
     return {
       clock: this.#clock,
       checkAddress: (address) => this.#transport.checkAddress?.(address),
+      transport: this.#transport,
+      credential: options.credential,
       storage: this.#replicas,
       snapshots: this.#snapshots,
       fetches,

@@ -1,0 +1,31 @@
+import { InvalidArgumentError, type MountedService } from '@lolraft/raft-core';
+import type { ThreadMethod } from '@lolraft/raft-core/internal';
+import { textOf } from '../machine/messages.js';
+import type { Incidents, Notice } from './incidents.js';
+
+/** The payload is a `Notice` in JSON. The longest name of a function fits, even if each character is escaped. */
+export const NOTICE: ThreadMethod = { service: 'lol.app.v1.Notices', method: 'Blocked', maxBytes: 1_100 };
+
+/** Receives the notices of other members. One makes this node refuse a call, so it needs the role `admin`. */
+export function noticeService(incidents: Incidents | undefined): MountedService {
+  const handle = async (request: Uint8Array): Promise<Uint8Array> => {
+    incidents?.receive(parseNotice(request));
+    return new Uint8Array();
+  };
+  return { name: NOTICE.service, methods: { [NOTICE.method]: { kind: 'unary', role: 'admin', handle } } };
+}
+
+/** @throws {InvalidArgumentError} */
+function parseNotice(request: Uint8Array): Notice {
+  try {
+    const { node, code, cause, input, id, sentAt } = JSON.parse(textOf(request.subarray(0, NOTICE.maxBytes))) as Notice;
+    const isValid =
+      [node, code].every((each) => typeof each === 'string') &&
+      [input, id, sentAt].every(Number.isFinite) &&
+      ['slow', 'overrun', 'passed'].includes(cause);
+    if (isValid) return { node, code, cause, input, id, sentAt };
+  } catch {
+    // It is no JSON object.
+  }
+  throw new InvalidArgumentError('the notice is damaged, or comes from a newer build of lol');
+}
