@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { Session } from 'node:inspector';
 import { sqlite } from '@lolraft/app-sqlite';
 import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
 
@@ -7,18 +6,16 @@ function countTo(step: number, each: (at: number) => unknown = () => undefined):
   for (let at = 0; at < 480; at += step) each(at);
 }
 
-function fillHeap(): void {
+function fillHeap(each?: () => unknown): void {
   const list: object[] = [];
-  countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }) }));
+  countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }), each: each?.() }));
 }
 
-/** Delays each return from the inspector by several ticks of the watchdog, as a busy machine may. */
-function delayInspector(): void {
-  const post = Reflect.get(Session.prototype, 'post') as (...args: unknown[]) => void;
-  Session.prototype.post = function (this: Session, ...args: unknown[]) {
-    post.apply(this, args);
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
-  };
+/** Blocks the node until the file exists. Unlike a computation, a wait leaves the test much time before the grace ends. */
+function block(file: string): string {
+  console.log(`runs ${file}`);
+  while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  return 'released';
 }
 
 export const calls = defineApp({
@@ -32,13 +29,16 @@ export const calls = defineApp({
       countTo(step, () => state.count++);
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
-    allocate: fillHeap,
-    delayInspector,
+    allocate: () => fillHeap(),
+    allocateWithState: (state) => fillHeap(() => state.count),
+    pause(state) {
+      // biome-ignore lint/suspicious/noDebugger: the test attaches a debugger.
+      debugger; // eslint-disable-line no-debugger -- The test attaches a debugger.
+      return ++state.count;
+    },
     waitForFile(_, file: string) {
       while (!existsSync(file));
     },
-    signalLater: () => void setImmediate(() => process.kill(process.pid, 'SIGCONT')),
-    print: (_, step: number) => countTo(step, () => console.log(step === 0 ? '' : 'still printing')),
     useLater: ({ parents }) => void setTimeout(() => parents.delete('a')),
     throwLater: () => void setTimeout(() => JSON.parse('{')),
   },
@@ -53,6 +53,19 @@ export const calls = defineApp({
 });
 
 export const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { query: 100, command: 100 } });
+export const blocking = defineApp({
+  ...changes,
+  commands: {
+    ...changes.commands,
+    block: (_, file: string) => block(file),
+    blockLater: (_, file: string, { after }) => after(0, 'block', file),
+    spin() {
+      console.log('runs spin');
+      countTo(0);
+    },
+  },
+  queries: { ...changes.queries, blockQuery: (_, file: string) => block(file) },
+});
 export const patient = defineApp({ ...changes, timeLimits: { command: 600_000 } });
 export const limitedQueries = defineApp({ ...calls, timeLimits: { query: 100 } });
 
@@ -80,6 +93,7 @@ export const database = defineApp({
     checkLater: (_, __: undefined, { after }) => after(0, 'checked'),
     add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid,
     loop: (db) => db.transaction(() => countTo(0, () => db.exec('INSERT INTO t VALUES (2)')))(),
+    insertRows: (db) => db.exec(`${ENDLESS} INSERT INTO t SELECT i FROM n LIMIT 1e6`),
     // lol defines `random`, so this statement calls JavaScript.
     insertAll: (db) => db.exec(`${ENDLESS} INSERT INTO t SELECT max(random()) FROM n`),
     select: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
@@ -87,6 +101,11 @@ export const database = defineApp({
   },
   queries: {
     endless: (db) => db.prepare(`${ENDLESS} SELECT count(*) FROM n`).get(),
+    rows: (db) => db.prepare(`${ENDLESS} SELECT i FROM n`).all().length,
+    rowsInWorker: (db, width: number) =>
+      db
+        .prepare(`${ENDLESS} SELECT hex(zeroblob(?)) FROM n WHERE i % ? = 0`)
+        .allInWorker(width, width > 0 ? 1 : 10_000),
     afterWorker: (db) => Promise.all([db.prepare('SELECT 1').allInWorker()]).then(() => countTo(0)),
     inWorker: (db, isEndless: boolean) =>
       db.prepare(isEndless ? `${ENDLESS} SELECT count(*) FROM n` : 'SELECT 1 AS one').allInWorker(),

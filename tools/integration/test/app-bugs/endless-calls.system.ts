@@ -1,6 +1,8 @@
+import { once } from 'node:events';
 import { prepareSqlite, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
+import { WebSocket } from 'ws';
 import { failure, startService } from './service.js';
 
 describe('an endless call', function () {
@@ -28,29 +30,37 @@ describe('an endless call', function () {
     const [depth, count] = await Promise.all([failure(queries.depth('a')), queries.count()]);
     expect(depth).to.include('TIME_LIMIT_EXCEEDED the query depth');
     expect(count).to.equal(2);
-
-    expect(await failure(commands.print(0))).to.include('TIME_LIMIT_EXCEEDED');
-    await commands.print(480);
-    await until(() => service.output().includes('still printing'), 'standard output still works');
     service.cluster.check();
   });
 
-  it('is interrupted only once, even if the node is slow to continue', async () => {
-    await using service = await startService('changes');
+  it('fails while the port of the inspector is open, and a call at a breakpoint does not', async () => {
+    await using service = await startService('changes', ['n1'], { flags: ['--inspect=127.0.0.1:0'] });
     const { commands } = service.client;
-    await commands.delayInspector();
-    expect(await service.supervise(failure(commands.loop(0)))).to.include('TIME_LIMIT_EXCEEDED the command loop');
-    expect(service.restarts, service.output()).to.equal(0);
-    expect(await commands.add()).to.equal(1);
+    expect(await failure(commands.loop(0))).to.include('TIME_LIMIT_EXCEEDED the command loop');
+
+    const debug = new WebSocket((await service.logged(/Debugger listening on (\S+)/))[1]!);
+    const messages: string[] = [];
+    debug.on('message', (data: Buffer) => messages.push(data.toString()));
+    const send = (id: number, method: string) => debug.send(JSON.stringify({ id, method }));
+    await once(debug, 'open');
+    send(1, 'Debugger.enable');
+    await until(() => messages.some((each) => each.startsWith('{"id":1')), 'the debugger is attached');
+    const paused = commands.pause();
+    await until(() => messages.some((each) => each.includes('"Debugger.paused"')), 'the command is paused');
+    // A wait counts a tenth without a debugger, so this would exceed the limit.
+    const pausedAt = Date.now();
+    await until(() => Date.now() - pausedAt > 1_500, 'the breakpoint has lasted');
+    send(2, 'Debugger.resume');
+    expect(await paused).to.equal(1);
+    debug.terminate();
   });
 
-  it('fails before it fills the heap, and calls continue if Node shuts its inspector down', async () => {
+  it('fails before it fills the heap, if it uses the state', async () => {
     await using service = await startService('patient');
-    expect(await failure(service.client.commands.allocate())).to.include('TIME_LIMIT_EXCEEDED the command allocate');
+    const { commands } = service.client;
+    expect(await failure(commands.allocateWithState())).to.include('TIME_LIMIT_EXCEEDED the command allocateWithState');
     await service.logged(/was about to fill the heap.*fillHeap/);
-    await service.client.commands.signalLater();
-    expect(await service.client.commands.add()).to.equal(1);
-    await service.logged(/NO_WATCHDOG/);
+    expect(await commands.add()).to.equal(1);
   });
 
   it('fails in a log of calls if it is a query with a limit, and a late callback is named', async () => {
@@ -68,15 +78,27 @@ describe('an endless call', function () {
   describe('on SQLite', () => {
     before(prepareSqlite);
 
-    it('is undone, or ends the process once if it cannot be interrupted', async () => {
+    it('stops between two rows, also in the worker thread', async () => {
+      await using service = await startService('database');
+      const { queries } = service.client;
+      expect(await failure(queries.rows())).to.include('TIME_LIMIT_EXCEEDED the query rows');
+      expect(await failure(queries.rowsInWorker(0))).to.include('rowsInWorker has exceeded its time limit of 1000 ms');
+      expect(await failure(queries.rowsInWorker(20_000))).to.include('TIME_LIMIT_EXCEEDED the query rowsInWorker');
+      expect(await queries.inWorker(false)).to.deep.equal([{ one: 1 }]);
+      service.cluster.check();
+    });
+
+    it('is undone, or ends the process once if it does not return', async () => {
       await using service = await startService('database');
       const { commands } = service.client;
       const [, ...endless] = await Promise.all([
         commands.add(),
         failure(commands.loop()),
+        failure(commands.insertRows()),
         failure(commands.insertAll()),
       ]);
       for (const each of endless) expect(each).to.include('TIME_LIMIT_EXCEEDED');
+      await service.logged(/onError command insertRows.*row-digest/);
       expect(await commands.add()).to.equal(2);
       expect(await service.supervise(failure(commands.select()))).to.include("select has ended this node's process");
       expect([service.restarts, await commands.add()]).to.deep.equal([1, 3]);

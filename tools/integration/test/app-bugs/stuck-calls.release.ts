@@ -3,11 +3,11 @@ import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { failure, startService } from './service.js';
 
-describe('a call that cannot be interrupted', function () {
+describe('a call that does not return', function () {
   this.timeout(600_000);
   before(prepareSqlite);
 
-  it('ends each node at most once, from a watch and from a timer', async () => {
+  it('ends one node, from a watch and from a timer', async () => {
     await using service = await startService('database', ['n1', 'n2', 'n3']);
     const { client } = service;
     await client.commands.add();
@@ -19,7 +19,8 @@ describe('a call that cannot be interrupted', function () {
     const timer = await service.supervise(until(async () => (await client.failures())[0], 'the timer fails'));
     expect(timer).to.include({ name: 'select', error: 'TIME_LIMIT_EXCEEDED' });
     expect(await service.supervise(client.commands.add())).to.equal(3);
-    expect(service.restarts).to.be.at.most(6);
+    await service.supervise(until(() => service.restarts >= 2, 'both nodes have ended'));
+    expect(service.restarts).to.equal(2);
   });
 
   it('may be a callback of a query, or the schema of a timer', async () => {

@@ -1,0 +1,102 @@
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { failure, startService } from './service.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+
+type Service = Awaited<ReturnType<typeof startService<'blocking'>>>;
+
+const runsOf = ({ output }: Service, what: string): number => output().split(`runs ${what}\n`).length - 1;
+
+/** No write may fail during `work`, and each counts once. */
+async function underWrites(service: Service, work: () => Promise<void>): Promise<void> {
+  const { commands, queries } = service.client;
+  let [count, isDone] = [await commands.add(), false];
+  const writes = until(async () => {
+    expect(await commands.add()).to.equal(++count);
+    return isDone;
+  }, service.output);
+  await Promise.all([writes, work().finally(() => (isDone = true))]);
+  expect(await queries.count()).to.equal(count);
+}
+
+/** The call blocks its node until `refusal` has resolved with the text of its error. */
+async function expectOneNode(
+  service: Service,
+  name: string,
+  refusal: (file: string) => Promise<string>,
+): Promise<void> {
+  const file = path.join(service.cluster.folder, name);
+  await underWrites(service, async () => {
+    expect(await refusal(file), name).to.match(/has blocked n\d/);
+    writeFileSync(file, '');
+  });
+  expect(runsOf(service, file), name).to.equal(1);
+  service.cluster.check();
+}
+
+describe('a call that blocks its node', function () {
+  this.timeout(300_000);
+
+  it('is refused by the others, as a command, query, watch, timer and cron job, and shows in the status', async () => {
+    await using service = await startService('blocking', IDS, { scheme: 'wss', role: 'write' });
+    const { client } = service;
+    await expectOneNode(service, 'command', (file) => failure(client.commands.block(file)));
+    await expectOneNode(service, 'query', (file) => failure(client.queries.blockQuery(file)));
+    await expectOneNode(service, 'watch', (file) => failure(client.watch.blockQuery(file).next()));
+    await expectOneNode(service, 'timer', async (file) => {
+      await client.commands.blockLater(file);
+      const timer = await until(async () => (await client.failures())[0], 'the timer fails');
+      expect(timer).to.include({ name: 'block', error: 'TIME_LIMIT_EXCEEDED' });
+      return /the command block has blocked n\d/.exec(service.output())![0];
+    });
+    await expectOneNode(service, 'cron', async (file) => {
+      writeFileSync(`${file}.due`, '');
+      return until(() => /onError cron digest: .*/.exec(service.output())?.[0], service.output);
+    });
+    expect(await client.commands.block(process.execPath), 'another input').to.equal('released');
+    const { problems } = await client.client.status();
+    expect(JSON.stringify(problems)).to.include('calls often block a node (command block)');
+  });
+
+  for (const options of [
+    { scheme: 'grpcs', role: 'write' },
+    { scheme: 'grpc', role: 'admin' },
+    { role: 'admin' },
+  ] as const)
+    it(`is refused with ${JSON.stringify(options)}`, async () => {
+      await using service = await startService('blocking', IDS, options);
+      await expectOneNode(service, 'query', (file) => failure(service.client.queries.blockQuery(file)));
+    });
+
+  it('cannot be announced without the role admin', async () => {
+    await using service = await startService('blocking', ['n1', 'n2'], { role: 'write' });
+    const file = path.join(service.cluster.folder, 'query');
+    const result = service.client.queries.blockQuery(file);
+    await until(() => service.output().includes('needs the role admin'), service.output);
+    writeFileSync(file, '');
+    await Promise.allSettled([result]);
+    expect(service.output()).not.to.include('so this node refuses');
+  });
+
+  it('ends only that process if it never returns, and is logged with its stack', async () => {
+    await using service = await startService('blocking', IDS, { scheme: 'wss' });
+    await underWrites(service, async () => {
+      expect(await failure(service.client.commands.spin())).to.include('TIME_LIMIT_EXCEEDED the command spin');
+      await service.supervise(until(() => service.restarts > 0, service.output));
+    });
+    expect([runsOf(service, 'spin'), service.restarts]).to.deep.equal([1, 1]);
+    expect(service.output()).to.match(/the command spin at index \d+ .* This process ends.*\n +at countTo/);
+  });
+
+  it('is announced before its limit if it fills the heap', async () => {
+    await using service = await startService('patient', IDS, { scheme: 'wss' });
+    const error = await service.supervise(failure(service.client.commands.allocate()));
+    expect(error).to.include('TIME_LIMIT_EXCEEDED the command allocate');
+    await service.supervise(until(() => service.restarts > 0, service.output));
+    expect([service.restarts, await service.client.commands.add()]).to.deep.equal([1, 1]);
+  });
+});
