@@ -10,6 +10,7 @@ import { Connection } from '../sql/binding.js';
 import { isDamage, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { declarationOf } from '../sql/schema.js';
+import { ensureTemporaryFolder } from '../sql/temporary-files.js';
 import { prepareImport } from './prepare-import.js';
 
 /** The WAL has the latest rows, and the journal undoes an interrupted transaction. */
@@ -23,6 +24,7 @@ export async function importFile(app: DeclaredApp, options: CopyOptions): Promis
   let connection: Connection | undefined;
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
+    ensureTemporaryFolder(module, path.resolve(folder));
     await copyDatabase(await realpath(file), copy);
     connection = new Connection(module, copy, 'load');
     const problems = prepareImport(module, connection, declarationOf(app));

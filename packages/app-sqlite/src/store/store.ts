@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
@@ -5,6 +6,7 @@ import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot 
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
 import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
+import { ensureTemporaryFolder } from '../sql/temporary-files.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader, WITHOUT_JOURNAL } from './dump.js';
 import { deleteCopy, Folder } from './folder.js';
@@ -103,7 +105,7 @@ export class Store {
   /** Builds the first database. `fill` leaves a transaction open. A trial keeps nothing. */
   create(tasks: Tasks, fill: (writer: Writer) => void, isTrial: boolean): void {
     const folder = this.#folder;
-    const connection = new Connection(this.#module, folder?.newDraft() ?? ':memory:');
+    const connection = new Connection(this.#module, this.#newDraft());
     try {
       connection.exec(ALLOW_SHRINKING);
       const writer = new Writer(this.#module, connection);
@@ -148,7 +150,7 @@ export class Store {
       await finished(Readable.from(snapshot.read()).resume());
       await folder.deleteDatabase();
     }
-    const draft = folder?.newDraft() ?? ':memory:';
+    const draft = this.#newDraft();
     const connection = new Connection(this.#module, draft, 'load');
     // A crash repeats the load, so a draft needs no journal.
     if (folder !== undefined) connection.exec(WITHOUT_JOURNAL);
@@ -226,7 +228,15 @@ export class Store {
     this.#failure = undefined;
   }
 
+  #newDraft(): string {
+    if (this.#folder === undefined) return ':memory:';
+    const draft = this.#folder.newDraft();
+    ensureTemporaryFolder(this.#module, path.dirname(draft));
+    return draft;
+  }
+
   #openFile({ database }: Folder): void {
+    ensureTemporaryFolder(this.#module, path.dirname(database));
     deleteCopy(database);
     this.file = new OpenFile(this.#module, database, (error) => this.fail(error), this.#log);
     this.#writer = new Writer(this.#module, this.file.connection, this.file);
