@@ -29,7 +29,7 @@ function codeOf(error: unknown): string | undefined {
 function listen(server: net.Server, options: net.ListenOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(options, () => {
+    server.listen({ ...options, exclusive: true }, () => {
       server.off('error', reject);
       resolve();
     });

@@ -85,6 +85,7 @@ export { FULL_VERSION } from './model/versions.js';
 export { isRevocation } from './node/host/revocations.js';
 export * from './input/index.js';
 export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';
+export { WORKER_ADVICE } from './internal/worker-advice.js';
 export { warnOnce } from './internal/warn-once.js';
 export type { EntrySlot, Evaluator } from './ports/evaluator.js';
 export type { ThreadCall, ThreadCaller, ThreadMethod, ThreadSender } from './ports/thread-call.js';

@@ -4,6 +4,7 @@ export { damage, mixed } from './damage.js';
 export { checkEmpty, checkNoConversion, explain, listDirectory, makePrivate, resolveDirectory } from './directory.js';
 export { lacksHardLinks } from './errors.js';
 export { type IdentityFile, readIdentityFile, writeIdentityFile } from './identity-file.js';
+export { inUseError } from './in-use.js';
 export { kernelId } from './kernel-id.js';
 export { readNotesFile, writeNotesFile } from './notes-file.js';
 export { packBatches } from './pack.js';

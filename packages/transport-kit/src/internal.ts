@@ -10,4 +10,5 @@ export { connectRenewing } from './client/renewing-connection.js';
 export { socketReason } from './connection/socket-reason.js';
 export { parseDate, readDate } from './date.js';
 export { nextTokenId, tokenName } from './security/token.js';
+export { isAddressInUse, listenFailure } from './server/listen-failure.js';
 export { ArrivalTimer, MIN_BYTES_PER_MS, TOO_SLOW } from './server/arrival-timer.js';

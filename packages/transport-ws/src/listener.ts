@@ -8,11 +8,11 @@ import {
   type TlsOptions,
 } from '@lolraft/transport-kit';
 import type { IncomingMessage } from 'node:http';
-import type { Server, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type ServerOptions as WebSocketServerOptions } from 'ws';
 import { PATH, SUBPROTOCOL } from './address.js';
-import { MountedServer } from './mount/mounted-server.js';
+import { type Mount, MountedServer } from './mount/mounted-server.js';
 import { OwnServer } from './own-server.js';
 import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
 import { WsChannel } from './ws-channel.js';
@@ -27,8 +27,8 @@ export class Listener implements CarrierListener {
   readonly #source: UpgradeSource;
   readonly #webSockets: WebSocketServer;
 
-  /** @param server The user's server. Default: one of the listener's own. */
-  constructor(context: ListenerContext, origins: readonly string[], server?: Server) {
+  /** @param mount The user's server. Default: one of the listener's own. */
+  constructor(context: ListenerContext, origins: readonly string[], mount?: Mount) {
     this.#context = context;
     this.#origins = origins;
     const { limits, timings } = context;
@@ -46,7 +46,7 @@ export class Listener implements CarrierListener {
       onConnection: (socket) => this.#onConnection(socket),
       onUpgrade: (...upgrade) => this.#onUpgrade(...upgrade),
     };
-    this.#source = server === undefined ? new OwnServer(context, events) : new MountedServer(server, context, events);
+    this.#source = mount === undefined ? new OwnServer(context, events) : new MountedServer(mount, context, events);
     this.#webSockets.on('wsClientError', (error, socket, request) =>
       this.#reject(request, socket, 400, 'Bad Request', error.message),
     );

@@ -1,6 +1,6 @@
 import { UnavailableError } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
 import { reloadServer, remoteOf, serverTls, type ListenerContext, type TlsOptions } from '@lolraft/transport-kit';
+import { listenFailure } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
@@ -39,9 +39,9 @@ export class OwnServer implements UpgradeSource {
   async listen(): Promise<number> {
     const { host, port } = this.#context.listen;
     try {
-      await once(this.#server.listen(port, host), 'listening');
+      await once(this.#server.listen({ port, host, exclusive: true }), 'listening');
     } catch (error) {
-      const reason = errorMessage(error);
+      const reason = listenFailure(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.

@@ -8,10 +8,10 @@ import {
   type Opening,
   type OpeningEvents,
 } from '@lolraft/transport-kit';
-import type { Server } from 'node:net';
 import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
 import { prepareCall } from './thread-call.js';
+import type { Mount } from './mount/mounted-server.js';
 import { WsOpening } from './ws-opening.js';
 
 export interface WsCarrierOptions {
@@ -19,7 +19,7 @@ export interface WsCarrierOptions {
   readonly closeTimeout: number;
   readonly tls: ClientTlsOptions | undefined;
   readonly origins: readonly string[];
-  readonly server?: Server | undefined;
+  readonly mount?: Mount | undefined;
 }
 
 /** Channels over WebSockets. */
@@ -50,6 +50,6 @@ export class WsCarrier implements Carrier {
   }
 
   listener(context: ListenerContext): CarrierListener {
-    return new Listener(context, this.#options.origins, this.#options.server);
+    return new Listener(context, this.#options.origins, this.#options.mount);
   }
 }

@@ -27,9 +27,10 @@ export class WsTransport extends FrameTransport {
   constructor(options: WsTransportOptions = {}) {
     checkOptionNames('WsTransport', options, OPTIONS);
     const { tls, origins = [], server } = options;
+    const mount = server === undefined ? undefined : { server, advertise: checkServer(server, options) };
     super(
-      ({ maxFrameBytes }, { closeTimeout }) => new WsCarrier({ maxFrameBytes, closeTimeout, tls, origins, server }),
-      forwarded(server === undefined ? options : { ...options, advertise: checkServer(server, options) }),
+      ({ maxFrameBytes }, { closeTimeout }) => new WsCarrier({ maxFrameBytes, closeTimeout, tls, origins, mount }),
+      forwarded(mount === undefined ? options : { ...options, advertise: mount.advertise }),
     );
   }
 }

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
-import { ClosedError, StorageFailedError, StorageLockedError, StorageFormatError } from '@lolraft/raft-core';
+import { ClosedError, StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
 import { errorCode } from '@lolraft/storage-kit';
-import { damage } from '@lolraft/storage-kit/internal';
+import { damage, inUseError } from '@lolraft/storage-kit/internal';
 import { MountClaim } from '../files/mount-claim.js';
 import type { Handle, Iterator, Operation } from './binding.js';
 import { mayBeMisread, nativePath } from './native-path.js';
@@ -73,7 +73,7 @@ export class Database {
           `RocksDB cannot open ${path} (${String(error)}): on Windows, use a path that has only ASCII characters`,
           error,
         );
-      throw isLockError(error) ? lockedError(path, error) : error;
+      throw isLockError(error) ? inUseError(path, error) : error;
     }
     const database = new Database(handle, claim);
     try {
@@ -250,12 +250,4 @@ export function asError(error: Error, platform: NodeJS.Platform = process.platfo
 
 function isLockError(error: unknown): boolean {
   return error instanceof Error && /while lock file|lock hold by current process|lock file:/i.test(error.message);
-}
-
-export function lockedError(path: string, cause?: unknown): StorageLockedError {
-  return new StorageLockedError(
-    `${path} is in use: another process, or another store in this one, has it open. ` +
-      'Stop the other one, or give this node a data directory of its own.',
-    cause,
-  );
 }

@@ -19,6 +19,7 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { StorageFailedError, StorageLockedError } from '@lolraft/raft-core';
 import { errorCode, isOutOfDescriptors } from '@lolraft/storage-kit';
+import { inUseError } from '@lolraft/storage-kit/internal';
 import { canReach, mountOf } from './mount.js';
 
 /** The directory's file system does not support sockets, so this storage cannot lock it. */
@@ -195,7 +196,7 @@ export class DirectoryLock {
         if (claim === 'gone') break;
         if (claim === 'unreachable') throw lockedElsewhere(this.#folder, name);
         if (claim === 'held' || (claim === 'wanted' && name < this.#name)) {
-          throw inUse(path.dirname(this.#folder));
+          throw inUseError(path.dirname(this.#folder));
         }
         await setTimeout(RETRY_MS);
       }
@@ -236,13 +237,6 @@ export class DirectoryLock {
   }
 }
 
-function inUse(directory: string): StorageLockedError {
-  return new StorageLockedError(
-    `${directory} is in use: another process, or another store in this one, has it open. ` +
-      'Stop the other one, or give this node a data directory of its own.',
-  );
-}
-
 function lockedElsewhere(folder: string, name: string): StorageLockedError {
   return new StorageLockedError(
     `${path.dirname(folder)} may be in use: it was locked on another machine, through another mount, before a reboot ` +
@@ -261,7 +255,7 @@ async function flock(directory: string): Promise<FileHandle | undefined> {
   try {
     return await open(directory, constants.O_RDONLY | constants.O_NONBLOCK | O_EXLOCK);
   } catch (error) {
-    if (errorCode(error) === 'EAGAIN') throw inUse(directory);
+    if (errorCode(error) === 'EAGAIN') throw inUseError(directory);
     return undefined;
   }
 }

@@ -24,7 +24,7 @@ import {
   type TlsOptions,
   type ConnectionGuard,
 } from '@lolraft/transport-kit';
-import { Renewals } from '@lolraft/transport-kit/internal';
+import { Renewals, listenFailure } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
 import type { Http2Session, Http2Stream } from 'node:http2';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
@@ -135,9 +135,9 @@ export class GrpcListener implements CarrierListener {
     await (this.#prepared ??= this.#prepare());
     const { host, port } = this.#context.listen;
     try {
-      await once(this.#listener.listen(port, host), 'listening');
+      await once(this.#listener.listen({ port, host, exclusive: true }), 'listening');
     } catch (error) {
-      const reason = errorMessage(error);
+      const reason = listenFailure(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.

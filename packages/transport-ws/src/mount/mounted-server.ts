@@ -6,10 +6,18 @@ import { CertificateTrust } from './certificate-trust.js';
 import { divertUpgrades } from './divert-upgrades.js';
 import { NEEDS_TCP } from './server-options.js';
 import { renewServer } from './renew-server.js';
+import { claimAmongWorkers } from './worker-claim.js';
+
+export interface Mount {
+  readonly server: Server;
+  /** Where others reach the node. */
+  readonly advertise: string;
+}
 
 /** The user's server. A connection is the user's until it requests an upgrade to lol's path. */
 export class MountedServer implements UpgradeSource {
   readonly #server: Server;
+  readonly #advertise: string;
   readonly #context: ListenerContext;
   readonly #events: UpgradeEvents;
   /** One for each open connection of the transport. */
@@ -18,9 +26,12 @@ export class MountedServer implements UpgradeSource {
   #tls: TlsOptions | undefined;
   #listenTimer: NodeJS.Timeout | undefined;
   #unmount: (() => void) | undefined;
+  #claim: Server | undefined;
+  #isClosed = false;
 
-  constructor(server: Server, context: ListenerContext, events: UpgradeEvents) {
+  constructor({ server, advertise }: Mount, context: ListenerContext, events: UpgradeEvents) {
     this.#server = server;
+    this.#advertise = advertise;
     this.#context = context;
     this.#events = events;
     this.#tls = context.tls;
@@ -30,15 +41,21 @@ export class MountedServer implements UpgradeSource {
   /**
    * Does not wait for the server: its user may listen only once the node has started.
    * @returns 0, since a mounted transport always advertises its address.
+   * @throws {UnavailableError} if another worker of `node:cluster` serves that address.
    */
-  listen(): Promise<number> {
+  async listen(): Promise<number> {
+    this.#claim = await claimAmongWorkers(this.#advertise, (text) => this.#context.onRefused(text, 'listener'));
+    if (this.#isClosed) {
+      this.#claim?.close();
+      return 0;
+    }
     this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
     this.#server.on('listening', this.#warnIfExposed);
     this.#warnIfExposed();
     this.#listenTimer = setTimeout(() => {
       if (!this.#server.listening) this.#context.onRefused('`server` does not listen: call its `listen`', 'listener');
     }, this.#context.timings.handshakeTimeout).unref();
-    return Promise.resolve(0);
+    return 0;
   }
 
   readonly #warnIfExposed = (): void => {
@@ -64,6 +81,8 @@ export class MountedServer implements UpgradeSource {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#claim?.close();
     clearTimeout(this.#listenTimer);
     this.#unmount?.();
     this.#server.off('listening', this.#warnIfExposed);

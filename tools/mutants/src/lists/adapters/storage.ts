@@ -308,7 +308,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'a-store-in-use-is-called-broken',
     'port: a store that is in use is told apart from one that fails',
     'native/database',
-    'throw isLockError(error) ? lockedError(path, error) : error;',
+    'throw isLockError(error) ? inUseError(path, error) : error;',
     'throw error;',
   ),
   rocks(
