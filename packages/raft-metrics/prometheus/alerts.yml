@@ -265,7 +265,7 @@ groups:
           severity: warning
         annotations:
           summary: The state of the app on {{ $labels.instance }} is near its memory limit
-          description: Delete rows or tasks, or raise --max-old-space-size on all nodes.
+          description: Delete rows or tasks, or raise --max-old-space-size on all nodes, up to three quarters of their container's memory.
       - alert: LolRaftAppMemoryFull
         expr: lol_app_memory_bytes / lol_app_memory_limit_bytes >= 1
         for: 1m

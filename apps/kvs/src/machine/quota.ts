@@ -70,7 +70,7 @@ export function heapWarning(quotaBytes: number): string | undefined {
   const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_FRACTION / 2 ** 20);
   return (
     `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: ` +
-    `start it with NODE_OPTIONS=--max-old-space-size=${needed}`
+    `start it with NODE_OPTIONS=--max-old-space-size=${needed}, in a container or machine with more memory than that`
   );
 }
 
@@ -127,7 +127,7 @@ export class Quota {
     throw new AppError(
       QUOTA_EXCEEDED,
       `${leases} leases fill their share of the heap of Node.js: revoke some, ` +
-        'or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)',
+        'or start all nodes with a larger --max-old-space-size (NODE_OPTIONS), within the memory of their container',
     );
   }
 

@@ -42,6 +42,7 @@ export function memoryProblem({ used, limit, isFull }: MemoryUse): string | unde
 export function memoryText(relation: string, limit: number, consequence: string): string {
   return (
     `the app's state ${relation} its memory limit of ${sizeText(limit)}, so ${consequence}: ` +
-    'delete rows or tasks, or start all nodes with a larger --max-old-space-size'
+    'delete rows or tasks, or start all nodes with a larger --max-old-space-size, up to three quarters of the ' +
+    'memory of their container or machine'
   );
 }

@@ -25,6 +25,7 @@ import { type ClusterRule, findMembership, logWaiting, type Membership } from '.
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { archiveService, groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
+import { containerCheck } from '../health/container-check.js';
 import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
 import { recordArchiveLocation } from '../recovery/archive-location.js';
@@ -115,7 +116,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     security.watch(id, log);
     monitoring.watchProblems(log);
     const expiry = expiryReport(id, security);
-    monitoring.notes.push(...security.notes(credential), ...expiry.notes);
+    monitoring.notes.push(...security.notes(credential), ...expiry.notes, containerCheck());
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
