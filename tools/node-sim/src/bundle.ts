@@ -43,6 +43,17 @@ const adapters: Plugin = {
   },
 };
 
+/** These checks measure the real process, which would make a run depend on more than its seed. */
+const withoutProcessChecks: Plugin = {
+  name: 'process-checks',
+  setup(bundler) {
+    bundler.onLoad({ filter: /node.dist.src.health.(container-check|delay-monitor)\.js$/ }, () => ({
+      contents: `export const containerCheck = () => ({ name: 'containerMemory', problem() {} });
+        export class DelayMonitor { checks = []; [Symbol.dispose]() {} }`,
+    }));
+  },
+};
+
 /** Wraps a class of the product in its function of `world/probes.ts`. */
 function probe(filter: RegExp, name: string): Plugin {
   const wrap = `import { probe${name} } from ${JSON.stringify(pathOf('world/probes.js'))}; ${name} = probe${name}(${name});`;
@@ -66,6 +77,7 @@ export async function bundle(): Promise<string> {
     external: EXTERNAL,
     plugins: [
       adapters,
+      withoutProcessChecks,
       probe(/app.dist.src.host.replica\.js$/, 'Replica'),
       probe(/sharding.dist.src.group.shard-app\.js$/, 'ShardApp'),
     ],

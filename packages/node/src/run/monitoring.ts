@@ -2,6 +2,7 @@ import type { MountedService, RaftHost } from '@lolraft/raft-core';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import type { Check } from '../health/check.js';
+import { DelayMonitor } from '../health/delay-monitor.js';
 import { Health } from '../health/health.js';
 import { healthRoutesWith } from '../health/routes.js';
 import type { Route } from '../http/route.js';
@@ -41,6 +42,7 @@ export class Monitoring {
   readonly #page: PageRoute | undefined;
   #timer: NodeJS.Timeout | undefined;
   #counted: CountedMetrics | undefined;
+  #delays: DelayMonitor | undefined;
   #sources: readonly MetricSource[] = [];
   #hasStarted = false;
 
@@ -100,6 +102,9 @@ export class Monitoring {
 
   /** Call it once the host and its app have started. */
   attach(host: RaftHost, app: AppParts, caller: StatusCaller): void {
+    // Not earlier, because a start may block the event loop without harm.
+    this.#delays = new DelayMonitor(host);
+    this.notes.push(...this.#delays.checks);
     this.health.attach(host, app.barrier, app.placement?.());
     this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
     this.#page?.attach(host, () => app.overview?.());
@@ -113,7 +118,14 @@ export class Monitoring {
 
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    for (const part of [this.health, this.#problems, this.#options.metricsPage, this.#counted, this.#page])
+    for (const part of [
+      this.health,
+      this.#problems,
+      this.#options.metricsPage,
+      this.#counted,
+      this.#page,
+      this.#delays,
+    ])
       part?.[Symbol.dispose]();
     await this.http?.close();
   }

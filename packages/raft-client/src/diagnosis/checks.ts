@@ -17,6 +17,11 @@ export function failedChecksOf({ problems, settings }: NodeStatus): readonly Fai
   return problems ?? notes.map(({ name, value }) => ({ name, text: String(value) }));
 }
 
+/** Whether the check reports a delay of the process. As an error, it is the reason for a write that hangs. */
+export function isDelay({ kind }: FailedCheck): boolean {
+  return kind === 'eventLoop' || kind === 'threadPool';
+}
+
 export function checkProblem(node: string, check: FailedCheck): Problem {
   const note = withAdvice(check.text);
   const released = check.severity === undefined ? readReleasedCheck(note) : undefined;
@@ -32,6 +37,7 @@ export function checkProblem(node: string, check: FailedCheck): Problem {
     detail: released?.detail,
     ...(released?.advice === undefined ? asStated(note) : byHand(released.advice)),
     note: NOT_IN_TABLES.has(kind) ? undefined : note,
+    ...(isDelay(check) && severity === 'error' && { impairs: node }),
     separates: peers.map((peer) => [node, peer] as const),
   };
 }

@@ -1,12 +1,13 @@
 // The rules for what the status of one replica shows by itself. They hold with and without shards.
 import type { NodeStatus } from '@lolraft/raft-core';
 import { DAMAGED, withAdvice } from './advice.js';
+import { failedChecksOf, isDelay } from './checks.js';
 import { isLoading } from './members.js';
 import { errorOf, type Problem, warningOf } from './problem.js';
 import { byHand } from './remedy.js';
 
 /** Milliseconds that a write is pending before a slow disk counts as hanging. */
-const MAX_DISK_WAIT = 2_000;
+export const MAX_DISK_WAIT = 2_000;
 const READ_WHY = byHand('read why in its log');
 
 /** The problems of one replica, apart from those of its disk. */
@@ -28,10 +29,16 @@ export function diskProblems(id: string, status: NodeStatus): Problem[] {
   const { disk, failure } = status;
   // The pending writes of a stopped group never complete.
   if (disk === undefined || disk.state === 'ok' || (disk.state === 'slow' && failure !== undefined)) return [];
+  if (disk.state === 'slow' && waitsForProcess(status)) return [];
   const slow = diskHangs(status)
     ? diskHangsProblem(id)
     : warningOf('diskSlow', `the disk of ${id} is slow`, byHand('check what else uses its volume'));
   return [{ ...(disk.state === 'full' ? diskFullProblem(id) : slow), note: `the disk is ${disk.state}` }];
+}
+
+/** Whether a failed check explains the pending write, so that the disk is not to blame. */
+function waitsForProcess(status: NodeStatus): boolean {
+  return failedChecksOf(status).some((check) => isDelay(check) && (check.severity === 'error' || !diskHangs(status)));
 }
 
 export function diskFullProblem(node: string): Problem {

@@ -6,6 +6,7 @@ type IdentityKind = 'otherNode' | 'otherCluster' | 'otherDirectory' | 'oldCopy' 
 type MemberKind = 'disconnected' | 'notFollowing' | 'lag' | 'applyStalled' | 'loadStalled' | 'promoting' | 'learner';
 type ReplicaKind = 'stopped' | 'diverged' | 'loading' | 'snapshotFailed' | 'snapshotUnreadable' | 'snapshotBlocks';
 type DiskKind = 'diskFull' | 'diskHangs' | 'diskSlow';
+type ProcessKind = 'eventLoop' | 'threadPool' | 'containerMemory';
 type ShardKind = 'unserved' | 'directoryDown' | 'halted' | 'noMap' | 'conversion' | 'ownAddress';
 type PlacementKind = 'replicaMissing' | 'tooFewReplicas' | 'underReplicated' | 'moveStalled' | 'drainBlocked';
 /** A `ProblemCheck` may state any kind. Rules depend on these. */
@@ -18,6 +19,7 @@ export type ProblemKind =
   | MemberKind
   | ReplicaKind
   | DiskKind
+  | ProcessKind
   | ShardKind
   | PlacementKind
   | CheckKind;

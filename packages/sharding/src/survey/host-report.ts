@@ -25,11 +25,12 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
   const { host, clock, appOf, sizes, quota, problem, mapId, isExcluded } = sources;
   const replicas: ReplicaReport[] = [];
   const replicaProblems: ReplicaProblem[] = [];
+  const { problems: failedChecks = [] } = host.condition();
   for (const group of [...host.groups.values()]) {
     const status = group.status();
     const report = replicaReport(status);
     // The host renews such a replica by itself.
-    if (!isRefusedBlank(group)) collectProblems(replicaProblems, host.id, status);
+    if (!isRefusedBlank(group)) collectProblems(replicaProblems, host.id, { ...status, problems: failedChecks });
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
     const lastIndex = group.isBlank ? 0 : report.lastIndex;
@@ -37,7 +38,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
-  const { problems: failedChecks = [], backup, date } = host.condition();
+  const { backup, date } = host.condition();
   return {
     id,
     store,

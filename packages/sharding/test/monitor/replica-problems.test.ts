@@ -63,6 +63,15 @@ describe('a problem of a replica', () => {
       expect(JSON.stringify(withShards(fault))).not.to.include(SECRET);
     });
 
+  it('is none of the disk if a delay of the process explains the write', () => {
+    const disk = { state: 'slow', oldest: 6_000 };
+    const kindsWith = (severity: string) =>
+      withShards({ disk, problems: [{ name: 'threadPool', kind: 'threadPool', severity, text: 'full' }] }).map(
+        ({ kind }) => kind,
+      );
+    expect([kindsWith('error'), kindsWith('warning')]).to.deep.equal([[], ['diskHangs']]);
+  });
+
   it('names its groups', () => {
     expect(withShards({ snapshot: { failure: 'no' } })[0]?.text).to.equal(
       'h2 has a failed snapshot, in main, directory',

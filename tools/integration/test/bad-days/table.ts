@@ -45,6 +45,17 @@ export const BAD_DAYS: readonly BadDay[] = [
     },
   },
   {
+    name: 'a container that is too small, and a program that often blocks its event loop',
+    problems: ['warning/containerMemory/n3', 'warning/eventLoop/n3'],
+    alerts: WARNING,
+    begin(service) {
+      const small = 'process.constrainedMemory = () => process.memoryUsage.rss() + 2 ** 20;';
+      const block = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400)';
+      return service.restart('n3', {}, `${small} setInterval(() => ${block}, 800).unref();`);
+    },
+    end: restart,
+  },
+  {
     name: 'a node whose own calls all fail',
     kinds: /^app|shards/,
     problems: ['error/credential/n3'],
