@@ -8,17 +8,18 @@ import { z } from 'zod';
 import { node, secret } from './node.ts';
 
 export type Login = { user: string; id: string; exp: number };
-// A page repeats a click until its login ends. So a login must not last longer than an idempotency key.
-const LOGIN_LIFETIME = '1h';
+const LOGIN_LIFETIME = '1h'; // No longer than an idempotency key lasts: a page repeats a click until its login ends.
 const Form = z.object({
   name: z.string().regex(/^\w{1,24}$/),
   password: z.string().min(8),
   signUp: z.string().optional(),
 });
 
+const lastTwo: Promise<Buffer>[] = []; // Two hashes run at a time, because lol's log needs the thread pool too.
 async function hash(password: string, salt: string = randomUUID()) {
-  const bytes = await promisify<string, string, number, object, Buffer>(scrypt)(password, salt, 32, { p: 5 });
-  return `${salt}:${bytes.toString('hex')}`;
+  const run = () => promisify<string, string, number, object, Buffer>(scrypt)(password, salt, 32, { p: 5 });
+  lastTwo.push(Promise.allSettled(lastTwo.splice(0, lastTwo.length - 1)).then(run));
+  return `${salt}:${(await lastTwo.at(-1)!).toString('hex')}`;
 }
 
 /** Returns the signed value of the cookie, or null if the name or the password is wrong. */
@@ -38,7 +39,6 @@ export const isOwnOrigin = ({ headers: { origin, host } }: IncomingMessage) =>
 /** Returns null if the cookie is missing, forged or expired. */
 export async function loginOf({ headers }: IncomingMessage): Promise<Login | null> {
   const token = /(?:^|; )login=([^;]*)/.exec(headers.cookie ?? '')?.[1] ?? '';
-  // An invalid or expired token is no login.
   return (await jwtVerify<Login>(token, secret, { algorithms: ['HS256'] }).catch(() => null))?.payload ?? null;
 }
 
