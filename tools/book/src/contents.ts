@@ -19,6 +19,7 @@ export const MANUAL: Parts = {
     'docs/frameworks.md': 'Frameworks and development',
     'docs/deploying.md': 'Deploys and migrations',
     'docs/bugs.md': 'Bugs in your app',
+    'docs/process.md': 'In your process',
     'docs/sharding.md': 'Shards',
   },
   'Run it in production': {

@@ -13,6 +13,7 @@ const PRINTED = {
   'deploying.md': [],
   'kvs-storage.md': ['Damage'],
   'membership.md': [],
+  'process.md': [],
   'security.md': [],
   'sharding.md': [],
   'sqlite.md': ['Files and failures', 'Bundle the server'],
