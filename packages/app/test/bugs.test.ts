@@ -1,10 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { UnaryMethod } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
-import { type Incident, Incidents } from '../src/guard/incidents.js';
+import { type Incident, Incidents, type Notice } from '../src/guard/incidents.js';
 import { AppError, type Context, defineApp, effect, Table, type Tracer } from '../src/index.js';
+import { noticeService } from '../src/guard/notices.js';
+import { decodeMessage, encodeMessage, type Entry } from '../src/machine/messages.js';
+import { encode } from '../src/state/codec.js';
 import { hashText } from '../src/state/digest.js';
 import { AppCluster } from './support/cluster.js';
 import { rejection, TestLog, thrown } from './support/log.js';
@@ -200,6 +204,25 @@ describe('a time limit', () => {
     expect(await cluster.client.commands.add()).to.equal(1);
   });
 
+  it('gives a retry its first result, although a notice has arrived since', async () => {
+    const schema = z.number();
+    const app = defineApp({ ...changes, input: { put: schema }, commands: { put: (_, value: number) => value } });
+    const incidents = new Incidents(undefined);
+    await using cluster = new AppCluster(app, 1);
+    cluster.replicaOptions = { incidents };
+    await cluster.start();
+    expect(await cluster.client.commands.put(7)).to.equal(7);
+    const { requests } = (await cluster.leader()).replica;
+    const code = `schema put ${hashText('undefined')}`;
+    incidents.receive({ ...NOTICE, code, input: hashText(encode(7, () => '')) });
+    expect((await rejection(cluster.client.commands.put(7))).appCode).to.equal('TIME_LIMIT_EXCEEDED');
+    // Only an entry reaches the table of sessions, which has the first result.
+    const request = encodeMessage({ type: 'call', app: 'bugs', cluster: 'bugs', version: 1, name: 'put' }, '7');
+    expect(decodeMessage<Entry>(requests.prepare(request)).header).to.nested.include({
+      'refusal.appCode': 'TIME_LIMIT_EXCEEDED',
+    });
+  });
+
   it('is checked by defineApp', () => {
     expect(() => defineApp({ ...calls, timeLimits: { command: 100 } })).to.throw("needs replicate: 'changes'");
     for (const timeLimits of [5, null, { query: 0 }, { query: '1s' }, { query: NaN }, { other: 100 }])
@@ -207,6 +230,7 @@ describe('a time limit', () => {
   });
 });
 
+const NOTICE: Notice = { cause: 'slow', node: 'n2', code: 'query a 1', input: 1, id: 1, sentAt: 1 };
 const INCIDENT: Incident = { cause: 'stuck', what: 'the query a', code: 'a', input: 1, index: 0, date: 0 };
 
 describe('the incidents of a node', () => {
@@ -225,6 +249,32 @@ describe('the incidents of a node', () => {
   it('never refuse a call because others have exceeded their limit', () => {
     const others = Array.from({ length: 8 }, (_, input) => ({ cause: 'exceeded' as const, input }));
     expect(refused(...others)).to.deep.equal([true, false]);
+  });
+
+  it('follow the latest notice of each call, and refuse neither other inputs nor calls without a limit', () => {
+    const after = (limit: number, ...notices: Partial<Notice>[]): unknown[] => {
+      const incidents = new Incidents(undefined);
+      for (const each of notices) incidents.receive({ ...NOTICE, ...each });
+      return [
+        ...[1, 9].map((input) => incidents.refusal(NOTICE.code, input, limit)?.seconds),
+        incidents.oftenBlocking(),
+      ];
+    };
+    const passed = { cause: 'passed', sentAt: 2 } as const;
+    expect(after(1_000, {})).to.deep.equal([20, undefined, []]);
+    expect(after(1_000, {}, { cause: 'overrun', sentAt: 2 }, {})).to.deep.equal([610, undefined, []]);
+    expect(after(1_000, passed, {})).to.deep.equal([undefined, undefined, []]);
+    expect(after(1_000, {}, { ...passed, id: 2 })).to.deep.equal([20, undefined, []]);
+    expect(after(Infinity, {})).to.deep.equal([undefined, undefined, []]);
+    const others = [2, 3, 4].map((id) => ({ cause: 'overrun', id, input: id }) as const);
+    expect(after(1_000, ...others)).to.deep.equal([undefined, undefined, ['query a']]);
+  });
+
+  it('get no damaged notice', async () => {
+    const method = noticeService(new Incidents(undefined)).methods['Blocked'] as UnaryMethod;
+    const damaged = [null, {}, { ...NOTICE, cause: 'stuck' }, { ...NOTICE, code: 'a'.repeat(2_000) }];
+    for (const text of ['', ...damaged.map((each) => JSON.stringify(each))])
+      expect((await rejection(method.handle(Buffer.from(text), {} as never))).code).to.equal('INVALID_ARGUMENT');
   });
 
   it('do not blame a call for one kill from outside', () => {

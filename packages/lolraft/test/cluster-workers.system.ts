@@ -29,12 +29,11 @@ describe('workers of node:cluster', function () {
     expect(message).to.include('Start the node in one process').and.not.to.include('directory of its own');
   }
 
-  it('share neither the folder of a node nor its ports', async () => {
+  it('share neither the folder of a node nor its port', async () => {
     const [members, http] = [await freeMembers(['n1']), await freePort()];
     expect(await fork('a', { members, http })).to.deep.equal({ code: 'SERVES' });
     expectRefusal(await fork('a', { members }), 'STORAGE_LOCKED');
     expectRefusal(await fork('b', { members }), 'UNAVAILABLE');
-    expectRefusal(await fork('c', { members: await freeMembers(['n1']), http }), 'UNAVAILABLE');
   });
 
   it("do not mount one node twice on the program's server, until the first one has ended", async () => {

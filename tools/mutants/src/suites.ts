@@ -143,7 +143,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       sources: /\/(idempotency|key-clock|json-copy|requests|evaluate|member-watch|growth|working-state)\./,
     },
     { project: 'packages/app-sqlite', only: /^closing\b/, sources: /\/machine\/machine\./ },
-    { project: 'packages/app', only: /^bugs\b/, sources: /\/(guard\/|evaluator)/ },
+    { project: 'packages/app', only: /^bugs\b/, sources: /\/(guard\/|requests)/ },
     OPERATING_CHANGES,
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/, sources: /\/parts\// },

@@ -148,7 +148,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly access?: AccessPolicy;
   /**
    * Token for this node's own calls, which then have its role. A member with a certificate needs none. Without TLS, an
-   * access policy requires one of the role `write`, or `admin` for a sharded app. A new token needs a restart.
+   * access policy requires one of the role `write`, or `admin` for a sharded app and for the notices of calls that
+   * block a node. A new token needs a restart.
    */
   readonly credential?: string;
   /**

@@ -12,7 +12,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
-import { listenFailure, Renewals } from '@lolraft/transport-kit/internal';
+import { Renewals } from '@lolraft/transport-kit/internal';
 import { listenAddress, localUrl } from './address.js';
 import { bodyBytesOf, readBody } from './body.js';
 import { divertHttp2 } from './divert.js';
@@ -153,12 +153,12 @@ export class HttpServer implements AsyncDisposable {
     warnOfUnknownOptions('HttpServer.start', options, HTTP_SERVER_OPTIONS);
     const address = listenAddress(options.listen);
     const http = new HttpServer(options);
-    http.#server.listen({ port: address.port, host: address.host, exclusive: true });
+    http.#server.listen(address.port, address.host);
     try {
       await once(http.#server, 'listening');
     } catch (error) {
-      const { code = '' } = error as NodeJS.ErrnoException;
-      const reason = `the HTTP server cannot listen on ${options.listen}: ${listenFailure(error)}`;
+      const { code = '', message } = error as NodeJS.ErrnoException;
+      const reason = `the HTTP server cannot listen on ${options.listen}: ${message}`;
       throw PERMANENT_LISTEN_ERRORS.has(code)
         ? new InvalidArgumentError(reason)
         : new UnavailableError(reason, 'not_applied', error);

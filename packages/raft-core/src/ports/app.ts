@@ -156,8 +156,8 @@ export interface RaftApp {
   prepareEntry?(payload: Uint8Array): Uint8Array;
 
   /**
-   * @internal Runs a loop that calls `query` or `entryEvaluator`. To end an endless call, the app may abandon the loop
-   * within that call, without any `finally` block. It then runs `loop` again, which must first repeat that call.
+   * @internal Runs a loop that calls `query` or `entryEvaluator`. The app may abandon the loop within a call, without
+   * any `finally` block. It then runs `loop` again, which must first repeat that call. Declared apps do not use it.
    */
   runCalls?(kind: 'command' | 'query', loop: () => void): void;
 

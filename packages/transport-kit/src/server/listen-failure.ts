@@ -5,7 +5,7 @@ export function isAddressInUse(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
 }
 
-/** Why a server cannot listen. Each listens with `exclusive`, so that workers never share its port. */
+/** Why a transport cannot listen. Each listens with `exclusive`, so that workers never share its port. */
 export function listenFailure(error: unknown): string {
   return errorMessage(error) + (cluster.isWorker && isAddressInUse(error) ? `. ${WORKER_ADVICE}` : '');
 }

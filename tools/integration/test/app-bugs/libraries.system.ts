@@ -25,12 +25,6 @@ describe('the libraries of a program', function () {
       for (let match = tag.exec(text); match !== null; match = tag.exec(text)) tags.push(match[1]!);
       return tags;
     };
-    const uses = [
-      () => first.info('again'),
-      () => second.info('again'),
-      () => new Decimal(1.0001).pow(12_345),
-      () => tagsOf('#a '.repeat(100)),
-    ];
     let cleanups = 0;
     const app = defineApp({
       name: 'shop',
@@ -47,7 +41,12 @@ describe('the libraries of a program', function () {
       queries: {
         report({ rows }, attempt: number) {
           try {
-            while (!rows.has('missing')) uses[attempt % uses.length]!();
+            while (!rows.has('missing')) {
+              first.info({ attempt });
+              second.info('again');
+              new Decimal(1.0001).pow(123.45);
+              tagsOf('#a '.repeat(1_000));
+            }
           } finally {
             cleanups++;
           }

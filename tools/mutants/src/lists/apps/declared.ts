@@ -33,8 +33,8 @@ export const DECLARED: readonly Mutant[] = [
     'query-may-change-a-table',
     ATOMIC,
     'machine/runner',
-    "new Transaction(stored, 'read', key, reads)",
-    "new Transaction(stored, 'write', key, reads)",
+    "new Transaction(stored, 'read', key, reads,",
+    "new Transaction(stored, 'write', key, reads,",
   ),
   app(
     'object-in-two-rows-is-stored',
