@@ -223,6 +223,26 @@ describe('a time limit', () => {
     });
   });
 
+  it('costs no election if its query is announced as running, and then ends in time', async () => {
+    await using cluster = new AppCluster(changes, 3);
+    await cluster.start();
+    await cluster.client.commands.add();
+    const leader = await cluster.leader();
+    const { term } = leader.group.status();
+    const followers = cluster.running.filter((node) => node !== leader);
+    const notice = Buffer.from(JSON.stringify({ ...NOTICE, cause: 'running', node: leader.id }));
+    for (let attempt = 0; attempt < 10; attempt++) {
+      cluster.isolate(leader);
+      await cluster.pass(500);
+      for (const { replica } of followers)
+        await (replica.app.servicesToMount!.at(-1)!.methods['Blocked'] as UnaryMethod).handle(notice, {} as never);
+      await cluster.pass(750);
+      expect(followers.map(({ group }) => group.status().term)).to.deep.equal([term, term]);
+      cluster.network.heal();
+      await cluster.makeLeader(leader.id);
+    }
+  });
+
   it('is checked by defineApp', () => {
     expect(() => defineApp({ ...calls, timeLimits: { command: 100 } })).to.throw("needs replicate: 'changes'");
     for (const timeLimits of [5, null, { query: 0 }, { query: '1s' }, { query: NaN }, { other: 100 }])
@@ -271,7 +291,7 @@ describe('the incidents of a node', () => {
   });
 
   it('get no damaged notice', async () => {
-    const method = noticeService(new Incidents(undefined)).methods['Blocked'] as UnaryMethod;
+    const method = noticeService(new Incidents(undefined), () => []).methods['Blocked'] as UnaryMethod;
     const damaged = [null, {}, { ...NOTICE, cause: 'stuck' }, { ...NOTICE, code: 'a'.repeat(2_000) }];
     for (const text of ['', ...damaged.map((each) => JSON.stringify(each))])
       expect((await rejection(method.handle(Buffer.from(text), {} as never))).code).to.equal('INVALID_ARGUMENT');

@@ -1,6 +1,6 @@
+import type { ConnectionOptions } from 'node:tls';
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
-import type { ThreadCall } from '@lolraft/raft-core/internal';
-import type { CarrierCall } from './client/thread-caller.js';
+import type { ThreadCall, ThreadMethod } from '@lolraft/raft-core/internal';
 import type { ListenAddress } from './address.js';
 import type { Admitted } from './server/admission.js';
 import type { Channel, ChannelSecurity } from './connection/channel.js';
@@ -79,6 +79,14 @@ export interface CarrierListener {
   close(): Promise<void>;
   /** Destroys all connections that this listener has accepted. */
   destroyAll(): void;
+}
+
+export interface CarrierCall extends ThreadMethod {
+  readonly credential: string | undefined;
+  /** The settings of `dialTls` as plain data, because a secure context cannot be posted to a thread. */
+  readonly tls: ConnectionOptions;
+  /** Milliseconds after which the sending thread closes its connection. */
+  readonly timeout: number;
 }
 
 /** Creates channels. This is the protocol-specific part of a transport, such as WebSocket or gRPC. */

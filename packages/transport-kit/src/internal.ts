@@ -5,7 +5,7 @@ export { certificatesIn, identifiesMembers, lostNodeName, trustOptions } from '.
 export { Renewals } from './security/renewals.js';
 export { revocationCheck } from './security/revocation.js';
 export { encodeEarlyCalls, encodeFirstFrames } from './client/early-calls.js';
-export type { CarrierCall } from './client/thread-caller.js';
+export type { CarrierCall } from './carrier.js';
 export { connectRenewing } from './client/renewing-connection.js';
 export { socketReason } from './connection/socket-reason.js';
 export { parseDate, readDate } from './date.js';

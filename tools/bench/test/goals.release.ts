@@ -56,8 +56,10 @@ describe('--goals', function () {
 
   it('compares calls with time limits and without', () => {
     expect(
-      bench('--goals', 'limits').match(row('(writes|reads), concurrency (256|1)', String.raw`\d+ / \d+`)),
-    ).to.have.length(4);
+      bench('--goals', 'limits').match(
+        row('(writes|reads|1,000 rows of SQL), concurrency (256|16|1)', String.raw`\d+ / \d+`),
+      ),
+    ).to.have.length(5);
   });
 
   it('compares a log of changes with one of calls', () => {

@@ -193,8 +193,10 @@ async function readRows(thread: Thread, read: Read, limit: ThreadLimit | undefin
     for (const row of page) rows.push(read.shape(row));
     if (!thread.hasMore) return rows;
     limit?.checkHeap();
-    if (isAbandoned(read)) return void (await thread.run({ page: 'stop' }));
+    if (isAbandoned(read)) break;
   }
+  await thread.run({ page: 'stop' });
+  return undefined;
 }
 
 /** Aborts the query if its caller no longer waits. */

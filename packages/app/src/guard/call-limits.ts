@@ -136,7 +136,9 @@ export class CallLimits {
     };
     let timer = setTimeout(() => stop('time'), limit);
     return {
-      checkHeap: () => void ((heap ??= new HeapBudget()).isExceeded && stop('memory')),
+      checkHeap: () => {
+        if ((heap ??= new HeapBudget()).isExceeded) stop('memory');
+      },
       end: () => clearTimeout(timer),
     };
   }

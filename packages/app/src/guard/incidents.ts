@@ -23,7 +23,8 @@ export interface Incident {
 
 /** What a member sends about a call that blocks it. Its later notices with the same `id` replace the earlier ones. */
 export interface Notice extends Pick<Incident, 'code' | 'input'> {
-  readonly cause: 'slow' | 'overrun' | 'passed';
+  /** `running` is no incident. */
+  readonly cause: 'running' | 'slow' | 'overrun' | 'passed';
   readonly node: string;
   readonly id: number;
   /** Milliseconds on the sender's monotonic clock. */
@@ -118,6 +119,7 @@ export class Incidents {
   /** Notices may overtake each other. */
   receive(notice: Notice): void {
     const { node, id, code, input, cause, sentAt } = notice;
+    if (cause === 'running') return;
     const earlier = this.#all.find((each) => each.notice?.node === node && each.notice.id === id);
     if (earlier?.notice !== undefined && earlier.notice.sentAt > sentAt) return;
     const { kind, name } = parseCode(code);

@@ -114,11 +114,13 @@ export function endProcess(call: WatchedCall, record: typeof recordCall, print: 
 /**
  * Measures the running call at each tick. For one with a finite limit, these rules hold:
  *
- * 1. Once it has blocked its node for that limit and `MIN_BLOCKED`, or the process has grown by `maxGrowth`, the other
- *    members get the notice `slow`. Elapsed time counts for this, because a call that waits blocks too.
- * 2. `OVERRUN` beyond its limit, they get `overrun`. `grace` beyond it, the process ends.
- * 3. If it then passes, a last notice withdraws the others. That of a command stays `slow`: its node may have lost the
- *    leadership, and the retry would block the next leader.
+ * 1. Once it has blocked its node for `MIN_BLOCKED`, the other members get the notice `running`, and restart their
+ *    election timers. The default limit of a query is the shortest election timeout, and must not cost an election.
+ * 2. Once it has also blocked for its limit, or the process has grown by `maxGrowth`, they get `slow`. Elapsed time
+ *    counts for both rules, because a call that waits blocks too.
+ * 3. `OVERRUN` beyond its limit, they get `overrun`. `grace` beyond it, the process ends.
+ * 4. If it then passes, a last notice withdraws the others. That of a command stays `slow`: its node may have lost
+ *    the leadership, and the retry would block the next leader.
  */
 export function runWatchdog(print: typeof printCall, record: typeof recordCall, end: typeof endProcess): void {
   // Times are milliseconds.
@@ -136,7 +138,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   const peers = new Map<number, Peers['calls']>();
   let call: WatchedCall | undefined;
   let notice: Notice | undefined;
-  let isReported = false;
+  let [isReported, isSlow] = [false, false];
   let [serial, latest, awakeUntil, time, processorTime, maxBytes] = [0, 0, 0, 0, 0, 0];
   /** Of the running call: the time that counts for its limit, the elapsed time, and the length of its present wait. */
   let [spent, blocked, waited] = [0, 0, 0];
@@ -218,20 +220,21 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
       print(call, `has blocked this node for over ${REPORT_AFTER} ms. If it never ends`);
       return;
     }
-    const isSlow = blocked >= Math.max(limit, MIN_BLOCKED) || process.memoryUsage.rss() > maxBytes;
-    const cause = spent >= limit + OVERRUN ? 'overrun' : isSlow || notice !== undefined ? 'slow' : undefined;
+    isSlow ||= blocked >= Math.max(limit, MIN_BLOCKED) || process.memoryUsage.rss() > maxBytes;
+    const cause = spent >= limit + OVERRUN ? 'overrun' : isSlow ? 'slow' : undefined;
     Atomics.store(cells, cell.excess, Math.floor(spent - limit));
     Atomics.store(cells, cell.notice, causes.indexOf(cause));
     Atomics.store(cells, cell.measured, serial);
-    if (cause !== undefined && (cause !== notice?.cause || time - notice.sentAt >= REPEAT_NOTICE))
-      announce(call, cause);
+    if (cause === undefined) {
+      if (blocked >= MIN_BLOCKED && notice === undefined) announce(call, 'running');
+    } else if (cause !== notice?.cause || time - notice.sentAt >= REPEAT_NOTICE) announce(call, cause);
     if (spent >= limit + grace && Atomics.load(cells, cell.running) === serial) endWithStack(call);
   }
 
   function endCall(ended: WatchedCall): void {
     record(ended, undefined, print);
     if (isReported) print(ended, 'has ended, so it was only slow');
-    if (notice !== undefined && Atomics.load(cells, cell.failed) !== serial)
+    if (notice !== undefined && notice.cause !== 'running' && Atomics.load(cells, cell.failed) !== serial)
       announce(ended, ended.subject.isQuery ? 'passed' : 'slow');
   }
 
@@ -251,7 +254,8 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     if (running !== 0) measure();
     if (running !== serial) {
       if (call !== undefined) endCall(call);
-      [serial, spent, blocked, isReported, call, notice] = [running, 0, 0, false, undefined, undefined];
+      [serial, spent, blocked, call, notice] = [running, 0, 0, undefined, undefined];
+      isReported = isSlow = false;
       maxBytes = process.memoryUsage.rss() + maxGrowth;
     } else if (running === 0) sleepIfIdle();
     else follow();

@@ -227,7 +227,7 @@ export class Replica {
       servicesToMount: [
         watchService(() => watches),
         inspectService({ app: machine.latest.app, replicas: () => [this] }),
-        noticeService(this.#options.incidents),
+        noticeService(this.#options.incidents, () => [requests.host]),
       ],
       comparison: {
         state: () => machine.comparableState(),

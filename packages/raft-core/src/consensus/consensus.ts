@@ -213,6 +213,14 @@ export class Consensus {
     leadership.heartbeatAt = Math.min(leadership.heartbeatAt, now);
   }
 
+  /** @internal See `AppHost.postponeElection`. It is no contact with the leader: rule 9 is not affected. */
+  postponeElection(now: number): void {
+    const s = this.#s;
+    if (s.leadership !== undefined || s.atRest) return;
+    armElection(s);
+    s.electionAt += now - s.now;
+  }
+
   /** @internal See `ConsensusState.appDrains`. */
   setAppDrains(): void {
     this.#s.appDrains = true;

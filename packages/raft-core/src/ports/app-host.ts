@@ -66,10 +66,13 @@ export interface AppHost {
   controlLeadership?(policy: SuccessorPolicy): LeadershipControl;
 
   /**
-   * @internal Prepares a call of `method` at each other member. The result of the function changes only with the members
-   * and the certificates, and is empty if the transport has no such calls.
+   * @internal Prepares a call of `method` at each other member. The result of the function changes only with the
+   * members and the certificates, and is empty if the transport has no such calls.
    */
   threadCalls?(method: ThreadMethod): () => readonly ThreadCall[];
+
+  /** @internal Restarts the election timer, if the leader runs on the host of `member`. */
+  postponeElection?(member: NodeId): void;
 
   /** @internal The size of the largest payload that `write` accepts. */
   maxPayloadBytes?(): number;

@@ -98,7 +98,7 @@ export function hostShardedApp<A extends DeclaredApp>(
     services: [
       shardWatchService(shardOf),
       inspectService({ app, keys, replicas: () => [...running.values()].map(({ replica }) => replica) }),
-      noticeService(shared.incidents),
+      noticeService(shared.incidents, () => running.keys()),
     ],
     fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
     holdEffects: hasEffects(app) ? holdEffects : undefined,

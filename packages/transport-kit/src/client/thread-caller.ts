@@ -1,18 +1,10 @@
-import type { ConnectionOptions } from 'node:tls';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import type { ThreadCaller, ThreadMethod } from '@lolraft/raft-core/internal';
+import type { ThreadCaller } from '@lolraft/raft-core/internal';
 import type { Carrier } from '../carrier.js';
 import { credentials, identifiesMembers, type TlsOptions } from '../security/tls.js';
 
-/** Milliseconds after which the sending thread closes its connection. */
+/** See `CarrierCall.timeout`. */
 const TIMEOUT = 3_000;
-
-export interface CarrierCall extends ThreadMethod {
-  readonly credential: string | undefined;
-  /** The settings of `dialTls` as plain data, because a secure context cannot be posted to a thread. */
-  readonly tls: ConnectionOptions;
-  readonly timeout: number;
-}
 
 /** See `Transport.threadCaller`. */
 export function threadCallerOf(carrier: Pick<Carrier, 'prepareCall'>, own: TlsOptions | undefined): ThreadCaller {

@@ -141,11 +141,17 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   },
   async limits(options) {
     const titles = ['calls/s', 'with time limits', 'without'] as const;
-    const measure = (what: string, module: string, snapshots: number): Promise<Row[]> => {
+    const measure = (what: string, module: string, load: Partial<BenchOptions> = {}): Promise<Row[]> => {
       const sides: [Side, Side] = [moduleSide(module), moduleSide(`${module}-unlimited`)];
-      return rates(titles, what, sides, { ...options, snapshots, concurrency: [256, 1] });
+      return rates(titles, what, sides, { ...options, concurrency: [256, 1], ...load });
     };
-    return [...(await measure('writes', 'strings', options.snapshots)), ...(await measure('reads', 'one-row', 0))];
+    await prepareSqlite();
+    const inSqlite = { snapshots: 0, concurrency: [16], startOptions: { sqlite: SQLITE_BINDING } };
+    return [
+      ...(await measure('writes', 'strings')),
+      ...(await measure('reads', 'one-row', { snapshots: 0 })),
+      ...(await measure('1,000 rows of SQL', 'many-rows', inSqlite)),
+    ];
   },
   async archive(options) {
     const plain = targetSide('kvs');

@@ -11,7 +11,7 @@ function fillHeap(each?: () => unknown): void {
   countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }), each: each?.() }));
 }
 
-/** Blocks the node until the file exists. Unlike a computation, a wait leaves the test much time before the grace ends. */
+/** Blocks the node until the file exists. A wait counts only a tenth towards the grace. */
 function block(file: string): string {
   console.log(`runs ${file}`);
   while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -33,7 +33,7 @@ export const calls = defineApp({
     allocateWithState: (state) => fillHeap(() => state.count),
     pause(state) {
       // biome-ignore lint/suspicious/noDebugger: the test attaches a debugger.
-      debugger; // eslint-disable-line no-debugger -- The test attaches a debugger.
+      debugger;
       return ++state.count;
     },
     waitForFile(_, file: string) {

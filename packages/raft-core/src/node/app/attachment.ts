@@ -7,6 +7,7 @@ import type { EntryBatch } from '../../model/entry-batch.js';
 import { AppFailedError, NotLeaderError, RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
+import { hostOfReplica } from '../../model/replica-ids.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { AppHost, DescribedMember } from '../../ports/app-host.js';
 import type { SuccessorPolicy } from '../../ports/leadership.js';
@@ -78,6 +79,12 @@ export class Attachment {
       describeMembers: () => this.#describeMembers(),
       members: () => this.#members(),
       threadCalls: (method) => this.#threadCalls(method),
+      postponeElection: (member) => {
+        const { leader } = consensus.state;
+        if (leader === undefined || hostOfReplica(leader) !== hostOfReplica(member)) return;
+        consensus.postponeElection(host.now());
+        this.#deps.wake();
+      },
       onHandover: (drain) => {
         this.#drains.push(drain);
         consensus.setAppDrains();

@@ -131,6 +131,7 @@ export const CHANGES: readonly Mutant[] = [
     '(isOfLimit && this.#machine.replicatesChanges)',
     '(isOfLimit && false)',
   ),
+  app('a-running-query-costs-an-election', LIMITS, 'guard/notices', "cause === 'running'", "cause === 'slow'"),
   app('an-earlier-notice-replaces-a-later-one', LIMITS, 'guard/incidents', 'sentAt > sentAt', 'sentAt < 0'),
   app(
     'logged-command-is-refused',
