@@ -13,6 +13,7 @@ const ADAPTERS: Readonly<Record<string, string>> = {
   '@lolraft/transport-ws': 'WsClientTransport, WsTransport',
   '@lolraft/transport-ws/client/internal': 'WsClientTransport',
 };
+const WATCHDOG = /app.dist.src.guard.watchdog\.js$/;
 const EXTERNAL = [
   'rocksdb',
   'bufferutil',
@@ -54,6 +55,15 @@ const withoutProcessChecks: Plugin = {
   },
 };
 
+/** The product's watchdog runs in simulated time. */
+const watchdogThread: Plugin = {
+  name: 'watchdog thread',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^(node:worker_threads|\.\/heap-budget\.js)$/ }, ({ importer }) =>
+      WATCHDOG.test(importer) ? { path: pathOf('world/watchdog-thread.js') } : undefined,
+    ),
+};
+
 /** Wraps a class of the product in its function of `world/probes.ts`. */
 function probe(filter: RegExp, name: string): Plugin {
   const wrap = `import { probe${name} } from ${JSON.stringify(pathOf('world/probes.js'))}; ${name} = probe${name}(${name});`;
@@ -78,6 +88,8 @@ export async function bundle(): Promise<string> {
     plugins: [
       adapters,
       withoutProcessChecks,
+      watchdogThread,
+      probe(WATCHDOG, 'Watchdog'),
       probe(/app.dist.src.host.replica\.js$/, 'Replica'),
       probe(/sharding.dist.src.group.shard-app\.js$/, 'ShardApp'),
     ],

@@ -4,6 +4,7 @@ import { FAULTS } from '../operations/faults.js';
 import { insist } from '../world/raftctl.js';
 import { attempt, HOUR, Violation, WorldProcess } from '../world/world.js';
 import { type Build, upTo } from './app.js';
+import { blockingCalls } from './blocking-calls.js';
 import type { Fleet, Node } from './fleet.js';
 import type { User } from './user.js';
 
@@ -186,6 +187,13 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
       await setTtl(60_000);
     });
     process.kill();
+  },
+
+  /** Calls block their nodes, perhaps during a fault. */
+  async block(fleet, id) {
+    const { world } = fleet;
+    const lateFault = (): Promise<void> => world.sleep(world.random.between(0, 6_000)).then(() => fault(fleet, id));
+    await Promise.all([blockingCalls(fleet), world.random.chance(0.3) ? lateFault() : undefined]);
   },
 
   async overload({ cluster }) {

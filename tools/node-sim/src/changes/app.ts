@@ -3,10 +3,6 @@ import { randomUUID } from 'node:crypto';
 import { type Context, type DeclaredApp, defineApp, effect, Table } from '@lolraft/app';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { AppError } from '@lolraft/raft-core';
-import { Watchdog } from '@lolraft/app/internal';
-
-/** The real watchdog ends endless commands, in no simulated time. It must start outside of a simulated process. */
-export const watchdog = Watchdog.shared;
 
 export interface Build {
   /** `moving` replicates changes, and has the build that logs calls as `previous`. */
@@ -35,6 +31,20 @@ export interface Reading {
   readonly last: Row | undefined;
   readonly input: object;
 }
+
+/** One run of a function of the app. */
+export interface Run {
+  readonly kind: 'command' | 'timer' | 'query' | 'schema';
+  readonly name: string;
+  readonly input: Pick<Input, 'id'>;
+  /** That of the row that it has stored. */
+  readonly token?: string;
+  /** Set if the run repeats this use of the state for ever. */
+  readonly loop?: (() => unknown) | undefined;
+}
+
+/** It may block the process. */
+export type CallHook = (run: Run) => void;
 
 /** Small, so that a migration takes several fragments. */
 export const MAX_ENTRY_BYTES = 8_192;
@@ -119,16 +129,17 @@ function inDatabase({ migrations }: Build): object {
 }
 
 /** Like most schemas, it drops unknown fields without an error. */
-function schemaOf({ fields }: Build): object {
+function schemaOf({ fields }: Build, onRun?: (input: Input) => void): object {
   const known = ['id', 'kind', ...upTo(fields).map((number) => `field${number}`)];
-  const validate = (input: object): object => ({
-    value: Object.fromEntries(Object.entries(input).filter(([name]) => known.includes(name))),
-  });
+  const validate = (input: object): object => {
+    onRun?.(input as Input);
+    return { value: Object.fromEntries(Object.entries(input).filter(([name]) => known.includes(name))) };
+  };
   return { '~standard': { version: 1, vendor: 'simulation', validate } };
 }
 
 /** Unless the build logs calls, each result of this function behaves differently. */
-export function appOf(build: Build, inSqlite: boolean, fail: (message: string) => void): DeclaredApp {
+export function appOf(build: Build, inSqlite: boolean, fail: (message: string) => void, onRun?: CallHook): DeclaredApp {
   const { mode } = build;
   const variant = mode === 'calls' ? 1 : 1 + Math.floor(Math.random() * 9);
   const read = (state: State, limit = 1): Row[] => {
@@ -137,33 +148,42 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
     return lastRows(state, limit);
   };
   const add =
-    (number: number) =>
+    (kind: 'command' | 'timer', number: number) =>
     (state: State, input: Input, context: Context): Row => {
       const [last] = read(state);
       const token = `token-${(mode === 'calls' ? context.uuid() : randomUUID()).slice(-12)}`;
       const row = { position: (last?.position ?? -1) + 1, token, previous: last?.token ?? '', input };
       const text = mode === 'calls' ? '.' : `😀${Date.now()}`.repeat(variant);
       store(state, row, input.kind === 'large' ? text.padEnd(MAX_ENTRY_BYTES) : text);
+      const loop = input.kind === 'throws' && input.id.endsWith('f') ? () => lastRows(state, 1) : undefined;
+      onRun?.({ kind, name: `${kind === 'timer' ? kind : 'add'}${number}`, input, token, loop });
       if (input.kind === 'plain') return row;
       context.after(200 * variant, `timer${number}`, { id: `timer of ${token}`, kind: 'plain' });
       context.emit(`effect${number}`, token);
-      // Few calls are endless, because each takes real time.
-      while (mode !== 'calls' && input.kind === 'throws' && input.id.endsWith('ff')) lastRows(state, 1);
       if (input.kind === 'throws') throw new AppError('REFUSED', `after ${String(last?.token)}`);
       return row;
     };
   const numbered = (prefix: string, value: (number: number) => unknown): object =>
     Object.fromEntries(upTo(build.commands).map((number) => [`${prefix}${number}`, value(number)]));
+  const addSchema = (number: number): object =>
+    schemaOf(build, (input) => onRun?.({ kind: 'schema', name: `add${number}`, input }));
   return defineApp({
     name: 'chain',
     ...(mode !== 'calls' && { replicate: 'changes' }),
     ...(mode === 'moving' && { previous: appOf({ ...build, mode: 'calls' }, inSqlite, fail) }),
     ...(inSqlite ? inDatabase(build) : inMemory(build)),
-    input: { ...numbered('add', () => schemaOf(build)), last: schemaOf(build) },
+    input: { ...numbered('add', addSchema), last: schemaOf(build) },
     effects: numbered('effect', () => effect()),
-    commands: { ...numbered('add', add), ...numbered('timer', add) },
+    commands: {
+      ...numbered('add', (number) => add('command', number)),
+      ...numbered('timer', (number) => add('timer', number)),
+    },
     queries: {
       last: (state: State, input: object): Reading => ({ last: read(state)[0], input }),
+      lookUp: (state: State, input: Pick<Input, 'id'>): Reading => {
+        onRun?.({ kind: 'query', name: 'lookUp', input });
+        return { last: read(state)[0], input };
+      },
       all: (state: State) => read(state, 1e6).reverse(),
     },
   } as never);

@@ -8,6 +8,7 @@ import type { NodeProcess } from '../world/machine.js';
 import { probes } from '../world/probes.js';
 import { attempt, DAY, Violation, type World } from '../world/world.js';
 import { appOf, type Build, MAX_ENTRY_BYTES, type Row, upTo } from './app.js';
+import { Blocking } from './blocking.js';
 import { History } from './history.js';
 import { type Calls, User } from './user.js';
 
@@ -38,6 +39,7 @@ const LOGGED = {
 export class Fleet {
   readonly world: World;
   readonly inSqlite: boolean;
+  readonly blocking: Blocking;
   cluster: Cluster<Node>;
   history: History;
   members: readonly string[];
@@ -54,6 +56,7 @@ export class Fleet {
     this.world = world;
     this.inSqlite = world.choose('service', ['memory', 'sqlite']) === 'sqlite';
     this.history = new History(world);
+    this.blocking = new Blocking(world);
     const mode = random.chance(0.15) ? 'calls' : 'changes';
     this.releases = [
       { mode, commands: 0, fields: 0, migrations: mode === 'calls' ? [] : random.pick([[], ['field']]) },
@@ -82,7 +85,9 @@ export class Fleet {
     const build = this.builds.get(id) ?? this.newest;
     this.builds.set(id, build);
     const replicas: Replica[] = [];
+    const { onNotice, onRun } = this.blocking.attach(history);
     probes.set(process, {
+      notice: onNotice,
       replica: (replica) => {
         replicas.push(replica);
         history.attach(replica);
@@ -92,7 +97,7 @@ export class Fleet {
     const isSmall = random.chance(0.3);
     const node = await start({
       ...options,
-      app: appOf(build, inSqlite, (message) => world.fail(message)),
+      app: appOf(build, inSqlite, (message) => world.fail(message), onRun),
       sqlite: inSqlite ? SQLITE_BINDING : undefined,
       attemptTimeout: random.pick([100, 2_000]),
       limits: { maxEntryBytes: MAX_ENTRY_BYTES, ...(isSmall && { maxPendingWrites: 6, maxApplyBytes: 1_000 }) },
@@ -213,7 +218,8 @@ export class Fleet {
         );
       }),
     );
-    for (const node of cluster.running) history.audit(node.id, rowsOf(node));
+    for (const node of cluster.running)
+      history.audit(node.id, rowsOf(node), node.process.peek(() => node.replica.requests.status()).failures);
     if (new Set(cluster.running.map(({ replica }) => replica.machine.digest)).size > 1)
       throw new Violation('changed state: the replicas have different digests');
   }

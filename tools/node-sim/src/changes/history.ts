@@ -16,12 +16,18 @@ export class History {
   readonly handled = new Set<string>();
   /** The ids of calls that have had no effect, as their callers were told. */
   readonly refused = new Set<string>();
+  /** The ids of calls that have blocked a node for about their limit or longer. Only those may fail for it. */
+  readonly slow = new Set<string>();
+  /** The tokens of runs that have exceeded their limit. */
+  readonly exceeded = new Set<string>();
   /** By token: the index of the entry. */
   readonly #indexes = new Map<string, number>();
   readonly #world: World;
   lastIndex = 0;
   /** Called when the first replica applies an entry. */
   onEntry: ((entry: Entry) => void) | undefined;
+  /** Called when the first replica applies a row. */
+  onRow: ((row: Row) => void) | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -35,6 +41,7 @@ export class History {
       if (at < index) history.#add(row, at);
     }
     for (const token of this.handled) history.handled.add(token);
+    for (const id of this.slow) history.slow.add(id);
     history.lastIndex = index - 1;
     return history;
   }
@@ -80,14 +87,21 @@ export class History {
   }
 
   /** Call it when no task is pending. @throws {Violation} */
-  audit(node: string, rows: readonly Row[]): void {
+  audit(node: string, rows: readonly Row[], failedTasks: number): void {
     if (!isDeepStrictEqual(rows, this.rows))
       throw new Violation(`changed state: ${node} has other rows than were committed`);
+    let failedTimers = 0;
     for (const { token, input } of rows) {
-      if (this.refused.has(input.id)) throw new Violation(`applied refusal: ${input.id}`);
-      if (input.kind !== 'plain' && !(this.handled.has(token) && this.byId.has(`timer of ${token}`)))
+      if (input.kind === 'plain') continue;
+      const timer = `timer of ${token}`;
+      const hasFailed = !this.byId.has(timer) && this.slow.has(timer);
+      if (hasFailed) failedTimers++;
+      if (!this.handled.has(token) || !(hasFailed || this.byId.has(timer)))
         throw new Violation(`lost task: ${input.id}`);
     }
+    if (failedTimers !== failedTasks)
+      throw new Violation(`lost task: ${node} has ${failedTasks} failed tasks for ${failedTimers} slow timers`);
+    if (failedTimers > 0) this.#world.count('failed timer');
   }
 
   #applied({ index, payload }: AppliedCommand, response: Uint8Array): void {
@@ -113,9 +127,12 @@ export class History {
     if (position !== this.rows.length || previous !== (this.rows.at(-1)?.token ?? ''))
       this.#world.fail(`broken chain: entry ${index} has run on a state that is not the committed one`);
     if (this.byId.has(input.id)) this.#world.fail(`applied twice: ${input.id}`);
+    if (this.refused.has(input.id)) this.#world.fail(`applied refusal: ${input.id}`);
+    if (this.exceeded.has(token)) this.#world.fail(`applied failure: ${input.id} has exceeded its limit, and commits`);
     this.checkCommitted('timer', input.id, index);
     this.rows.push(row);
     this.byId.set(input.id, row);
     this.#indexes.set(token, index);
+    this.onRow?.(row);
   }
 }

@@ -7,12 +7,15 @@ import type { History } from './history.js';
 
 export interface Calls {
   readonly commands: Record<string, (input: object, options: object) => Promise<Row>>;
-  readonly queries: { last(input: object, options: object): Promise<Reading> };
-  readonly watch: { last(input: object): AsyncIterable<Reading> };
+  readonly queries: Record<'last' | 'lookUp', (input: object, options: object) => Promise<Reading>>;
+  readonly watch: Record<'last' | 'lookUp', (input: object, options?: object) => AsyncIterable<Reading>>;
 }
 
 const KINDS: readonly Input['kind'][] = ['plain', 'plain', 'plain', 'tasks', 'tasks', 'throws', 'large'];
-const APP_CODES = ['REFUSED', 'CHANGES_TOO_LARGE', 'TIME_LIMIT_EXCEEDED', 'VERSION_PENDING'];
+const LIMIT_CODES = ['TIME_LIMIT_EXCEEDED', 'FUNCTION_SUSPENDED'];
+const APP_CODES = ['REFUSED', 'CHANGES_TOO_LARGE', 'VERSION_PENDING', ...LIMIT_CODES];
+
+const isOfLimit = (error: unknown): boolean => error instanceof AppError && LIMIT_CODES.includes(error.appCode);
 
 /** Uses the newest command and field of its build, and checks each response. Call it in the process of its client. */
 export class User {
@@ -47,6 +50,7 @@ export class User {
     const input = { ...call, ...this.#field };
     // No build knows this field, so it must not make the call wait.
     const sent = call.id.endsWith('0') ? { ...input, unknown: true } : input;
+    const wasCommitted = history.byId.has(call.id);
     try {
       const row = await this.#calls.commands[this.#command]?.(sent, { timeout: 5_000, ...options });
       if (!isDeepStrictEqual(row, history.byId.get(call.id))) throw new Violation(`wrong result: ${call.id}`);
@@ -54,10 +58,14 @@ export class User {
       world.count('acknowledged');
       return true;
     } catch (error) {
-      const { outcome, message } = this.#expected(error);
+      const { outcome, message } = this.#expected(error, call.id);
       world.log(`${call.id}: ${message}`);
       // The other call with this key may be applied.
-      if (outcome === 'not_applied' && !('idempotencyKey' in options)) history.refused.add(call.id);
+      const hasKey = 'idempotencyKey' in options;
+      const isRefused = outcome === 'not_applied' && !hasKey;
+      if (isRefused) history.refused.add(call.id);
+      if ((isRefused || isOfLimit(error)) && (hasKey ? wasCommitted : history.byId.has(call.id)))
+        throw new Violation(`refused commit: ${call.id} has committed, and fails as ${outcome}: ${message}`);
       return false;
     }
   }
@@ -69,6 +77,27 @@ export class User {
         least = this.#checkRead('watch', reading, least);
     } catch (error) {
       this.#expected(error);
+    }
+  }
+
+  /** A query that may block. */
+  async lookUp(id: string, timeout: number): Promise<void> {
+    const least = this.#history.rows.length;
+    await this.#calls.queries.lookUp({ id }, { timeout }).then(
+      (reading) => this.#checkRead('query', reading, least, { id }),
+      (error: unknown) => this.#expected(error, id),
+    );
+  }
+
+  /** Watches that query for some milliseconds. */
+  async watchLookUp(id: string, duration: number): Promise<void> {
+    let least = this.#history.rows.length;
+    this.#world.count('blocking watch');
+    try {
+      for await (const reading of this.#calls.watch.lookUp({ id }, { signal: AbortSignal.timeout(duration) }))
+        least = this.#checkRead('watch', reading, least, { id });
+    } catch (error) {
+      this.#expected(error, id);
     }
   }
 
@@ -84,17 +113,20 @@ export class User {
   }
 
   /** Returns the number of rows that the read has seen. */
-  #checkRead(what: string, { last, input }: Reading, least: number): number {
-    if (!isDeepStrictEqual(input, this.#field)) throw new Violation(`dropped field: a ${what}`);
+  #checkRead(what: string, { last, input }: Reading, least: number, sent = this.#field): number {
+    if (!isDeepStrictEqual(input, sent)) throw new Violation(`dropped field: a ${what}`);
     const count = (last?.position ?? -1) + 1;
     this.#history.checkCommitted(what, last?.token);
     if (count < least) throw new Violation(`not linearizable: a ${what} has ${count} of ${least} rows`);
     return count;
   }
 
-  #expected(error: unknown): RaftError {
+  #expected(error: unknown, id = 'a read'): RaftError {
     if (!(error instanceof RaftError) || error.code === 'INTERNAL') throw error;
     if (error instanceof AppError && !APP_CODES.includes(error.appCode)) throw error;
+    if (isOfLimit(error) && !this.#history.slow.has(id))
+      throw new Violation(`needless refusal: ${id} has blocked no node, and fails: ${error.message}`);
+    if (/has blocked n\d.* refuses it/.test(error.message)) this.#world.count('refusal by notice');
     this.#world.count(error instanceof AppError ? error.appCode : error.code);
     this.#history.checkCommitted('error', error.message);
     return error;

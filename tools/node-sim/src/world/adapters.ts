@@ -11,11 +11,13 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
+import type { ThreadCaller } from '@lolraft/raft-core/internal';
 import { ServingTransport, SimClientConnection, SimStorage } from '@lolraft/raft-testkit/internal';
-import { processAs } from '../runtime/current.js';
+import { current, processAs } from '../runtime/current.js';
 import type { Process } from '../runtime/process.js';
 import { BucketArchive } from './bucket.js';
 import { NodeProcess } from './machine.js';
+import type { ThreadTarget } from './watchdog-thread.js';
 import { WorldProcess } from './world.js';
 
 /** Milliseconds after which a dial or a connection fails on a link that is cut. */
@@ -48,11 +50,17 @@ class Connection extends SimClientConnection {
 
 const sideOf = (process: Process) => ({ process, clock: process.clock, input: process.input.bind(process) });
 
+/** The milliseconds until the blocking call of the running process returns. */
+function timeInCall(): number {
+  const { process } = current;
+  return process instanceof NodeProcess ? Math.max(0, process.busyUntil - process.kernel.now) : 0;
+}
+
 export class WsClientTransport implements ClientTransport {
   async connect(address: string, { signal }: ConnectOptions = {}): Promise<ClientConnection> {
     const process = processAs(WorldProcess);
     const { world, kernel, cuts, cleanups } = process;
-    const delay = (): number => world.random.between(0.1, world.latency);
+    const delay = (): number => timeInCall() + world.random.between(0.1, world.latency);
     await waitFor(process.clock, cuts.has(address) ? SILENCE : 2 * delay(), signal);
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     const listener = world.listeners.get(address);
@@ -71,6 +79,13 @@ export class WsClientTransport implements ClientTransport {
 }
 
 export class WsTransport extends ServingTransport {
+  /** The simulated thread has its own sender. */
+  readonly threadCaller: ThreadCaller = (address, method) => ({
+    address,
+    source: '',
+    data: { address, method } satisfies ThreadTarget,
+  });
+
   constructor() {
     const process = processAs(NodeProcess);
     const { network, index, address } = process.machine;
@@ -84,6 +99,13 @@ export class WsTransport extends ServingTransport {
     this.isAddressInUse = listeners.get(this.address)?.serving.handlers !== undefined;
     listeners.set(this.address, { process, serving: this });
     return super.start(identity, handlers);
+  }
+
+  override send(...parameters: Parameters<ServingTransport['send']>): boolean {
+    if (timeInCall() === 0) return super.send(...parameters);
+    const process = processAs(NodeProcess);
+    process.kernel.queue.add(process.busyUntil, () => void (process.alive && super.send(...parameters)));
+    return true;
   }
 
   connectLocally(options?: ConnectOptions): Promise<ClientConnection> {

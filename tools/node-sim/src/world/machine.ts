@@ -55,6 +55,8 @@ export class Machine {
 /** One run of a node. Its end is a power loss, which may lose the writes in flight. */
 export class NodeProcess extends WorldProcess {
   readonly machine: Machine;
+  /** The kernel's time at which the last blocking call returns. */
+  busyUntil = 0;
 
   constructor(machine: Machine) {
     super(machine.world, machine);
@@ -65,6 +67,15 @@ export class NodeProcess extends WorldProcess {
       machine.stores.disk.powerLoss();
       machine.stores.snapshots.powerLoss();
     });
+  }
+
+  /**
+   * A call blocks the process for that long from now. The code after it still runs in this step, so the adapters hold
+   * back its messages until then.
+   */
+  occupy(milliseconds: number): void {
+    this.busyUntil = this.kernel.now + milliseconds;
+    this.block(milliseconds);
   }
 
   override date(): number {

@@ -1,10 +1,32 @@
-// The bundle wraps two classes of the product in these functions, so that checks reach objects that `start` hides.
-import type { Replica } from '@lolraft/app/internal';
+// The bundle wraps three classes of the product in these functions, so that checks reach objects that `start` hides.
+import type { Replica, Watchdog } from '@lolraft/app/internal';
 import type { ShardApp } from '@lolraft/sharding';
 import { type Runtime, runtime } from '../runtime/current.js';
 
+interface Probes {
+  replica?(replica: Replica): void;
+  shard?(app: ShardApp): void;
+  /** The node's service has accepted a notice of another member's watchdog. */
+  notice?(payload: Uint8Array): void;
+}
+
 /** By process: what is called for each new object. */
-export const probes = new WeakMap<Runtime, { replica?(replica: Replica): void; shard?(app: ShardApp): void }>();
+export const probes = new WeakMap<Runtime, Probes>();
+
+/** Gives each simulated process its own watchdog. */
+export function probeWatchdog(Base: typeof Watchdog): typeof Watchdog {
+  const watchdogs = new WeakMap<Runtime, Watchdog>();
+  const get = (): Watchdog => {
+    const known = watchdogs.get(runtime());
+    if (known !== undefined) return known;
+    const watchdog = Reflect.construct(Base, []) as Watchdog;
+    // Its listener would keep the seed in memory.
+    process.off('exit', process.listeners('exit').at(-1) as () => void);
+    watchdogs.set(runtime(), watchdog);
+    return watchdog;
+  };
+  return Object.defineProperty(Base, 'shared', { get });
+}
 
 export function probeReplica(Base: typeof Replica): typeof Replica {
   return class extends Base {

@@ -1,0 +1,93 @@
+import { randomUUID } from 'node:crypto';
+import { attempt, WorldProcess } from '../world/world.js';
+import type { Build, Input } from './app.js';
+import type { Block } from './blocking.js';
+import type { Fleet } from './fleet.js';
+import type { User } from './user.js';
+
+const CALLS = 3;
+/** Milliseconds. They outlast a block and an election, so that a call is retried. */
+const TIMEOUT = 12_000;
+/** The limits are 300 ms, and 1,000 ms for a query. A notice takes at least 500 ms, and an election 1,000 to 2,000. */
+const DURATIONS = [100, 400, 700, 700, 1_400, 2_500, 2_500, 4_000, Infinity];
+
+/** Some calls block their nodes, next to calls of the same functions that do not. It restarts ended processes. */
+export async function blockingCalls(fleet: Fleet): Promise<void> {
+  const { world, cluster, blocking } = fleet;
+  let isSupervised = true;
+  const supervise = async (): Promise<void> => {
+    while (isSupervised) {
+      cluster.boot(fleet.members);
+      await world.sleep(world.random.between(100, 1_500));
+    }
+  };
+  world.spawn(supervise());
+  for (let i = 0; i < CALLS; i++) {
+    const client = new WorldProcess(world);
+    await (world.random.chance(0.35) ? loseResponse(fleet, client) : blockOnce(fleet, client));
+    client.kill();
+  }
+  blocking.plans.clear();
+  await world.until('the blocking calls end', () =>
+    fleet.members.every((id) => cluster.nodes.get(id)?.process.blocked === false),
+  );
+  isSupervised = false;
+}
+
+function plan({ blocking }: Fleet, block: Block): Input {
+  const id = randomUUID().slice(-12);
+  blocking.plans.set(id, block);
+  return { id, kind: block.kind === 'timer' || Math.random() < 0.5 ? 'tasks' : 'plain' };
+}
+
+async function blockOnce(fleet: Fleet, client: WorldProcess): Promise<void> {
+  const { world, cluster } = fleet;
+  const { random } = world;
+  const kind = random.pick(['command', 'command', 'schema', 'timer', 'query', 'query'] as const);
+  const milliseconds = random.pick(DURATIONS) * random.between(0.9, 1.1);
+  const call = plan(fleet, { kind, milliseconds, waits: milliseconds < Infinity && random.chance(0.4) });
+  const options = { timeout: TIMEOUT, ...(random.chance(0.3) && { idempotencyKey: call.id }) };
+  const use = async (user: User): Promise<void> => {
+    if (kind !== 'query') await user.write(call, options);
+    else if (random.chance(0.5)) await user.lookUp(call.id, TIMEOUT);
+    else await user.watchLookUp(call.id, TIMEOUT / 3);
+    // A timer is due within two seconds, and may then block one leader after the other.
+    if (kind === 'timer') await world.sleep(2_000 + Math.min(milliseconds, 3_000));
+    if (kind === 'query') await user.lookUp(call.id, TIMEOUT);
+    else if ('idempotencyKey' in options) await user.write(call, options);
+    await Promise.all([user.write(), user.lookUp(randomUUID(), TIMEOUT)]);
+  };
+  const node = random.chance(0.5) ? cluster.nodes.get(random.pick(fleet.members)) : undefined;
+  await attempt(node?.process.run(() => use(node.user)) ?? client.run(() => use(connect(fleet))));
+}
+
+/** A slow call passes and commits. Its response is lost with the leader, so the retry meets the notice. */
+async function loseResponse(fleet: Fleet, client: WorldProcess): Promise<void> {
+  const { world, cluster, history } = fleet;
+  const kind = world.random.pick(['command', 'schema', 'schema'] as const);
+  const call = plan(fleet, { kind, milliseconds: world.random.between(550, 900), waits: true });
+  const options = { timeout: TIMEOUT, ...(world.random.chance(0.3) && { idempotencyKey: call.id }) };
+  let hasCommitted = false;
+  history.onRow = ({ input }) => {
+    const leader = cluster.findLeader();
+    if (input.id !== call.id || leader === undefined) return;
+    hasCommitted = true;
+    client.cuts.add(leader.process.machine.address);
+    client.input(() => {
+      cluster.crash(leader.id);
+      setTimeout(() => client.cuts.clear(), 500);
+    });
+  };
+  const hasResult = await client.run(async () => {
+    const user = connect(fleet);
+    // The client opens its session, and learns the leader.
+    await user.write();
+    return user.write(call, options);
+  });
+  history.onRow = undefined;
+  if (hasResult && (hasCommitted as boolean)) world.count(`retry of a committed ${kind}`);
+}
+
+function connect(fleet: Fleet): User {
+  return fleet.connect(fleet.releases[0] as Build);
+}
