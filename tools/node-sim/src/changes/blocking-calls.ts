@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { attempt, WorldProcess } from '../world/world.js';
 import type { Build, Input } from './app.js';
 import type { Block } from './blocking.js';
-import type { Fleet } from './fleet.js';
+import type { Fleet, Node } from './fleet.js';
 import type { User } from './user.js';
 
 const CALLS = 3;
@@ -61,31 +61,55 @@ async function blockOnce(fleet: Fleet, client: WorldProcess): Promise<void> {
   await attempt(node?.process.run(() => use(node.user)) ?? client.run(() => use(connect(fleet))));
 }
 
-/** A slow call passes and commits. Its response is lost with the leader, so the retry meets the notice. */
+/** A slow call passes and commits, but its response is lost. So its retry reaches a member that has the notice. */
 async function loseResponse(fleet: Fleet, client: WorldProcess): Promise<void> {
   const { world, cluster, history } = fleet;
-  const kind = world.random.pick(['command', 'schema', 'schema'] as const);
-  const call = plan(fleet, { kind, milliseconds: world.random.between(550, 900), waits: true });
-  const options = { timeout: TIMEOUT, ...(world.random.chance(0.3) && { idempotencyKey: call.id }) };
-  let hasCommitted = false;
+  const { random } = world;
+  const kind = random.pick(['command', 'schema', 'schema'] as const);
+  const call = plan(fleet, { kind, milliseconds: random.between(550, 900), waits: true });
+  const options = { timeout: TIMEOUT, ...(random.chance(0.3) && { idempotencyKey: call.id }) };
+  const user = await client.run(async () => connect(fleet));
+  // The client opens its session.
+  await client.run(() => user.write());
+  const stale = random.chance(0.5) ? cluster.findLeader() : undefined;
+  const release = stale && keepLeading(fleet, stale);
+  const reach = (isReached: (id: string) => boolean): void => {
+    client.cuts.clear();
+    for (const { id, address } of cluster.machines) if (!isReached(id)) client.cuts.add(address);
+  };
+  reach((id) => id !== stale?.id);
+  let losses = 0;
   history.onRow = ({ input }) => {
     const leader = cluster.findLeader();
     if (input.id !== call.id || leader === undefined) return;
-    hasCommitted = true;
-    client.cuts.add(leader.process.machine.address);
+    losses++;
+    reach((id) => (stale === undefined ? id !== leader.id : id === stale.id));
     client.input(() => {
-      cluster.crash(leader.id);
-      setTimeout(() => client.cuts.clear(), 500);
+      if (stale === undefined) cluster.crash(leader.id);
+      setTimeout(() => client.cuts.clear(), stale === undefined ? 500 : 3_000);
     });
   };
-  const hasResult = await client.run(async () => {
-    const user = connect(fleet);
-    // The client opens its session, and learns the leader.
-    await user.write();
-    return user.write(call, options);
-  });
+  const hasResult = await client.run(() => user.write(call, options));
   history.onRow = undefined;
-  if (hasResult && (hasCommitted as boolean)) world.count(`retry of a committed ${kind}`);
+  release?.();
+  if (hasResult && losses > 0) world.count(`retried commit, ${stale === undefined ? 'new' : 'stale'} leader`);
+}
+
+/**
+ * The others replace this leader, which does not notice it, because its monotonic clock nearly stands. It lacks their
+ * entries, so it cannot know whether a call has committed. Notices still reach it. Returns what ends that.
+ */
+function keepLeading({ cluster }: Fleet, { process }: Node): () => void {
+  const own = process.machine.index;
+  for (const { index } of cluster.machines) {
+    cluster.network.cut(own, index);
+    cluster.network.cut(index, own);
+  }
+  process.clock.setRate(0.01);
+  return () => {
+    process.clock.setRate(1);
+    cluster.heal();
+  };
 }
 
 function connect(fleet: Fleet): User {

@@ -41,7 +41,7 @@ export class Blocking {
     this.#world = world;
   }
 
-  /** Call it in the process of a node. Returns what that passes its notices and its runs to. */
+  /** Call it in the process of a node. Returns the hooks for its notices and for the runs of its app. */
   attach(history: History): { readonly onNotice: (payload: Uint8Array) => void; readonly onRun: CallHook } {
     const world = this.#world;
     /** By sender and id: the latest notice. */
@@ -66,7 +66,9 @@ export class Blocking {
       const block = this.#blockOf(run, history);
       if (block === undefined && run.loop === undefined) return;
       this.#calls.set(`${running.subject.code} ${running.input}`, call);
-      world.log(`${id} blocks for ${block?.milliseconds ?? 'a loop of'} ms in ${call}`);
+      world.log(
+        `${id} blocks for ${block === undefined ? 'a loop' : `${block.milliseconds.toFixed(0)} ms`} in ${call}`,
+      );
       this.#block(run, block, running.subject.limit, history);
     };
     return { onNotice, onRun };
