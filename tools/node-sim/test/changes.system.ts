@@ -5,4 +5,21 @@ describe('an app that replicates changes in the simulation', () => {
   it('keeps its guarantees through the move from calls, and sessions that expire in flight', () => {
     expectToPass('--scenario changes --actions expire --seeds 1..2', { 'moved over': 1, 'stale entry': 1 });
   }).timeout(300_000);
+
+  it('refuses only the calls that have blocked a node, and gives a committed one its result', () => {
+    const situations = [
+      ...['command', 'timer', 'query', 'watch', 'schema'].map((kind) => `blocking ${kind}`),
+      'block within the limit',
+      'block over the limit',
+      'endless loop',
+      'ended process',
+      'lost notice',
+      'overtaken notice',
+      'refusal by notice',
+      'retried commit, new leader',
+      'retried commit, stale leader',
+    ];
+    const least = Object.fromEntries(situations.map((situation) => [situation, 1]));
+    expectToPass('--scenario changes --actions block --seeds 5,7,9', least);
+  }).timeout(300_000);
 });

@@ -48,6 +48,10 @@ describe('more seeds of the simulation of whole nodes', function () {
     expectToPass('--scenario changes --actions unhealthy --twice --seeds 1..3');
   });
 
+  it('block nodes with calls, and repeat their traces', () => {
+    expectToPass('--scenario changes --actions block --twice --seeds 1..10', { 'ended process': 1, 'failed timer': 1 });
+  });
+
   it('move ranges, cancel moves, and place groups', () => {
     expectToPass('--scenario moves --seeds 3..12', { moves: 10, cancelled: 1, placements: 1, crashes: 1 });
   });

@@ -104,7 +104,9 @@ export class WsTransport extends ServingTransport {
   override send(...parameters: Parameters<ServingTransport['send']>): boolean {
     if (timeInCall() === 0) return super.send(...parameters);
     const process = processAs(NodeProcess);
-    process.kernel.queue.add(process.busyUntil, () => void (process.alive && super.send(...parameters)));
+    process.kernel.queue.add(process.busyUntil, () => {
+      if (process.alive) super.send(...parameters);
+    });
     return true;
   }
 

@@ -1,7 +1,7 @@
 // The bundle gives the product's watchdog these in the place of its thread and of its view of the heap.
 import { closeSync } from 'node:fs';
 import { compileFunction } from 'node:vm';
-import { RaftError, UnavailableError } from '@lolraft/raft-core';
+import { UnavailableError } from '@lolraft/raft-core';
 import type { ThreadMethod, ThreadSender } from '@lolraft/raft-core/internal';
 import { processAs } from '../runtime/current.js';
 import { NodeProcess } from './machine.js';
@@ -135,7 +135,10 @@ export class Worker {
     this.#schedule(() => {
       const { world, kernel, cuts } = this.#process;
       const { random, latency } = world;
-      if (cuts.has(target.address) || random.chance(LOSS)) return world.count('lost notice');
+      if (cuts.has(target.address) || random.chance(LOSS)) {
+        world.count('lost notice');
+        return;
+      }
       const delay = random.between(0.1, random.chance(LATENESS) ? MAX_LATENESS : 3 * latency);
       kernel.after(delay, () => this.#deliver(target, payload));
     });
