@@ -223,24 +223,21 @@ describe('a time limit', () => {
     });
   });
 
-  it('costs no election if its query is announced as running, and then ends in time', async () => {
+  it('restarts the election timer of a follower for a query that still runs at its leader', async () => {
     await using cluster = new AppCluster(changes, 3);
     await cluster.start();
     await cluster.client.commands.add();
     const leader = await cluster.leader();
-    const { term } = leader.group.status();
-    const followers = cluster.running.filter((node) => node !== leader);
-    const notice = Buffer.from(JSON.stringify({ ...NOTICE, cause: 'running', node: leader.id }));
-    for (let attempt = 0; attempt < 10; attempt++) {
-      cluster.isolate(leader);
-      await cluster.pass(500);
-      for (const { replica } of followers)
-        await (replica.app.servicesToMount!.at(-1)!.methods['Blocked'] as UnaryMethod).handle(notice, {} as never);
-      await cluster.pass(750);
-      expect(followers.map(({ group }) => group.status().term)).to.deep.equal([term, term]);
-      cluster.network.heal();
-      await cluster.makeLeader(leader.id);
-    }
+    const [follower, other] = cluster.running.filter((node) => node !== leader);
+    const method = follower!.replica.app.servicesToMount!.at(-1)!.methods['Blocked'] as UnaryMethod;
+    const restarts = (node: string, cause: Notice['cause']): boolean => {
+      const before = follower!.group.consensusState.electionAt;
+      void method.handle(Buffer.from(JSON.stringify({ ...NOTICE, node, cause })), {} as never);
+      const { electionAt } = follower!.group.consensusState;
+      return electionAt !== before && electionAt >= cluster.clock.now() + 1_000;
+    };
+    const results = [restarts(leader.id, 'running'), restarts(leader.id, 'slow'), restarts(other!.id, 'running')];
+    expect(results).to.deep.equal([true, false, false]);
   });
 
   it('is checked by defineApp', () => {

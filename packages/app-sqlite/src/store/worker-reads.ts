@@ -186,7 +186,7 @@ export class WorkerReads {
   }
 }
 
-/** Reads page by page, so that a large result neither blocks this thread nor outlasts its query. Undefined after that. */
+/** Reads page by page, so that a large result does not block this thread. Undefined if the query ends first. */
 async function readRows(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<unknown[] | undefined> {
   const rows: unknown[] = [];
   for (let page = await thread.run(read.request); ; page = await thread.run({ page: 'next' })) {

@@ -25,7 +25,7 @@ interface Notice {
 }
 
 /** By cause: the milliseconds for which a notice counts at least. */
-const DURATIONS = { slow: 10_000, overrun: 600_000, passed: 0 };
+const DURATIONS = { running: 0, slow: 10_000, overrun: 600_000, passed: 0 };
 /** The milliseconds by which the watchdog may misjudge a call. */
 const TOLERANCE = 80;
 

@@ -132,6 +132,13 @@ export const CHANGES: readonly Mutant[] = [
     '(isOfLimit && false)',
   ),
   app('a-running-query-costs-an-election', LIMITS, 'guard/notices', "cause === 'running'", "cause === 'slow'"),
+  app(
+    'a-notice-refuses-other-inputs',
+    LIMITS,
+    'guard/incidents',
+    'each.input === input).at(',
+    'each.input === input || each.notice !== undefined).at(',
+  ),
   app('an-earlier-notice-replaces-a-later-one', LIMITS, 'guard/incidents', 'sentAt > sentAt', 'sentAt < 0'),
   app(
     'logged-command-is-refused',
