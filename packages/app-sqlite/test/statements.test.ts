@@ -1,3 +1,4 @@
+import { setDeadline } from '@lolraft/app/internal';
 import type { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
@@ -10,6 +11,19 @@ import { BINDING } from './support/binding.js';
 import { stored, TestReplica, textOf } from './support/test-replica.js';
 
 const TEXTS = "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c'), ('spam d e'), ('spam z')";
+
+describe('a statement that is read row by row', () => {
+  it('works again after a failure', async () => {
+    await using replica = new TestReplica(sqlApp(ROWS));
+    const outer = setDeadline(() => undefined);
+    try {
+      expect(await replica.sql(['SELECT json(?)', '{'])).to.equal('SQLITE_ERROR');
+      expect(await replica.sql(['SELECT json(?)', '{}'])).to.deep.equal([['{}']]);
+    } finally {
+      setDeadline(outer);
+    }
+  });
+});
 
 describe('a transaction within a command', () => {
   const base = sqlApp(ROWS);

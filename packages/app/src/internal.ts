@@ -97,5 +97,5 @@ export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
 export { Incidents } from './guard/incidents.js';
 export { noticeService } from './guard/notices.js';
-export { checkDeadline, hasDeadline } from './guard/deadline.js';
+export { checkDeadline, hasDeadline, setDeadline } from './guard/deadline.js';
 export { Watchdog } from './guard/watchdog.js';

@@ -287,14 +287,23 @@ function checkStack(): void {
 /** A call with a deadline reads row by row, which is slower, so that a large result can stop between two rows. */
 function allRows<T>(prepared: Prepared, values: readonly SqlValue[], shape: (row: SqlValue[], of: Prepared) => T): T[] {
   const { native, columns } = prepared;
+  if (columns.length === 0) {
+    native.run(...values);
+    return [];
+  }
+  if (!hasDeadline() || prepared.kind !== 'read') return native.all(...values).map((row) => shape(row, prepared));
   const rows: T[] = [];
-  if (columns.length === 0) native.run(...values);
-  else
-    for (const row of hasDeadline() && prepared.kind === 'read' ? native.iterate(...values) : native.all(...values)) {
+  const source = native.iterate(...values);
+  try {
+    for (let row = source.next(); row.done !== true; row = source.next()) {
       checkDeadline();
-      rows.push(shape(row, prepared));
+      rows.push(shape(row.value, prepared));
     }
-  return rows;
+    return rows;
+  } finally {
+    // `for of` omits this if `next` throws. node:sqlite would then give that error to the statement's next use.
+    source.return?.();
+  }
 }
 
 /**

@@ -138,7 +138,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   const peers = new Map<number, Peers['calls']>();
   let call: WatchedCall | undefined;
   let notice: Notice | undefined;
-  let [isReported, isSlow] = [false, false];
+  let [isReported, isSlow, waitsForDisk] = [false, false, false];
   let [serial, latest, awakeUntil, time, processorTime, maxBytes] = [0, 0, 0, 0, 0, 0];
   /** Of the running call: the time that counts for its limit, the elapsed time, and the length of its present wait. */
   let [spent, blocked, waited] = [0, 0, 0];
@@ -151,8 +151,9 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     }
     const length = process.getBuiltinModule('node:fs').readSync(statistics, buffer, { position: 0 });
     const text = buffer.toString('latin1', 0, length);
-    // See proc_pid_stat(5): `utime` and `stime`, in hundredths of a second.
+    // See proc_pid_stat(5): `state`, and `utime` and `stime` in hundredths of a second.
     const fields = text.slice(text.lastIndexOf(')')).split(' ');
+    waitsForDisk = fields[1] === 'D';
     return 10 * (Number(fields[12]) + Number(fields[13]));
   }
 
@@ -165,8 +166,8 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     waited = used < WAIT_WEIGHT * TICK ? waited + TICK : 0;
     // The debugger's own work at each step must not add up.
     if (isDebugged && waited >= BREAKPOINT) spent = 0;
-    // A suspended process has no ticks.
-    blocked = isDebugged ? spent : blocked + Math.min(passed, 5 * TICK);
+    // A stalled disk is a fault of this node, so another one should run the call. A suspended process has no ticks.
+    blocked = isDebugged ? spent : blocked + Math.min(passed, waitsForDisk ? WAIT_WEIGHT * TICK : 5 * TICK);
   }
 
   function announce(about: WatchedCall, cause: Notice['cause']): void {
