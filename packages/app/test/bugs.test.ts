@@ -294,6 +294,11 @@ describe('the incidents of a node', () => {
       expect((await rejection(method.handle(Buffer.from(text), {} as never))).code).to.equal('INVALID_ARGUMENT');
   });
 
+  it('keep a call that has ended the process, however many others exceed their limit', () => {
+    const others = Array.from({ length: 200 }, (_, input) => ({ cause: 'exceeded' as const, code: 'b', input }));
+    expect(refused({}, ...others)).to.deep.equal([true, false]);
+  });
+
   it('do not blame a call for one kill from outside', () => {
     expect(refused({ cause: 'crashed' })).to.deep.equal([false, false]);
     expect(refused({ cause: 'crashed' }, { cause: 'crashed' })).to.deep.equal([true, false]);

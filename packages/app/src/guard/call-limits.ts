@@ -92,12 +92,15 @@ export class CallLimits {
     if (hasLimit) this.#setPeers(this.#currentCalls?.());
     const outerDeadline = setDeadline(hasLimit ? this.#check : undefined);
     this.#watchdog.running = call;
+    let result: T;
     try {
-      return kind === 'loggedCommand' ? trackCallbacks(call, work) : work();
+      result = kind === 'loggedCommand' ? trackCallbacks(call, work) : work();
     } finally {
       setDeadline(outerDeadline);
       this.#leave(call, outer);
     }
+    if (hasLimit && result instanceof Promise) this.limitCallbacks(limited);
+    return result;
   }
 
   #setPeers(calls = this.#peers.calls): void {
@@ -144,14 +147,14 @@ export class CallLimits {
   }
 
   /**
-   * Watches all microtasks that follow, because a promise can reach the query's code in many ways. They have no
-   * deadline, because they may be lol's own, and the query's state has ended.
+   * Watches all microtasks that follow, because a promise can reach the call's code in many ways. They have no
+   * deadline, because they may be lol's own, and the call's state has ended.
    */
-  limitCallbacks(query: LimitedCall): void {
+  limitCallbacks(call: LimitedCall): void {
     if (this.#watchdog.running !== undefined) return;
-    this.#watchdog.running = { subject: this.#subjectOf(query), index: 0, input: hashOfInput(query) };
-    // The caller has its result by then, so only an endless callback matters.
-    process.nextTick(() => (this.#watchdog.running = undefined));
+    this.#watchdog.running = { subject: this.#subjectOf(call), index: 0, input: hashOfInput(call) };
+    // Only an endless callback matters. A tick that a microtask queues runs after the last microtask.
+    queueMicrotask(() => process.nextTick(() => (this.#watchdog.running = undefined)));
   }
 
   /** Each later run of these schemas has the limit of a command. */
@@ -165,7 +168,7 @@ export class CallLimits {
     const { message = `${what} has ended this node's process: correct it`, isOfInput, seconds } = refusal;
     const error = bugError(
       isOfInput ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
-      `${message}. This node refuses it with ${isOfInput ? 'this' : 'any'} input for ${seconds} s`,
+      `${message}. This node refuses it with ${isOfInput ? 'this' : 'any'} input for ${seconds} s or longer`,
     );
     refusals.add(error);
     throw error;

@@ -52,6 +52,7 @@ const RULES = {
 } as const;
 /** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
 const LIMIT_FACTOR = 10;
+/** Of each cause. */
 const MAX_INCIDENTS = 100;
 /** A function is a problem once `count` of its calls have blocked a node within `duration` milliseconds. */
 const OFTEN = { count: 3, duration: 600_000 };
@@ -113,7 +114,9 @@ export class Incidents {
   }
 
   add(incident: Incident): void {
-    this.#all = [...this.#all, incident].slice(-MAX_INCIDENTS);
+    // Many harmless incidents must not displace one that has ended a process.
+    const displaced = this.#all.filter(({ cause }) => cause === incident.cause).at(-MAX_INCIDENTS);
+    this.#all = [...this.#all.filter((each) => each !== displaced), incident];
   }
 
   /** Notices may overtake each other. */

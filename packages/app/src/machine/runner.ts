@@ -106,7 +106,7 @@ export class Runner {
           this.bugs?.ofPromise(name, error, info);
         },
       );
-      const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
+      const response = this.#encodeResult(limited, synchronous(result, 'the command', name));
       if (info.storesResult === true) checkStorable(response, name);
       if (scope.lacksOrdering) this.#withoutOrdering(name, info);
       const state = call.commit?.(transaction, scope, response) ?? this.commit(transaction, contents, scope, info.key);
@@ -152,13 +152,13 @@ export class Runner {
     const transaction: StateTransaction =
       engine?.begin(app, 'read', name, { now, query }) ??
       new Transaction(stored, 'read', key, reads, this.limits?.ofQueries);
-    const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (thrown: unknown): never => {
       const error = engine === undefined ? thrown : statementError(thrown);
       this.bugs?.ofCall('query', name, error);
       throw callerError(error, 'QUERY_FAILED');
     };
     const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input };
+    const encoded = (result: unknown): string => this.#encodeResult(limited, result);
     if (engine !== undefined)
       query.limits = {
         ofThread: () => this.#limitThread(limited, query),
@@ -187,6 +187,12 @@ export class Runner {
       query.returned();
       transaction.end();
     }
+  }
+
+  /** A large result can take longer than its call, so it has the same limit again. */
+  #encodeResult(call: LimitedCall, result: unknown): string {
+    const work = (): string => encode(result, () => `the result of ${call.name}`);
+    return typeof result === 'object' && call.kind !== 'loggedCommand' ? this.limited(call, work) : work();
   }
 
   #limitThread(call: LimitedCall, query: PendingQuery): ThreadLimit | undefined {

@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { invalidValue } from '../errors.js';
+import { checkDeadline } from '../guard/deadline.js';
 
 /** @limit Levels of nesting in a value. A fixed limit keeps the recursive codec independent of a node's stack size. */
 const MAX_DEPTH = 100;
@@ -22,12 +23,10 @@ export function showLazyState(this: object): object {
   return Object.fromEntries(Object.entries(this));
 }
 
-function isJsonPrimitive(value: unknown): boolean {
-  return typeof value === 'string' || typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0));
-}
-
 /** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
 export class ValueCheck {
+  /** The characters of all strings so far. JSON takes at least as many. */
+  textLength = 0;
   #hasDates = false;
   /** Whether the value has anything else that JSON does not restore. */
   #hasOthers = false;
@@ -56,7 +55,7 @@ export class ValueCheck {
 
   /** @throws {AppError} `INVALID_VALUE`, with the path of the part that cannot be restored. */
   visit(value: unknown): void {
-    if (isJsonPrimitive(value)) return;
+    if (this.#countsAsJson(value)) return;
     switch (typeof value) {
       case 'number':
       case 'undefined':
@@ -69,6 +68,14 @@ export class ValueCheck {
       default:
         this.#refuse(`is a ${typeof value}, which cannot be stored`);
     }
+  }
+
+  /** Whether the value is a primitive that JSON restores. It adds a string to `textLength`. */
+  #countsAsJson(value: unknown): boolean {
+    if (typeof value !== 'string')
+      return typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0));
+    this.textLength += value.length;
+    return true;
   }
 
   /** Records the owner of an object. Returns false if this value has the object already. */
@@ -87,6 +94,7 @@ export class ValueCheck {
   }
 
   #visitObject(object: object): void {
+    checkDeadline();
     if (this.#path.length >= MAX_DEPTH) this.#refuse(`is nested more than ${MAX_DEPTH} levels deep`);
     if (isPlainObject(object)) {
       this.#visitProperties(object);
@@ -126,7 +134,7 @@ export class ValueCheck {
     }
     for (const key of Object.getOwnPropertyNames(object)) {
       const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
-      if (property.enumerable === true && key !== '__proto__' && isJsonPrimitive(property.value)) continue;
+      if (property.enumerable === true && key !== '__proto__' && this.#countsAsJson(property.value)) continue;
       this.#path.push(key);
       if (key === '__proto__') this.#refuse('is not allowed as a key: use a Map or a Table');
       if (!('value' in property)) this.#refuse('is a getter or setter, which cannot be stored: use a query');

@@ -98,9 +98,11 @@ export class DelayMonitor implements Disposable {
       this.#timer.refresh();
     }
     const delays = this.#delays.filter((delay) => delay.cause === cause);
-    const waited = now - (this.#delayedWrite(delays.at(-1)) ?? now);
+    const total = sumOf(delays);
+    // The jobs of a full pool also make some timers late.
+    const isMainCause = 2 * total >= sumOf(this.#delays);
+    const waited = isMainCause ? now - (this.#delayedWrite(delays.at(-1)) ?? now) : 0;
     if (waited >= MAX_DISK_WAIT) return 'error';
-    const total = delays.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
     return waited >= SLOW_WRITE || total >= MAX_DELAY ? 'warning' : undefined;
   }
 
@@ -118,4 +120,8 @@ export class DelayMonitor implements Disposable {
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
+}
+
+function sumOf(delays: readonly Delay[]): number {
+  return delays.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
 }

@@ -18,6 +18,10 @@ function block(file: string): string {
   return 'released';
 }
 
+async function retryForEver(attempt: () => unknown): Promise<void> {
+  for (;;) await Promise.allSettled([Promise.resolve().then(attempt)]);
+}
+
 export const calls = defineApp({
   name: 'shop',
   state: () => ({ count: 0, parents: new Table<string, string>() }),
@@ -44,6 +48,8 @@ export const calls = defineApp({
   },
   queries: {
     count: (state) => state.count,
+    huge: () => Array<string>(1_000).fill('é'.repeat(1_000_000)),
+    retry: ({ parents }) => retryForEver(() => parents.size),
     depth({ parents }, id: string) {
       let depth = 0;
       for (let at = parents.get(id); at !== undefined; at = parents.get(at)) depth++;
@@ -106,6 +112,7 @@ export const database = defineApp({
       db
         .prepare(`${ENDLESS} SELECT hex(zeroblob(?)) FROM n WHERE i % ? = 0`)
         .allInWorker(width, width > 0 ? 1 : 10_000),
+    blobsInWorker: (db) => db.prepare(`${ENDLESS} SELECT zeroblob(1e6) FROM n`).allInWorker(),
     afterWorker: (db) => Promise.all([db.prepare('SELECT 1').allInWorker()]).then(() => countTo(0)),
     inWorker: (db, isEndless: boolean) =>
       db.prepare(isEndless ? `${ENDLESS} SELECT count(*) FROM n` : 'SELECT 1 AS one').allInWorker(),

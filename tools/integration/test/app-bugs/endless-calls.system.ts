@@ -55,12 +55,19 @@ describe('an endless call', function () {
     debug.terminate();
   });
 
-  it('fails before it fills the heap, if it uses the state', async () => {
+  it('fails before it fills the heap, if it uses the state or has a large result', async () => {
     await using service = await startService('patient');
     const { commands } = service.client;
     expect(await failure(commands.allocateWithState())).to.include('TIME_LIMIT_EXCEEDED the command allocateWithState');
     await service.logged(/was about to fill the heap.*fillHeap/);
+    expect(await failure(service.client.queries.huge())).to.include('INVALID_VALUE the result of huge takes at least');
     expect(await commands.add()).to.equal(1);
+  });
+
+  it('ends the process if it continues in callbacks of its promise', async () => {
+    await using service = await startService('changes');
+    expect(await service.supervise(failure(service.client.queries.retry()))).to.match(/TIME_LIMIT|ASYNC_FUNCTION/);
+    await service.supervise(service.logged(/the query retry .* This process ends/));
   });
 
   it('fails in a log of calls if it is a query with a limit, and a late callback is named', async () => {
@@ -84,6 +91,7 @@ describe('an endless call', function () {
       expect(await failure(queries.rows())).to.include('TIME_LIMIT_EXCEEDED the query rows');
       expect(await failure(queries.rowsInWorker(0))).to.include('rowsInWorker has exceeded its time limit of 1000 ms');
       expect(await failure(queries.rowsInWorker(20_000))).to.include('TIME_LIMIT_EXCEEDED the query rowsInWorker');
+      expect(await failure(queries.blobsInWorker())).to.include('TIME_LIMIT_EXCEEDED the query blobsInWorker');
       expect(await queries.inWorker(false)).to.deep.equal([{ one: 1 }]);
       service.cluster.check();
     });
