@@ -238,6 +238,9 @@ describe('a time limit', () => {
     };
     const results = [restarts(leader.id, 'running'), restarts(leader.id, 'slow'), restarts(other!.id, 'running')];
     expect(results).to.deep.equal([true, false, false]);
+    const state = follower!.group.consensusState as { leaderContact: number };
+    state.leaderContact -= 1_000;
+    expect(restarts(leader.id, 'running'), 'without a recent heartbeat').to.equal(false);
   });
 
   it('is checked by defineApp', () => {

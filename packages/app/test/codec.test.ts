@@ -3,7 +3,8 @@ import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { Table } from '../src/index.js';
-import { decode, encode, MAX_VALUE_LENGTH } from '../src/state/codec.js';
+import { MAX_VALUE_LENGTH } from '../src/state/check-value.js';
+import { decode, encode } from '../src/state/codec.js';
 import { thrown } from './support/log.js';
 import { decodeRow, encodeRow } from '../src/state/row-codec.js';
 
@@ -135,5 +136,24 @@ describe('the codec of rows in a log of changes', () => {
     expect(String(decodeRow(rowText(new Date(NaN))))).to.equal('Invalid Date');
     const [a, b] = decodeRow(rowText(Array<Date>(2).fill(new Date(1)))) as Date[];
     expect(a).to.equal(b);
+  });
+});
+
+describe('the size of a value', () => {
+  const LIMIT = MAX_VALUE_LENGTH;
+  const name = (): string => 'it';
+  const text = 'a'.repeat(1_000_000);
+
+  it('is refused before the encoding, if no encoding can fit', () => {
+    const texts = Array.from({ length: 12 }, (_, number) => number + text);
+    const objects = Array.from({ length: 30_000 }, () => ({ [text.slice(0, 200)]: 1 }));
+    for (const value of [Array(5).fill(text), [new Set(), texts], objects, Buffer.alloc(LIMIT)])
+      expect(() => encode(value, name)).to.throw(/^it takes at least \d+ bytes, and the limit is 4 MiB/);
+  });
+
+  it('may reach the limit, also by equal strings that are stored once', () => {
+    expect(encode(Array(LIMIT / 2 - 1).fill(0), name)).to.have.length(LIMIT - 1);
+    for (const other of [new Set(), new Date(0)])
+      expect(encode([other, Array(100).fill(text)], name)).to.have.length.below(2 * text.length);
   });
 });

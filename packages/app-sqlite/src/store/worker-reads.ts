@@ -9,6 +9,8 @@ import { Thread, type ThreadData, type ThreadRequest } from './thread.js';
 const MAX_WAITING = 1_000;
 /** Milliseconds after which a running statement is logged. */
 const SLOW_STATEMENT = 10_000;
+/** What V8 needs for a row, a cell and a blob, beside their contents. */
+const [ROW_BYTES, CELL_BYTES, BLOB_BYTES] = [64, 32, 192];
 
 interface Read {
   readonly request: ThreadRequest;
@@ -189,14 +191,26 @@ export class WorkerReads {
 /** Reads page by page, so that a large result does not block this thread. Undefined if the query ends first. */
 async function readRows(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<unknown[] | undefined> {
   const rows: unknown[] = [];
+  let bytes = 0;
   for (let page = await thread.run(read.request); ; page = await thread.run({ page: 'next' })) {
     for (const row of page) rows.push(read.shape(row));
     if (!thread.hasMore) return rows;
-    limit?.checkHeap();
+    for (const row of page) bytes += bytesOf(row);
+    limit?.checkSize(bytes);
     if (isAbandoned(read)) break;
   }
   await thread.run({ page: 'stop' });
   return undefined;
+}
+
+/** An estimate, because the program allocates too while the thread reads. A character may take two bytes. */
+function bytesOf(row: readonly SqlValue[]): number {
+  let bytes = ROW_BYTES;
+  for (const value of row)
+    bytes +=
+      CELL_BYTES +
+      (typeof value === 'string' ? 2 * value.length : value instanceof Uint8Array ? BLOB_BYTES + value.length : 0);
+  return bytes;
 }
 
 /** Aborts the query if its caller no longer waits. */

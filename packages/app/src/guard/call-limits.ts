@@ -126,6 +126,22 @@ export class CallLimits {
     if (notice !== undefined) this.#addIncident(call, 'passed');
   }
 
+  /**
+   * Runs lol's work for a call that has returned: the encoding of its result and its rows. That must not be thrown at,
+   * but it is announced and ended as the call would be.
+   */
+  watch<T>(limited: LimitedCall, work: () => T): T {
+    const subject = this.#subjectOf(limited);
+    if (subject.limit === Infinity) return work();
+    const outer = this.#watchdog.running;
+    this.#watchdog.running = { subject, index: limited.index ?? 0, input: hashOfInput(limited) };
+    try {
+      return work();
+    } finally {
+      this.#watchdog.running = outer;
+    }
+  }
+
   /** Limits a query that occupies a worker thread. */
   limitThread(query: LimitedCall, fail: (error: AppError) => void): ThreadLimit | undefined {
     const limit = this.#deps.limits.worker;
@@ -139,8 +155,8 @@ export class CallLimits {
     };
     let timer = setTimeout(() => stop('time'), limit);
     return {
-      checkHeap: () => {
-        if ((heap ??= new HeapBudget()).isExceeded) stop('memory');
+      checkSize: (bytes) => {
+        if (bytes > (heap ??= new HeapBudget()).bytes) stop('memory');
       },
       end: () => clearTimeout(timer),
     };
@@ -154,8 +170,13 @@ export class CallLimits {
     if (this.#watchdog.running !== undefined) return;
     this.#watchdog.running = { subject: this.#subjectOf(call), index: 0, input: hashOfInput(call) };
     // Only an endless callback matters. A tick that a microtask queues runs after the last microtask.
-    queueMicrotask(() => process.nextTick(() => (this.#watchdog.running = undefined)));
+    queueMicrotask(() => process.nextTick(this.endCallbacks));
   }
+
+  /** Call it once a query's promise has settled, because the next callbacks may be its caller's. */
+  readonly endCallbacks = (): void => {
+    this.#watchdog.running = undefined;
+  };
 
   /** Each later run of these schemas has the limit of a command. */
   limitSchemas(schemas: Schemas): void {

@@ -78,8 +78,8 @@ export interface QueryLimits {
 }
 
 export interface ThreadLimit {
-  /** Aborts the query if its rows are about to fill the heap. */
-  checkHeap(): void;
+  /** Aborts the query if rows of that many bytes would nearly fill the heap. */
+  checkSize(bytes: number): void;
   /** Call it when the thread is free again. */
   end(): void;
 }

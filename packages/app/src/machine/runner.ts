@@ -106,11 +106,14 @@ export class Runner {
           this.bugs?.ofPromise(name, error, info);
         },
       );
-      const response = this.#encodeResult(limited, synchronous(result, 'the command', name));
-      if (info.storesResult === true) checkStorable(response, name);
-      if (scope.lacksOrdering) this.#withoutOrdering(name, info);
-      const state = call.commit?.(transaction, scope, response) ?? this.commit(transaction, contents, scope, info.key);
-      done = { state, response, scope };
+      done = this.#watched(limited, () => {
+        const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
+        if (info.storesResult === true) checkStorable(response, name);
+        if (scope.lacksOrdering) this.#withoutOrdering(name, info);
+        const state =
+          call.commit?.(transaction, scope, response) ?? this.commit(transaction, contents, scope, info.key);
+        return { state, response, scope };
+      });
     } catch (thrown) {
       const error = call.engine === undefined ? thrown : statementError(thrown);
       if (kind === 'command') this.bugs?.ofCall(kind, name, error, index);
@@ -158,7 +161,8 @@ export class Runner {
       throw callerError(error, 'QUERY_FAILED');
     };
     const limited: LimitedCall = { kind: 'query', name, code: run, input: call.input };
-    const encoded = (result: unknown): string => this.#encodeResult(limited, result);
+    const encoded = (result: unknown): string =>
+      this.#watched(limited, () => encode(result, () => `the result of ${name}`));
     if (engine !== undefined)
       query.limits = {
         ofThread: () => this.#limitThread(limited, query),
@@ -178,8 +182,10 @@ export class Runner {
         },
       );
       // A database may run a statement in another thread.
-      if (engine !== undefined && result instanceof Promise)
-        return query.settleWith(result.then(encoded).catch(fail), () => this.query(app, stored, call));
+      if (engine !== undefined && result instanceof Promise) {
+        const settled = result.then(encoded).catch(fail).finally(this.limits?.endCallbacks);
+        return query.settleWith(settled, () => this.query(app, stored, call));
+      }
       return encoded(synchronous(result, 'the query', name));
     } catch (error) {
       return fail(error);
@@ -189,10 +195,9 @@ export class Runner {
     }
   }
 
-  /** A large result can take longer than its call, so it has the same limit again. */
-  #encodeResult(call: LimitedCall, result: unknown): string {
-    const work = (): string => encode(result, () => `the result of ${call.name}`);
-    return typeof result === 'object' && call.kind !== 'loggedCommand' ? this.limited(call, work) : work();
+  /** See `CallLimits.watch`. */
+  #watched<T>(call: LimitedCall, work: () => T): T {
+    return this.limits === undefined ? work() : this.limits.watch(call, work);
   }
 
   #limitThread(call: LimitedCall, query: PendingQuery): ThreadLimit | undefined {

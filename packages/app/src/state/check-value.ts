@@ -1,9 +1,14 @@
 import { types } from 'node:util';
 import { invalidValue } from '../errors.js';
-import { checkDeadline } from '../guard/deadline.js';
 
 /** @limit Levels of nesting in a value. A fixed limit keeps the recursive codec independent of a node's stack size. */
 const MAX_DEPTH = 100;
+
+/**
+ * @limit Characters of one encoded value, such as a row or a result. A larger one gets `INVALID_VALUE`. A snapshot
+ * handles a value in one step, so this bounds the duration of a step.
+ */
+export const MAX_VALUE_LENGTH = 4 * 1024 * 1024;
 
 /** For each object that a command stores: the row or state that holds it. */
 export type Owners = Map<object, ValueCheck>;
@@ -23,16 +28,30 @@ export function showLazyState(this: object): object {
   return Object.fromEntries(Object.entries(this));
 }
 
-/** Checks that the codec can restore one value exactly, and finds out whether JSON can. */
+/** @param bytes such as "5000000". */
+export function tooLarge(name: string, bytes: string, isOfState: boolean): Error {
+  const advice = isOfState ? 'split it into rows of a Table' : 'split it over several calls';
+  return invalidValue(`${name} takes ${bytes} bytes, and the limit is 4 MiB: ${advice}`);
+}
+
+/**
+ * Checks that the codec can restore one value exactly, and finds out whether JSON can. It stops at a value that no
+ * encoding can fit, because encoding that could take seconds, or fill the heap.
+ */
 export class ValueCheck {
-  /** The characters of all strings so far. JSON takes at least as many. */
-  textLength = 0;
   #hasDates = false;
   /** Whether the value has anything else that JSON does not restore. */
   #hasOthers = false;
   readonly #name: () => string;
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
+  readonly #isOfState: boolean;
+  /** The characters that each encoding needs at least. */
+  #minLength = 0;
+  /** Those of all strings. JSON needs them, but devalue stores equal strings once. */
+  #stringLength = 0;
+  /** The strings from the one on with which `#stringLength` has exceeded the limit. */
+  #laterStrings: Set<string> | undefined;
 
   /**
    * @param name names the value in error messages.
@@ -41,6 +60,7 @@ export class ValueCheck {
   constructor(name: () => string, owners?: Owners) {
     this.#name = name;
     this.#owners = owners;
+    this.#isOfState = owners !== undefined;
   }
 
   /** Whether JSON restores the value. Valid after `visit`. */
@@ -55,7 +75,27 @@ export class ValueCheck {
 
   /** @throws {AppError} `INVALID_VALUE`, with the path of the part that cannot be restored. */
   visit(value: unknown): void {
-    if (this.#countsAsJson(value)) return;
+    this.#visit(value);
+    if (this.isJson) this.#checkLength(this.#stringLength);
+  }
+
+  #checkLength(length: number): void {
+    if (length > MAX_VALUE_LENGTH) throw tooLarge(this.#name(), `at least ${Math.floor(length)}`, this.#isOfState);
+  }
+
+  /** Whether the value is a primitive that JSON restores. It also counts the length of a string. */
+  #visitJsonPrimitive(value: unknown): boolean {
+    if (typeof value !== 'string')
+      return typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0));
+    this.#stringLength += value.length;
+    if (this.#stringLength <= MAX_VALUE_LENGTH || this.#laterStrings?.has(value) === true) return true;
+    (this.#laterStrings ??= new Set()).add(value);
+    this.#checkLength((this.#minLength += value.length));
+    return true;
+  }
+
+  #visit(value: unknown): void {
+    if (this.#visitJsonPrimitive(value)) return;
     switch (typeof value) {
       case 'number':
       case 'undefined':
@@ -68,14 +108,6 @@ export class ValueCheck {
       default:
         this.#refuse(`is a ${typeof value}, which cannot be stored`);
     }
-  }
-
-  /** Whether the value is a primitive that JSON restores. It adds a string to `textLength`. */
-  #countsAsJson(value: unknown): boolean {
-    if (typeof value !== 'string')
-      return typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0));
-    this.textLength += value.length;
-    return true;
   }
 
   /** Records the owner of an object. Returns false if this value has the object already. */
@@ -94,7 +126,6 @@ export class ValueCheck {
   }
 
   #visitObject(object: object): void {
-    checkDeadline();
     if (this.#path.length >= MAX_DEPTH) this.#refuse(`is nested more than ${MAX_DEPTH} levels deep`);
     if (isPlainObject(object)) {
       this.#visitProperties(object);
@@ -110,7 +141,8 @@ export class ValueCheck {
     if (kind === 'Date') this.#hasDates = true;
     else this.#hasOthers = true;
     if (prototype === null) this.#visitProperties(object);
-    else if ((kind === 'Uint8Array' || kind === 'Buffer') && types.isUint8Array(object)) return;
+    else if ((kind === 'Uint8Array' || kind === 'Buffer') && types.isUint8Array(object))
+      this.#checkLength((4 / 3) * object.length);
     else if (kind === 'Map' && types.isMap(object)) this.#visitItems(object, kind, [...object].flat());
     else if (kind === 'Set' && types.isSet(object)) this.#visitItems(object, kind, [...object]);
     else if (kind === 'Date' && types.isDate(object)) this.#visitItems(object, kind, []);
@@ -134,12 +166,14 @@ export class ValueCheck {
     }
     for (const key of Object.getOwnPropertyNames(object)) {
       const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
-      if (property.enumerable === true && key !== '__proto__' && this.#countsAsJson(property.value)) continue;
+      // Two quotes, a colon and a value.
+      this.#checkLength((this.#minLength += key.length + 4));
+      if (property.enumerable === true && key !== '__proto__' && this.#visitJsonPrimitive(property.value)) continue;
       this.#path.push(key);
       if (key === '__proto__') this.#refuse('is not allowed as a key: use a Map or a Table');
       if (!('value' in property)) this.#refuse('is a getter or setter, which cannot be stored: use a query');
       if (property.enumerable !== true) this.#refuse('is not enumerable, which cannot be stored');
-      this.visit(property.value);
+      this.#visit(property.value);
       this.#path.pop();
     }
     if (symbols.length > 0) this.#refuse('has a symbol as a key, which cannot be stored');
@@ -151,12 +185,14 @@ export class ValueCheck {
     const last = keys.at(-1);
     if (last !== undefined && !(String(Number(last) >>> 0) === last && Number(last) < array.length))
       this.#refuse(`is an array with the property ${JSON.stringify(last)}, which cannot be stored`);
+    // A value and a comma.
+    this.#checkLength((this.#minLength += 2 * keys.length));
     const isDense = keys.length === array.length;
     if (!isDense) this.#hasOthers = true;
     for (let i = 0; i < keys.length; i++) {
       const index = isDense ? i : Number(keys[i]);
       this.#path.push(index);
-      this.visit(array[index]);
+      this.#visit(array[index]);
       this.#path.pop();
     }
   }
@@ -167,7 +203,8 @@ export class ValueCheck {
       this.#refuse(`is a ${kind} with the property ${JSON.stringify(property)}, which cannot be stored`);
     if (items.length === 0) return;
     this.#path.push(`(in the ${kind})`);
-    for (const item of items) this.visit(item);
+    this.#checkLength((this.#minLength += 2 * items.length));
+    for (const item of items) this.#visit(item);
     this.#path.pop();
   }
 

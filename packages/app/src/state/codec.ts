@@ -1,14 +1,6 @@
 import { types } from 'node:util';
 import { parse, stringify } from 'devalue';
-import { invalidValue } from '../errors.js';
-import { hasDeadline } from '../guard/deadline.js';
-import { isPlainObject, type Owners, ValueCheck } from './check-value.js';
-
-/**
- * @limit Characters of one encoded value, such as a row or a result. A larger one gets `INVALID_VALUE`. A snapshot
- * handles a value in one step, so this bounds the duration of a step.
- */
-export const MAX_VALUE_LENGTH = 4 * 1024 * 1024;
+import { isPlainObject, MAX_VALUE_LENGTH, type Owners, tooLarge, ValueCheck } from './check-value.js';
 
 /** Precedes the output of devalue. No JSON text begins with it. */
 const DEVALUE = '~';
@@ -38,9 +30,6 @@ const REVIVERS = {
 export function encode(value: unknown, name: () => string, owners?: Owners): string {
   const check = new ValueCheck(name, owners);
   check.visit(value);
-  // No deadline can stop the text from filling the heap. Logged commands must keep their released message.
-  if (hasDeadline() && check.isJson && check.textLength > MAX_VALUE_LENGTH)
-    throw tooLarge(`at least ${check.textLength}`, name, owners);
   return checkLength(encodeChecked(value, check), name, owners);
 }
 
@@ -52,13 +41,8 @@ export function encodeChecked(value: unknown, check: ValueCheck): string {
 
 /** @returns the text. @throws {AppError} `INVALID_VALUE` */
 export function checkLength(text: string, name: () => string, owners: Owners | undefined): string {
-  if (text.length > MAX_VALUE_LENGTH) throw tooLarge(String(text.length), name, owners);
+  if (text.length > MAX_VALUE_LENGTH) throw tooLarge(name(), String(text.length), owners !== undefined);
   return text;
-}
-
-function tooLarge(bytes: string, name: () => string, owners: Owners | undefined): Error {
-  const advice = owners === undefined ? 'split it over several calls' : 'split it into rows of a Table';
-  return invalidValue(`${name()} takes ${bytes} bytes, and the limit is 4 MiB: ${advice}`);
 }
 
 /** Whether an encoded value is JSON, or empty. */

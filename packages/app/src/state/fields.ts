@@ -1,6 +1,6 @@
 import { invalidValue } from '../errors.js';
-import { type Owners, ValueCheck } from './check-value.js';
-import { decode, encode, isJson, MAX_VALUE_LENGTH } from './codec.js';
+import { MAX_VALUE_LENGTH, type Owners, ValueCheck } from './check-value.js';
+import { decode, encode, isJson } from './codec.js';
 import { hashEncoded, hashText } from './digest.js';
 
 export type FieldValues = Record<string, unknown>;

@@ -1,10 +1,11 @@
 import { rm } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, dateOfEntry, hasDatabase, type RestorePlan } from '@lolraft/app/internal';
+import { type DatabaseDeclaration, dateOfEntry, hasDatabase, type RestorePlan, versionOf } from '@lolraft/app/internal';
 import type { ReplayApp } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
+import type { Network } from '../node/network.js';
 import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
@@ -136,7 +137,17 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     await node.close();
     throw error;
   }
+  if (versionOf(options.app).timeLimits.query !== Infinity && !maySendNotices(node.network)) options.log(NO_NOTICES);
   return new DeclaredNode(node, app, options);
+}
+
+const NO_NOTICES =
+  'a slow call can block one node after the other, because this node may not notify the members of it: use TLS, or ' +
+  'give its credential the role admin (docs/reference/bugs.md)';
+
+function maySendNotices({ peers, security: { access, identifiesMembers, ownToken } }: Network): boolean {
+  if (peers.length === 0 || access === undefined || identifiesMembers) return true;
+  return (ownToken?.role ?? access.anonymous) === 'admin';
 }
 
 /** Milliseconds between status polls while a node loads its data. */

@@ -18,7 +18,8 @@ const CLEAR_SAMPLES = 4;
 const TEXTS = {
   eventLoop:
     'its event loop was blocked within the last 10 seconds, which delays calls, writes and heartbeats: find the ' +
-    'long synchronous work in its log or with a profile, and split it or move it to a worker thread (docs/process.md)',
+    'long synchronous work in its log or with a profile, and split it or move it to a worker thread. Or the ' +
+    'process lacks processor time (docs/process.md)',
   threadPool:
     "the thread pool of its process is full, so the log's writes wait: run fewer hashes, compressions, lookups and " +
     'file operations at a time, or raise UV_THREADPOOL_SIZE (docs/process.md). If the program runs none, check ' +

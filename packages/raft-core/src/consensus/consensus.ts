@@ -216,7 +216,9 @@ export class Consensus {
   /** @internal See `AppHost.postponeElection`. It is no contact with the leader: rule 9 is not affected. */
   postponeElection(now: number): void {
     const s = this.#s;
-    if (s.leadership !== undefined || s.atRest) return;
+    // Further calls must not keep a leader that sends no heartbeats.
+    const isRecent = now - (s.leaderContact ?? -Infinity) < s.options.electionTimeoutMin;
+    if (s.leadership !== undefined || s.atRest || !isRecent) return;
     armElection(s);
     s.electionAt += now - s.now;
   }

@@ -71,7 +71,7 @@ export interface AppHost {
    */
   threadCalls?(method: ThreadMethod): () => readonly ThreadCall[];
 
-  /** @internal Restarts the election timer, if the leader runs on the host of `member`. */
+  /** @internal Restarts the election timer, if the leader runs on the host of `member`, and is not overdue. */
   postponeElection?(member: NodeId): void;
 
   /** @internal The size of the largest payload that `write` accepts. */

@@ -70,6 +70,7 @@ describe('a call that blocks its node', function () {
     it(`is refused with ${JSON.stringify(options)}`, async () => {
       await using service = await startService('blocking', IDS, options);
       await expectOneNode(service, 'query', (file) => failure(service.client.queries.blockQuery(file)));
+      expect(service.output()).not.to.include('may not notify');
     });
 
   it('cannot be announced without the role admin', async () => {
@@ -79,7 +80,7 @@ describe('a call that blocks its node', function () {
     await until(() => service.output().includes('needs the role admin'), service.output);
     writeFileSync(file, '');
     await Promise.allSettled([result]);
-    expect(service.output()).not.to.include('so this node refuses');
+    expect(service.output()).to.include('may not notify the members').and.not.to.include('so this node refuses');
   });
 
   it('ends only that process if it never returns, and is logged with its stack', async () => {
