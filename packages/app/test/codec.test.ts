@@ -145,7 +145,7 @@ describe('the size of a value', () => {
   const text = 'a'.repeat(1_000_000);
 
   it('is refused before the encoding, if no encoding can fit', () => {
-    const texts = Array.from({ length: 12 }, (_, number) => number + text);
+    const texts = Array.from({ length: 12 }, (_, number) => `${number}${text}`);
     const objects = Array.from({ length: 30_000 }, () => ({ [text.slice(0, 200)]: 1 }));
     for (const value of [Array(5).fill(text), [new Set(), texts], objects, Buffer.alloc(LIMIT)])
       expect(() => encode(value, name)).to.throw(/^it takes at least \d+ bytes, and the limit is 4 MiB/);
