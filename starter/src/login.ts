@@ -19,7 +19,7 @@ const lastTwo: Promise<Buffer>[] = []; // Two hashes run at a time, because lol'
 async function hash(password: string, salt: string = randomUUID()) {
   const run = () => promisify<string, string, number, object, Buffer>(scrypt)(password, salt, 32, { p: 5 });
   lastTwo.push(Promise.allSettled(lastTwo.splice(0, lastTwo.length - 1)).then(run));
-  return `${salt}:${(await lastTwo.at(-1)!).toString('hex')}`;
+  return `${salt}:${(await (lastTwo.at(-1) as Promise<Buffer>)).toString('hex')}`;
 }
 
 /** Returns the signed value of the cookie, or null if the name or the password is wrong. */
