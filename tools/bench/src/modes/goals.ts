@@ -141,10 +141,9 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   },
   async limits(options) {
     const titles = ['calls/s', 'with time limits', 'without'] as const;
-    const measure = async (what: string, module: string, load: Partial<BenchOptions> = {}): Promise<Row[]> => {
+    const measure = (what: string, module: string, load: Partial<BenchOptions> = {}): Promise<Row[]> => {
       const sides: [Side, Side] = [moduleSide(module), moduleSide(`${module}-unlimited`)];
-      // The difference is smaller than the machine's noise, so both get the load at once.
-      return rateRows(titles, what, await compare(sides, { ...options, concurrency: [256, 1], ...load }, 'rate', true));
+      return rates(titles, what, sides, { ...options, concurrency: [256, 1], ...load });
     };
     await prepareSqlite();
     const inSqlite = { snapshots: 0, concurrency: [16], startOptions: { sqlite: SQLITE_BINDING } };
