@@ -57,6 +57,27 @@ export const layers = {
     ...['snapshot-fs', 'snapshot-s3', 'raft-metrics', 'node'],
   ],
 };
+/**
+ * For a package with layers of its own: the folders and files of its src, the lowest first. Each may import only
+ * those of earlier lines.
+ */
+export const innerLayers = {
+  app: [
+    ['errors', 'deadline', 'handler-errors', 'watch-protocol', 'parts'],
+    ['dropped-promises', 'tracing'],
+    ['state'],
+    ['declaration', 'status', 'key-functions'],
+    ['schema', 'manifest', 'time-limits', 'declared-migrations'],
+    ['define-app', 'dropped-fields', 'guard'],
+    ['machine'],
+    ['task-list', 'group', 'live'],
+    ['calls', 'changes', 'client'],
+    ['inspect'],
+    ['host'],
+    ['shards', 'dev'],
+    ['index', 'internal', 'client-internal'],
+  ],
+};
 /** Files that may import one package more. The entry point for browsers does not load them. */
 const nodeOnly = { 'kvs-client/src/connect.ts': 'transport-ws', 'lock-client/src/connect.ts': 'transport-ws' };
 /** Libraries whose objects cross packages. Only the owner may import each, so that a program has one copy. */
@@ -72,6 +93,14 @@ function allowedFor(name) {
         : pattern.endsWith('*') && name.startsWith(pattern.slice(0, -1)),
     )?.[1];
   return entry ?? [];
+}
+
+/** Whether one file of a package may import another. Both are paths from the package's folder. */
+function goesDown(name, from, to) {
+  const [source, target] = [from, to].map((file) => file.split(/[/.]/)[1]);
+  const levelOf = (part) => innerLayers[name].findIndex((parts) => parts.includes(part));
+  if (!Object.hasOwn(innerLayers, name) || source === target) return true;
+  return levelOf(target) !== -1 && levelOf(target) < levelOf(source);
 }
 
 /** Calls back for every specifier that a file imports, in whatever form. */
@@ -114,6 +143,7 @@ const layering = {
       outside: "'{{specifier}}' leaves the package: import other packages by name.",
       bare: "raft-core imports nothing: neither 'node:' modules nor packages.",
       layer: "{{name}} may not import '{{specifier}}': imports only go down.",
+      inner: "'{{specifier}}' is not below this file: imports only go down. See innerLayers in lint-plugin.mjs.",
       deep: "'{{specifier}}' reaches into another package: import what its exports give.",
       undeclared: "'{{specifier}}' is not in the {{kind}} of this project's package.json.",
       copy:
@@ -142,6 +172,7 @@ const layering = {
         } else if (isSource && !inside.startsWith('src/')) report('outside');
         else if (project.file.startsWith('src/consensus/') && name === 'raft-core' && inside.startsWith('src/node/'))
           report('pure');
+        else if (isSource && group === 'packages' && !goesDown(name, project.file, inside)) report('inner');
         return;
       }
       if (name === 'raft-core' && isSource) return report('bare');

@@ -64,7 +64,7 @@ describe('named migrations in SQLite', function () {
     const [fragment, commit] = await leader.record(AbortSignal.abort());
     await leader.apply([fragment!]);
     expect(leader.engine.apply([commit!])).to.be.an('array');
-    expect(leader.replica.requests.build.fits).to.equal(true);
+    expect(leader.replica.modes.changes.build.fits).to.equal(true);
   });
 
   it('end at a close, and are applied with their record after the next start', async () => {

@@ -10,14 +10,14 @@ import type {
   ReplicationOptions,
   Schemas,
 } from './declaration.js';
-import { idsOf, type NamedMigration, readMigrations } from './changes/declared-migrations.js';
+import { idsOf, type NamedMigration, readMigrations } from './declared-migrations.js';
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf, readsClockOrRandom, withClockOrRandom } from './manifest.js';
 import { isSchema } from './schema.js';
 import { hasDatabase, type SqlStep } from './state/database.js';
 import { storeState } from './state/stored-state.js';
 import { Tracing, type TracingOptions } from './tracing.js';
-import { type CheckedTimeLimits, readTimeLimits } from './guard/time-limits.js';
+import { type CheckedTimeLimits, readTimeLimits } from './time-limits.js';
 
 /** One version of an app, with the link to the version before it. */
 export interface Version {

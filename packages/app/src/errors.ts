@@ -106,3 +106,9 @@ export function synchronous<T>(result: T, what: string, name: string): Exclude<T
   promise.then(undefined, () => undefined);
   throw bugError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);
 }
+
+/** For a caller whose code is older than the cluster's. @param code names the cluster's code. */
+export function unknownFunction(kind: 'command' | 'query', name: string, code: string): AppError {
+  const message = `the cluster runs ${code}, which has no ${kind} ${name.slice(0, 128)}: update the client`;
+  return new AppError(`UNKNOWN_${kind.toUpperCase()}`, message);
+}

@@ -1,7 +1,7 @@
 // For other lol packages only. This API is not stable.
 export { isDeclaredApp, versionOf } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
-export type { LocalReport } from './host/call-counts.js';
+export type { LocalReport } from './group/call-counts.js';
 export { Workers } from './host/workers.js';
 export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
 export { type BackupContents, encodeBackup } from './machine/backup.js';
@@ -16,7 +16,7 @@ export { Runner } from './machine/runner.js';
 export { isPlainObject } from './state/check-value.js';
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, isBug, synchronous } from './errors.js';
-export type { AppClock } from './host/leader.js';
+export type { AppClock } from './group/leader.js';
 export { findMigrationError } from './calls/upgrade.js';
 export {
   decodeMessage,
@@ -50,14 +50,13 @@ export type {
   MigrationStep,
   RecordedTransaction,
   RunningQuery,
-  ThreadLimit,
   StateTransaction,
   StoredCopy,
 } from './machine/engine.js';
 export { DATABASE, type Meta } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
 export { hasDatabase, SCHEMA_FIELD, type SqlStep } from './state/database.js';
-export { checkMigrationOrder } from './changes/declared-migrations.js';
+export { checkMigrationOrder } from './declared-migrations.js';
 export { textsOf } from './state/tree.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
@@ -66,7 +65,7 @@ export { TaskCalls } from './client/task-calls.js';
 export type { EncodedPage } from './task-list.js';
 export { MAX_FAILURES } from './host/task-reports.js';
 export { assignShardKeys } from './shards/assign-keys.js';
-export { type KeyFunctions, shardKeyOfCall } from './shards/shard-keys.js';
+export { type KeyFunctions, shardKeyOfCall } from './key-functions.js';
 export { ShardReplica } from './shards/shard-replica.js';
 export { checkShardable, hasEffects, refuseLead } from './shards/shard-runner.js';
 export type { Positioned } from './client/own-writes.js';
@@ -89,13 +88,14 @@ export {
   type LogQuery,
   type LogRecord,
 } from './inspect/protocol.js';
-export { wrongClockText } from './host/clocks.js';
+export { wrongClockText } from './group/clocks.js';
 export { MAX_PAGE } from './task-list.js';
 export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
 export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
+export type { ThreadLimit } from './guard/call-limits.js';
 export { Incidents } from './guard/incidents.js';
 export { noticeService } from './guard/notices.js';
-export { checkDeadline, hasDeadline, setDeadline } from './guard/deadline.js';
+export { checkDeadline, hasDeadline, setDeadline } from './deadline.js';
 export { Watchdog } from './guard/watchdog.js';

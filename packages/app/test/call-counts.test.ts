@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { ErrorCounts } from '../src/host/error-counts.js';
+import { ErrorCounts } from '../src/group/error-counts.js';
 import { FailedEntries } from '../src/inspect/failed-entries.js';
 import { AppError, defineApp } from '../src/index.js';
 import { TestLog, thrown } from './support/log.js';

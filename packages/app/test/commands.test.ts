@@ -263,7 +263,7 @@ describe('input', () => {
       encodeMessage({ ...request, name: 'constructor', version: 0 }),
       encodeMessage({ ...request, name: 7 }),
       encodeMessage({ ...request, app: 'bank' }, '{"cents":1}'),
-      Uint8Array.from(log.replica.requests.entry({ type: 'resume' })),
+      Uint8Array.from(log.replica.entries.own({ type: 'resume' })),
     ];
     for (const payload of payloads)
       expect(thrown(() => log.replica.requests.prepare(payload)).outcome).to.equal('not_applied');

@@ -168,9 +168,9 @@ describe('an idempotency key', () => {
     await using cluster = new AppCluster(counter(), 1);
     await cluster.start(['n1']);
     const formats: unknown[] = [];
-    const { requests } = cluster.node('n1').replica;
+    const { requests, entries } = cluster.node('n1').replica;
     const original = requests.prepare.bind(requests);
-    requests.prepare = (payload) => (requests.isOwnEntry(payload) || formats.push(payload[2]), original(payload));
+    requests.prepare = (payload) => (entries.isOwn(payload) || formats.push(payload[2]), original(payload));
     await cluster.client.commands.add();
     await cluster.client.commands.add(undefined, { idempotencyKey: 'a' });
     expect([...new Set(formats)]).to.deep.equal([1, 2]);

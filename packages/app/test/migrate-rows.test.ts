@@ -32,7 +32,7 @@ describe('migrateRows', () => {
     const { log, upgrade } = paused(app);
     log.machine.calls.migrate(log.machine.latest, true).next();
     expect([calls, log.query('row', 1)]).to.deep.equal([32, { n: 1 }]);
-    const payload = log.replica.requests.entry(upgrade);
+    const payload = log.replica.entries.own(upgrade);
     log.replica.app.applyInSteps!([{ index: 3, term: 1, time: 0, payload }]).next();
     expect(calls).to.equal(64);
     log.append(payload);

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { AppHost } from '@lolraft/raft-core';
 import { expect } from 'chai';
-import type { AppClock } from '../src/host/leader.js';
+import type { AppClock } from '../src/group/leader.js';
 import { Scheduler } from '../src/host/scheduler.js';
 import { Workers } from '../src/host/workers.js';
 import { defineApp, effect } from '../src/index.js';
@@ -50,10 +50,11 @@ class Leaders {
     const { signal } = this.#term;
     const write = (payload: Uint8Array) => Promise.resolve(log.append(payload)).then(() => log.responses.at(-1));
     const host = { clock: this.#clock, write } as Partial<AppHost> as AppHost;
-    const { machine, requests } = log.replica;
+    const { machine, entries } = log.replica;
     new Scheduler({
       machine,
-      requests,
+      entries,
+      mode: () => log.replica.mode,
       host,
       clock: this.#clock,
       log: () => undefined,

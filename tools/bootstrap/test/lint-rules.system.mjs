@@ -71,6 +71,14 @@ describe('lint rules', () => {
       ['cli/src', `export { rename } from 'node:fs/promises';`, 'no-restricted-imports'],
       ['cli/src', `export { rename } from '@lolraft/storage-kit/internal';`, ok],
     ],
+    'layers within a package': [
+      ['app/src/host', `import '../changes/deploy.js';\nimport './lead.js';`, ok],
+      ['app/src/changes', `import '../host/replica.js';`, layering],
+      ['app/src/changes', `export type Log = import('../calls/call-log.js').CallLog;`, layering],
+      ['app/src/state', `import '../define-app.js';`, layering],
+      ['app/src/unlisted', `import '../errors.js';`, layering],
+      ['app/src/host', `import '../unlisted/file.js';`, layering],
+    ],
     layers: [
       ['examples/test', `import '../../packages/raft-core/src/index.js';`, layering],
       ['raft-core/src', `import * as long from 'long';\nexport { long };`, layering],

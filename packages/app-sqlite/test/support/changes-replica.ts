@@ -53,9 +53,9 @@ export class ChangesReplica extends TestReplica {
 
   /** Tries the pending migrations, and returns the entries that apply them. */
   async record(signal: AbortSignal = new AbortController().signal): Promise<AppliedCommand[]> {
-    const { machine, requests } = this.replica;
+    const { machine, modes } = this.replica;
     await this.apply([this.#entry(1, { type: 'beginMigration', build: '', ...STAMP })]);
-    const migrations = requests.build.plan.pending;
+    const migrations = modes.changes.build.plan.pending;
     const text = await this.engine.recordMigrations(
       migrations.map(({ name }) => name),
       STAMP,

@@ -26,7 +26,8 @@ import { hasSchema, isSameVersion, isTablePath, type Manifest, missingFrom } fro
 import { hasDatabase } from '../state/database.js';
 import { NO_STATE, splitFields, type StoredState, storeState } from '../state/stored-state.js';
 import { decodeInitialState } from './initial-state.js';
-import { classVersionOf, databaseSteps, rulesFor } from './versions.js';
+import { databaseSteps, migrate } from './migrate.js';
+import { classVersionOf, rulesFor } from '../machine/versions.js';
 
 /** Characters from which fields are worth splitting. Smaller ones leave the way back to an older build open. */
 const SPLIT_LENGTH = 200;
@@ -46,6 +47,15 @@ const CLASS_DATA =
   'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate' +
   '. If it is a backup of shards, start the result of shardApp instead';
 
+interface CallRunner extends Runner {
+  /** On shards: replaces the function `migrate`. */
+  migrate?(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): Stepwise<StoredState>;
+}
+
+export interface CallsMachine extends ReplicatedState {
+  readonly calls: CallLog;
+}
+
 /** Applies a log of calls: it runs each command and migration with the code of the version in force. */
 export class CallLog implements Commands {
   /** Whether this node has loaded or applied any data of a class app. */
@@ -57,17 +67,17 @@ export class CallLog implements Commands {
   /** The index of the last pause whose migration has succeeded at a leader, if this run knows of it. */
   passedPause: number | undefined;
   readonly #machine: ReplicatedState;
-  readonly #runner: Runner;
+  readonly #runner: CallRunner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
   /** `#classHost` while the class app is in force; otherwise undefined. */
   #class: ReturnType<ClassVersion['host']> | undefined;
   /** The migration in memory of the present pause, which the trial and the `upgrade` entry share. */
   #migration: Migration | undefined;
 
-  constructor(machine: ReplicatedState, runner: Runner) {
+  constructor(machine: ReplicatedState) {
     this.#machine = machine;
-    this.#runner = runner;
-    this.#classHost = classVersionOf(machine.latest)?.host(runner.log);
+    this.#runner = machine.runner;
+    this.#classHost = classVersionOf(machine.latest)?.host(machine.runner.log);
     this.#class = this.#classHost;
   }
 
@@ -192,15 +202,9 @@ export class CallLog implements Commands {
     );
   }
 
-  /** See `Runner.wantsOrdering`. */
-  get wantsOrdering(): boolean {
-    return this.#runner.wantsOrdering;
-  }
-
   /** A state without declared fields is a dictionary or has only tables, and would gain nothing. */
   get wantsSplit(): boolean {
     const { isSplit, length } = this.#machine.state.fields;
-    if (this.#machine.replicatesChanges) return false;
     return !isSplit && length > SPLIT_LENGTH && this.#machine.meta.manifest?.fields.every(isTablePath) === false;
   }
 
@@ -332,13 +336,14 @@ export class CallLog implements Commands {
   #newMigration(target: Version, isTrial: boolean): Migration {
     const { manifest, pause, now } = this.#machine.meta;
     const [runner, from, draft] = [this.#runner, this.#machine.state, new TaskDraft(this.#machine.tasks)];
+    const version = manifest?.version ?? 0;
     const old = this.#class === undefined ? from : { classState: this.#class.state() };
     const engine = this.#machine.engineOf(target.app);
     if (engine === undefined) {
-      const work = runner.migrate(target, manifest?.version ?? 0, old, draft);
+      const work = runner.migrate?.(target, version, old, draft) ?? migrate(target, version, old, draft.context());
       return { from, draft, next: () => runner.withoutPromises(isTrial, () => runner.guard(() => work.next())) };
     }
-    const steps = databaseSteps(target, manifest?.version ?? 0, old, draft.context()).map(({ run, ...step }) => ({
+    const steps = databaseSteps(target, version, old, draft.context()).map(({ run, ...step }) => ({
       ...step,
       run: (database: unknown) => runner.withoutPromises(isTrial, () => run(database)),
     }));

@@ -1,14 +1,10 @@
 // The first entry has the initial state, so that a replay does not depend on the `state()` of later code.
 import type { DeclaredApp } from '../declaration.js';
+import type { InitialState } from '../machine/messages.js';
 import { hasDatabase } from '../state/database.js';
-import { type EncodedFields, Fields } from '../state/fields.js';
+import { Fields } from '../state/fields.js';
 import { type StoredState, storeState } from '../state/stored-state.js';
 import { newRowTree, textsOf } from '../state/tree.js';
-
-export type InitialState = readonly [
-  fields: EncodedFields,
-  tables: readonly [name: string, rows: [string, string][]][],
-];
 
 /** In characters. Each call before the first applied entry carries the state. A larger one gets a snapshot instead. */
 const MAX_LENGTH = 64 * 1024;

@@ -4,8 +4,10 @@ import { errorMessage, errorStack, invalidValue } from '../errors.js';
 import { CHANGES_SINCE, type UpgradeFailure } from '../machine/messages.js';
 import type { Version } from '../define-app.js';
 import { changedCommands, changedFields, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
-import { type Leader, writeEntry } from '../host/leader.js';
-import { describeMembers, type Member } from '../host/members.js';
+import { type Leader as GroupLeader, writeEntry } from '../group/leader.js';
+import type { Task } from '../machine/tasks.js';
+import type { CallsMachine } from './call-log.js';
+import { describeMembers, type Member } from '../group/members.js';
 
 /** Milliseconds between polls of the members' code descriptions. */
 const POLL_INTERVAL = 250;
@@ -21,6 +23,11 @@ const LONG_TRIAL = 100;
 const MAX_TRIALS = 9;
 /** The maximum number of log lines per term about members that the upgrade waits for. */
 const MAX_LINES = 100;
+
+interface Leader extends GroupLeader {
+  readonly machine: CallsMachine;
+  readonly workers: { readonly handles: (task: Task) => boolean };
+}
 
 type TrialDeps = Pick<Leader, 'machine' | 'log'> & Partial<Pick<Leader, 'workers'>>;
 
@@ -74,9 +81,8 @@ export class Upgrader {
   async run(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
-    const logsCalls = (): boolean => !machine.replicatesChanges;
-    if (logsCalls() && machine.rules === undefined && machine.classApp === undefined)
-      await writeEntry(leader, { type: 'init' });
+    const logsCalls = (): boolean => machine.mode !== 'changes';
+    if (machine.mode === 'calls' && machine.rules === undefined) await writeEntry(leader, { type: 'init' });
     const logged = new Set<string>();
     while (!signal.aborted && logsCalls()) {
       const { manifest, pausedFor, upgradeFailure } = machine.meta;
@@ -104,7 +110,7 @@ export class Upgrader {
   }
 
   async #pause(leader: Leader, members: readonly Member[]): Promise<void> {
-    if (leader.machine.classApp !== undefined && !this.#hasClassPassed) {
+    if (leader.machine.mode === 'class' && !this.#hasClassPassed) {
       if (!leader.machine.calls.hasClassData)
         leader.log(
           'this cluster has no data of the class app, so it begins empty. If the class has data, ' +
@@ -140,7 +146,7 @@ export class Upgrader {
     if (trial.error !== undefined) {
       this.#hasClassPassed = false;
       const failure = newFailure(leader, trial.error, members, machine.meta.upgradeFailure ?? this.#classFailure);
-      if (machine.classApp !== undefined) this.#classFailure = failure;
+      if (machine.mode === 'class') this.#classFailure = failure;
       await writeEntry(leader, { type: 'resume', failure });
     } else if (awaitedMembers(members, target, undefined).length > 0) await writeEntry(leader, { type: 'resume' });
     else if (target.replicate === 'changes') await beginChanges(leader, members);
@@ -170,16 +176,16 @@ export class Upgrader {
 
 /** Ends the log of calls, during a pause. */
 async function beginChanges(leader: Leader, members: readonly Member[]): Promise<void> {
-  const { machine, requests, log } = leader;
+  const { machine, entries, log } = leader;
   const { manifest: target, migrations } = machine.latest;
-  const { raise } = requests;
+  const { raise } = entries;
   await raise.attempt;
   if (raise.lacks(CHANGES_SINCE)) await raise.start(undefined, CHANGES_SINCE);
   if (raise.lacks(CHANGES_SINCE)) {
     const message = `a log of changes needs cluster version ${CHANGES_SINCE}: ${raise.error ?? 'it is being raised'}`;
     const failure = newFailure(leader, { message }, members, machine.meta.upgradeFailure);
     if (await writeEntry(leader, { type: 'resume', failure })) log(message);
-  } else if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.replicatesChanges)
+  } else if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.mode === 'changes')
     log(`${target.name} replicates changes now: run "raftctl compact", and then delete previous`);
 }
 

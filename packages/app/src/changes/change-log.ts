@@ -9,7 +9,6 @@ import { storeChanges } from '../state/stored-state.js';
 import { baseAfter, type Changes, decodeChanges, type Evaluated, storeTasks } from './entry.js';
 import { MigrationLog } from './migration-log.js';
 import { decodeState } from './state-codec.js';
-import type { Runner } from '../machine/runner.js';
 
 /** An entry of this leader in decoded form. The committed state then shares its rows with the working state. */
 export interface OwnEntry {
@@ -23,6 +22,10 @@ export interface OwnEntry {
   readonly statements: object | undefined;
 }
 
+export interface ChangesMachine extends ReplicatedState {
+  readonly changes: ChangeLog;
+}
+
 /** Clients send a call again after this response. */
 function staleResponse(): Uint8Array {
   return encodeError(versionPending('the state has changed before the call was committed, so it had no effect: retry'));
@@ -34,10 +37,8 @@ export class ChangeLog {
   /** By index, in order: those that are in flight. `LeaderEvaluator` adds and deletes them. */
   readonly ownEntries = new Map<number, OwnEntry>();
   readonly #machine: ReplicatedState;
-  readonly #runner: Pick<Runner, 'bugs'>;
 
-  constructor(machine: ReplicatedState, runner: Pick<Runner, 'bugs'>) {
-    this.#runner = runner;
+  constructor(machine: ReplicatedState) {
     this.#machine = machine;
     this.migrations = new MigrationLog(machine);
   }
@@ -75,7 +76,7 @@ export class ChangeLog {
       if (stateChanges !== undefined) machine.state = storeChanges(machine.state, stateChanges);
     } else if (statements !== undefined) {
       const failure = engine.applyRecorded(statements, name ?? '', info);
-      if (failure !== undefined) this.#runner.bugs?.ofEntry(name ?? '', failure, info);
+      if (failure !== undefined) machine.runner.bugs?.ofEntry(name ?? '', failure, info);
       if (failure !== undefined) return this.#fail(entry, failure, index, base);
     }
     this.migrations.discardFragments();

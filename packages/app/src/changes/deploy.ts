@@ -1,13 +1,25 @@
-import { type AppHost, type NodeId, RaftError, waitFor } from '@lolraft/raft-core';
+// Brings the leadership to the build with the most migrations, which then runs the pending ones. It waits for no
+// majority of new builds, because a rollout replaces one node at a time. It acts only by transfers, never by votes.
+//
+// A node is in one of four stages, and changes them only as `NEXT_STAGES` says:
+// - following: it does not lead. It describes its build, and notifies the leader while it has pending migrations.
+// - leading: it serves if its build fits the state, and looks for a better build.
+// - migrating: it runs all pending migrations, or none.
+// - stuck: it leads although it can neither serve nor migrate, because no other voter can. Callers get the reason.
+//
+// The rules:
+// 1. A node migrates only while it leads, with a build that has all applied migrations, and evaluates no command then.
+// 2. An attempt that ends within its term has applied all pending migrations or none.
+// 3. A leader transfers only to a better build: see `compareBuilds`. That order has no cycle, so the transfers end.
+// 4. A node is stuck only while its build cannot lead.
+import { type AppHost, invariant, type NodeId, RaftError, waitFor } from '@lolraft/raft-core';
 import { backoff, type LeadershipControl, onAbort, type SuccessorPolicy } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
-import type { Leader } from '../host/leader.js';
-import { type BuildDescription, parseDescription } from '../host/members.js';
-import type { Requests } from '../host/requests.js';
-import type { Machine } from '../machine/machine.js';
+import type { Leader } from '../group/leader.js';
+import { type BuildDescription, parseDescription } from '../group/members.js';
 import { CHANGES_SINCE } from '../machine/messages.js';
-import type { Runner } from '../machine/runner.js';
 import { hashText } from '../state/digest.js';
+import type { Build } from './build.js';
 import { migrate, returnToCalls } from './migrate.js';
 import { migrationsText, withChecksum } from './plan.js';
 
@@ -26,12 +38,17 @@ const MISSING_TTL = 60_000;
 const MAX_MISSING = 16;
 const CANNOT_LEAD = -1;
 
-interface DeployDeps {
-  readonly machine: Machine;
-  readonly requests: Requests;
-  readonly runner: Runner;
-  readonly log: (line: string) => void;
-  readonly isDraining: () => boolean;
+type Stage = 'following' | 'leading' | 'migrating' | 'stuck';
+
+const NEXT_STAGES: Readonly<Record<Stage, readonly Stage[]>> = {
+  following: ['leading'],
+  leading: ['following', 'migrating', 'stuck'],
+  migrating: ['following', 'leading'],
+  stuck: ['following', 'leading', 'migrating'],
+};
+
+interface DeployDeps extends Pick<Leader, 'machine' | 'entries' | 'log' | 'isDraining'> {
+  readonly build: Build;
 }
 
 interface Voter extends BuildDescription {
@@ -48,15 +65,13 @@ function compareBuilds(a: Fitness, b: Fitness): number {
   return b.rank - a.rank || a.missing - b.missing;
 }
 
-/**
- * Brings the leadership to the build with the most migrations, which then runs the pending ones. It waits for no
- * majority of new builds, because a rollout replaces one node at a time. It acts only by transfers.
- */
+/** The deploys of one replica, through all its terms. */
 export class Deploy implements SuccessorPolicy {
   readonly #deps: DeployDeps;
   readonly #host: AppHost;
   readonly #control: LeadershipControl | undefined;
   readonly #startedAt: number;
+  #stage: Stage = 'following';
   /** Whether this node has caught up since its start, so that its plan is not that of an old state. */
   #isCurrent = false;
   #wake: (() => void) | undefined;
@@ -76,28 +91,41 @@ export class Deploy implements SuccessorPolicy {
     this.#host = host;
     this.#startedAt = host.clock.now();
     this.#control = host.controlLeadership?.(this);
-    deps.requests.build.onNewerCaller = (missing) => {
-      this.#missedAt.delete(missing);
-      this.#missedAt.set(missing, host.clock.now());
-      for (const name of this.#missedAt.keys()) if (this.#missedAt.size > MAX_MISSING) this.#missedAt.delete(name);
-      this.#hasNewerCaller = deps.requests.build.leads;
-      this.notified();
-    };
     if (this.#control !== undefined) this.#follow(this.#control).catch((error: unknown) => host.fail?.(error));
   }
 
+  get stage(): Stage {
+    return this.#stage;
+  }
+
+  #enter(stage: Stage): void {
+    const from = this.#stage;
+    invariant(stage === from || NEXT_STAGES[from].includes(stage), () => `a deploy goes from ${from} to ${stage}`);
+    invariant(stage !== 'stuck' || !this.#deps.build.mayRun, 'a leader that can serve is stuck');
+    this.#stage = stage;
+  }
+
+  /** Call if a caller needs a command, a query or a field that this build lacks. */
+  callerNeeds(missing: string): void {
+    this.#missedAt.delete(missing);
+    this.#missedAt.set(missing, this.#host.clock.now());
+    for (const name of this.#missedAt.keys()) if (this.#missedAt.size > MAX_MISSING) this.#missedAt.delete(name);
+    this.#hasNewerCaller = this.#stage !== 'following';
+    this.notified();
+  }
+
   describe(): BuildDescription {
-    const { requests, isDraining } = this.#deps;
+    const { build, isDraining } = this.#deps;
     const canLead = this.#isCurrent && !isDraining() && this.#control?.canLead() === true;
-    const error = this.#isCurrent ? requests.build.error : undefined;
+    const error = this.#isCurrent ? build.error : undefined;
     const lacks = [...this.#missedAt.keys()];
     return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, lacks, uptime: this.#uptime, error };
   }
 
   /** Unless it is blocked, a build has a subset or a superset of the applied migrations. So their number ranks it. */
   get #rank(): number {
-    const { machine, requests } = this.#deps;
-    return requests.build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);
+    const { machine, build } = this.#deps;
+    return build.isBlocked(this.#host.clock) ? CANNOT_LEAD : (machine.latest.migrations?.length ?? 0);
   }
 
   /** What callers have lately needed. */
@@ -121,22 +149,22 @@ export class Deploy implements SuccessorPolicy {
 
   /** Call after each poll of the members, and when the state has another manifest. */
   changed(): void {
-    const { machine, requests } = this.#deps;
-    if (!machine.replicatesChanges) return;
-    if (!requests.build.mayRun || requests.build.plan.isBehind) this.notified();
-    if (this.#isCurrent && !requests.raise.lacks(CHANGES_SINCE)) this.#logOnce(requests.build.plan.conflict);
+    const { machine, build, entries } = this.#deps;
+    if (machine.mode !== 'changes') return;
+    if (!build.mayRun || build.plan.isBehind) this.notified();
+    if (this.#isCurrent && !entries.raise.lacks(CHANGES_SINCE)) this.#logOnce(build.plan.conflict);
   }
 
   async allows(target: NodeId): Promise<boolean> {
-    const { machine, requests } = this.#deps;
-    if (!machine.replicatesChanges) return true;
+    const { machine, build } = this.#deps;
+    if (machine.mode !== 'changes') return true;
     const voter = (await this.#voters()).find(({ id }) => id === target);
     const own = { rank: this.#rank, missing: this.#missing };
-    return voter !== undefined && compareBuilds(voter, own) <= 0 && requests.build.mayRun;
+    return voter !== undefined && compareBuilds(voter, own) <= 0 && build.mayRun;
   }
 
   async choose(): Promise<NodeId | undefined> {
-    return this.#deps.machine.replicatesChanges ? (await this.#voters())[0]?.id : undefined;
+    return this.#deps.machine.mode === 'changes' ? (await this.#voters())[0]?.id : undefined;
   }
 
   /** The other voters that can lead: the best build first, and then the most recently started. */
@@ -158,7 +186,7 @@ export class Deploy implements SuccessorPolicy {
   /** Catches up, and then notifies the leader until this build fits the state. */
   async #follow(control: LeadershipControl): Promise<void> {
     const host = this.#host;
-    const { build } = this.#deps.requests;
+    const { build } = this.#deps;
     for (let delay = 0; ; delay = POLL_INTERVAL) {
       await waitFor(host.clock, delay, host.signal);
       if (host.signal.aborted) return;
@@ -179,31 +207,36 @@ export class Deploy implements SuccessorPolicy {
     return this.#isCurrent;
   }
 
-  /** The work of one leader term. */
+  /** The work of one leader term. It ends early if the app returns to a log of calls. */
   async lead(leader: Leader): Promise<void> {
-    const { machine, requests, signal } = leader;
-    const { build } = requests;
-    this.#isCurrent = build.leads = true;
+    const { machine, signal } = leader;
+    this.#isCurrent = true;
     this.#failedTransfers = 0;
-    onAbort(signal, () => {
-      build.leads = build.isStuck = this.#hasNewerCaller = false;
+    this.#enter('leading');
+    const follow = (): void => {
+      this.#enter('following');
+      this.#hasNewerCaller = false;
       this.#wake?.();
-    });
+    };
+    const stopListening = onAbort(signal, follow);
     const needsStep = (): boolean => this.#isDue || signal.aborted;
-    while (!signal.aborted) {
+    while (!signal.aborted && machine.mode === 'changes') {
       this.#isDue = false;
-      if (machine.replicatesChanges) await this.#step(leader);
+      await this.#step(leader);
       if (!needsStep()) await new Promise<void>((resolve) => (this.#wake = resolve));
     }
+    stopListening();
+    if (!signal.aborted) follow();
   }
 
   async #step(leader: Leader): Promise<void> {
-    const { machine, requests, host, signal } = leader;
-    const { build, raise } = requests;
+    const { machine, entries, host, signal } = leader;
+    const { build } = this.#deps;
+    const { raise } = entries;
     // Only a new or restored cluster is below that version.
     if (raise.lacks(CHANGES_SINCE) && machine.latest.migrations === undefined) {
-      if (build.failure === undefined) await this.#attempt(leader, () => returnToCalls(leader));
-      else build.isStuck = true;
+      if (build.hasFailed) this.#enter('stuck');
+      else await this.#attempt(leader, () => returnToCalls(leader));
     } else if (raise.lacks(CHANGES_SINCE)) {
       await raise.start({ ignoresAbsent: true }, CHANGES_SINCE);
       if (raise.error !== undefined && !signal.aborted) {
@@ -216,32 +249,42 @@ export class Deploy implements SuccessorPolicy {
     else await this.#handOver(leader);
   }
 
-  async #attempt({ requests, host }: Leader, work: () => Promise<void>): Promise<void> {
-    requests.build.isStuck = false;
-    requests.build.failure = undefined;
+  async #attempt({ machine, host, signal }: Leader, work: () => Promise<void>): Promise<void> {
+    const { build } = this.#deps;
+    const { pending } = build.plan;
+    invariant(!build.mayRun, 'a migration begins while commands run');
+    this.#enter('migrating');
+    build.recordAttempt(undefined);
     try {
       await work();
     } catch (error) {
       const retryAt = host.clock.now() + backoff(FAILURE_BACKOFF, ++this.#failures);
       const stack = error instanceof Error && error.cause !== undefined ? ` ${errorStack(error.cause)}` : '';
-      this.#deps.runner.bugs?.ofWork('migration', requests.build.plan.pending.map(({ name }) => name).join(), error);
+      machine.runner.bugs?.ofWork('migration', pending.map(({ name }) => name).join(), error);
       this.#fail(errorMessage(error), retryAt, stack);
+    }
+    // A later term may have begun, and has its own stage.
+    if (!signal.aborted) {
+      invariant([0, pending.length].includes(build.plan.pending.length), 'only some pending migrations are applied');
+      this.#enter('leading');
     }
     this.notified();
   }
 
   #fail(message: string, retryAt: number, details = ''): void {
-    this.#deps.requests.build.failure = { message, retryAt };
+    this.#deps.build.recordAttempt({ message, retryAt });
     this.#deps.log(`${message}. Nothing has changed, and this node is not ready: correct it, or roll back.${details}`);
   }
 
   async #migrate(leader: Leader): Promise<void> {
-    const { machine, requests, host, log } = leader;
-    const { pending } = requests.build.plan;
+    const { machine, host, log } = leader;
+    const { build } = this.#deps;
+    const { pending, conflict } = build.plan;
+    invariant(conflict === undefined, 'a build migrates a state that conflicts with it');
     const { manifest, attempts } = machine.meta;
-    const build = String(hashText(JSON.stringify(pending.map(withChecksum))));
+    const id = String(hashText(JSON.stringify(pending.map(withChecksum))));
     const runsCode = manifest !== undefined && pending.length > 0;
-    const unfinished = runsCode && attempts?.build === build ? attempts.count : 0;
+    const unfinished = runsCode && attempts?.build === id ? attempts.count : 0;
     if (unfinished > FREE_ATTEMPTS && unfinished !== this.#waitedAfter) {
       this.#waitedAfter = unfinished;
       const message =
@@ -251,29 +294,34 @@ export class Deploy implements SuccessorPolicy {
       return;
     }
     if (runsCode) log(`commands wait for ${migrationsText(pending)}`);
-    await migrate(leader, this.#deps.runner, pending, build);
-    if (runsCode && requests.build.fits) log(`${migrationsText(pending, 'is', 'are')} applied`);
+    await migrate(leader, pending, id);
+    if (runsCode && build.fits) log(`${migrationsText(pending, 'is', 'are')} applied`);
   }
 
-  async #handOver({ requests, host, signal, isDraining }: Leader): Promise<void> {
+  async #handOver({ host, signal, isDraining }: Leader): Promise<void> {
     const hasNewerCaller = this.#hasNewerCaller;
     this.#hasNewerCaller = false;
     const [best] = await this.#voters();
     if (signal.aborted || isDraining()) return;
-    requests.build.isStuck = best === undefined && this.#rank === CANNOT_LEAD;
+    this.#enter(best === undefined && this.#rank === CANNOT_LEAD ? 'stuck' : 'leading');
     const own = { rank: this.#rank, missing: hasNewerCaller ? this.#missing : 0 };
     if (best === undefined || compareBuilds(best, own) >= 0) {
       if (hasNewerCaller) await waitFor(host.clock, POLL_INTERVAL, signal);
       return;
     }
     try {
-      await this.#control?.transfer(best.id);
+      await this.#transfer(best, own);
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       this.#logOnce(`the build of ${best.id} should lead, and cannot take over yet: ${error.message}`);
       await waitFor(host.clock, backoff(TRANSFER_BACKOFF, ++this.#failedTransfers), signal);
       this.notified();
     }
+  }
+
+  async #transfer(target: Voter, own: Fitness): Promise<void> {
+    invariant(compareBuilds(target, own) < 0, 'a leader hands over to a build that is no better');
+    await this.#control?.transfer(target.id);
   }
 
   #logOnce(line: string | undefined): void {

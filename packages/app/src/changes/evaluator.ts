@@ -1,8 +1,7 @@
 import { UnavailableError } from '@lolraft/raft-core';
 import type { EntrySlot, Evaluator } from '@lolraft/raft-core/internal';
-import type { Machine } from '../machine/machine.js';
 import { decodeMessage, type Entry, isMessage, isMigrationEntry } from '../machine/messages.js';
-import type { Runner } from '../machine/runner.js';
+import type { ChangesMachine } from './change-log.js';
 import { encodeChanges } from './entry.js';
 import { WorkingState } from './working-state.js';
 
@@ -16,8 +15,7 @@ const OF_CALLS = new Set<Entry['type']>(['pause', 'trial', 'resume', 'upgrade', 
  * applied. A database has no copy: it is rolled back after each batch, so one batch is in flight.
  */
 export class LeaderEvaluator implements Evaluator {
-  readonly #machine: Machine;
-  readonly #runner: Runner;
+  readonly #machine: ChangesMachine;
   readonly #mayRun: () => boolean;
   #working: WorkingState | undefined;
   #term = 0;
@@ -27,14 +25,13 @@ export class LeaderEvaluator implements Evaluator {
   #checkedIndex = 0;
 
   /** @param mayRun whether this build may run commands on the committed state. */
-  constructor(machine: Machine, runner: Runner, mayRun: () => boolean) {
+  constructor(machine: ChangesMachine, mayRun: () => boolean) {
     this.#machine = machine;
-    this.#runner = runner;
     this.#mayRun = mayRun;
   }
 
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined {
-    if (!isMessage(payload) || !this.#machine.replicatesChanges) return payload;
+    if (!isMessage(payload) || this.#machine.mode !== 'changes') return payload;
     this.#follow(slot);
     const { header: entry, input } = decodeMessage<Entry>(payload);
     if (isMigrationEntry(entry)) {
@@ -60,7 +57,7 @@ export class LeaderEvaluator implements Evaluator {
 
   placeholder(payload: Uint8Array): Uint8Array {
     // The cluster version may not allow an entry with changes yet.
-    if (!isMessage(payload) || !this.#machine.replicatesChanges) return payload;
+    if (!isMessage(payload) || this.#machine.mode !== 'changes') return payload;
     return encodeChanges(decodeMessage<Entry>(payload).header, {});
   }
 
@@ -104,8 +101,8 @@ export class LeaderEvaluator implements Evaluator {
   #newWorkingState({ appliedIndex, isIdle }: EntrySlot): WorkingState | undefined {
     if (!isIdle || appliedIndex < this.#lastIndex) return undefined;
     const { engine } = this.#machine;
-    if (engine === undefined) return new WorkingState(this.#machine, this.#runner);
+    if (engine === undefined) return new WorkingState(this.#machine);
     const database = engine.beginEvaluation();
-    return database && new WorkingState(this.#machine, this.#runner, database);
+    return database && new WorkingState(this.#machine, database);
   }
 }

@@ -1,9 +1,8 @@
 // The leader's side of `MigrationLog`.
 import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
 import { invalidValue } from '../errors.js';
-import { type EntryWriter, type Leader, writeEntry } from '../host/leader.js';
-import type { Runner } from '../machine/runner.js';
-import type { NamedMigration } from './declared-migrations.js';
+import { type EntryWriter, type Leader, writeEntry } from '../group/leader.js';
+import type { NamedMigration } from '../declared-migrations.js';
 import { missingFields, recordsOf } from './plan.js';
 import { recordMigrations } from './record-migrations.js';
 
@@ -18,19 +17,14 @@ const MAX_QUEUE_DELAY = 250;
  * @param build see `Meta.attempts`.
  * @throws whatever made a migration fail.
  */
-export async function migrate(
-  leader: EntryWriter,
-  runner: Runner,
-  pending: readonly NamedMigration[],
-  build: string,
-): Promise<void> {
+export async function migrate(leader: EntryWriter, pending: readonly NamedMigration[], build: string): Promise<void> {
   const { machine, host } = leader;
   // If a migration crashes the process, this entry is the only record of the attempt.
   if (!(await writeEntry(leader, { type: 'beginMigration', build }))) return;
   const base = machine.meta.base as string;
   let texts: string[] | undefined;
   try {
-    texts = await record(leader, runner, pending);
+    texts = await record(leader, pending);
   } catch (error) {
     await writeEntry(leader, { type: 'abortMigration', names: pending.map(({ name }) => name) });
     throw error;
@@ -65,15 +59,11 @@ export async function sendFragments(leader: EntryWriter, base: string, texts: It
 }
 
 /** Undefined if the term has ended. */
-async function record(
-  leader: EntryWriter,
-  runner: Runner,
-  pending: readonly NamedMigration[],
-): Promise<string[] | undefined> {
-  const { machine, requests, signal } = leader;
+async function record(leader: EntryWriter, pending: readonly NamedMigration[]): Promise<string[] | undefined> {
+  const { machine, entries, signal } = leader;
   const { engine, meta } = machine;
-  if (engine === undefined) return inSlices(leader, runner, recordMigrations(machine.latest, machine, pending));
-  const environment = { now: meta.now, seed: `${requests.seed} ${meta.base as string}` };
+  if (engine === undefined) return inSlices(leader, recordMigrations(machine.latest, machine, pending));
+  const environment = { now: meta.now, seed: `${entries.seed} ${meta.base as string}` };
   try {
     return [
       await engine.recordMigrations(
@@ -89,10 +79,10 @@ async function record(
   }
 }
 
-async function inSlices<T>({ host, signal }: EntryWriter, runner: Runner, work: Stepwise<T>): Promise<T | undefined> {
+async function inSlices<T>({ machine, host, signal }: EntryWriter, work: Stepwise<T>): Promise<T | undefined> {
   const slicer = new TimeSlicer(host.clock);
   while (!signal.aborted) {
-    const step = runner.withoutPromises(true, () => work.next());
+    const step = machine.runner.withoutPromises(true, () => work.next());
     if (step.done === true) return step.value;
     if (slicer.isDue()) await slicer.yield();
   }

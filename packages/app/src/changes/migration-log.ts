@@ -1,6 +1,6 @@
 import type { AppliedCommand } from '@lolraft/raft-core';
 import { complete, type Stepwise } from '@lolraft/raft-core/internal';
-import { rulesFor } from '../calls/versions.js';
+import { rulesFor } from '../machine/versions.js';
 import { beginEntry, NO_RESPONSE } from '../machine/evaluate.js';
 import { decodeMessage, type Entry, hasChanges, isMessage, type MigrationOperation } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';

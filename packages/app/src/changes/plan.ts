@@ -3,7 +3,7 @@ import type { Contents } from '../machine/snapshot.js';
 import { hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
-import type { NamedMigration } from './declared-migrations.js';
+import type { NamedMigration } from '../declared-migrations.js';
 import { hashText } from '../state/digest.js';
 
 /** How a build relates to a state that has a log of changes. */

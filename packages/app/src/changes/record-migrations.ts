@@ -14,7 +14,7 @@ import { isPlainObject } from '../state/check-value.js';
 import { mapRows } from '../state/rows.js';
 import { cloneState, Draft, splitFields, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
-import type { NamedMigration } from './declared-migrations.js';
+import type { NamedMigration } from '../declared-migrations.js';
 import { recordTasks } from './entry.js';
 import type { MigrationLine } from './migration-log.js';
 import { missingFields, migrationsText } from './plan.js';

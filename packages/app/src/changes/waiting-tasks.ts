@@ -1,9 +1,10 @@
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
+import type { TaskWaits } from '../group/mode.js';
 import { taskError } from '../machine/task-draft.js';
 import { merged, type Task, type Tasks, TIMERS } from '../machine/tasks.js';
 import { missingFrom } from '../manifest.js';
-import { droppedBySchema } from './dropped-fields.js';
+import { droppedBySchema } from '../dropped-fields.js';
 
 /** The `Task.build` of a task that this code makes or rewrites. No build is older than one without migrations. */
 export function buildOfTask(
@@ -22,8 +23,8 @@ function droppedOfTask(app: DeclaredApp, { kind, name, input }: Pick<Task, 'kind
  * Finds the due timers and effects that the leader's code cannot run. Another build has made them, so they wait for
  * another leader instead of failing.
  */
-export class WaitingTasks {
-  /** The kinds and names that were found since the scheduler has last emptied this set. */
+export class WaitingTasks implements TaskWaits {
+  /** The kinds and names that were found since the last `reset`. */
   readonly found = new Set<string>();
   readonly #app: DeclaredApp;
   readonly #migrations: number;
@@ -37,7 +38,11 @@ export class WaitingTasks {
     this.#log = log;
   }
 
-  /** The tasks of a queue, the earliest first, without the due timers of unknown commands. There may be many. */
+  reset(): void {
+    this.found.clear();
+  }
+
+  /** It leaves out the due timers of unknown commands, because there may be many. */
   inOrder(tasks: Tasks, queue: string, now: number): Iterable<Task> {
     if (queue !== TIMERS) return tasks.inOrder(queue);
     const lists = tasks.lists(queue).filter(({ name, tasks: list }) => {

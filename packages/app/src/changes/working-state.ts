@@ -51,7 +51,7 @@ export class WorkingState implements Target, Commands {
   #base: string | undefined;
   #run: Run = { maxBytes: 0 };
 
-  constructor(machine: ReplicatedState, runner: Runner, database?: DatabaseEvaluation) {
+  constructor(machine: ReplicatedState, database?: DatabaseEvaluation) {
     const { meta, state, tasks, latest } = machine;
     this.#machine = machine;
     this.meta = meta;
@@ -59,7 +59,7 @@ export class WorkingState implements Target, Commands {
     this.tasks = new Tasks(tasks);
     this.database = database;
     this.#code = latest;
-    this.#runner = runner;
+    this.#runner = machine.runner;
     this.#base = meta.base;
   }
 

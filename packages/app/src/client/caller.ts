@@ -8,8 +8,8 @@ import {
   waitFor,
   backoff,
 } from '@lolraft/raft-core/client/internal';
-import { idsOf } from '../changes/declared-migrations.js';
-import { droppedBySchema } from '../changes/dropped-fields.js';
+import { idsOf } from '../declared-migrations.js';
+import { droppedBySchema } from '../dropped-fields.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';

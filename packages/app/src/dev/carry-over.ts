@@ -9,7 +9,7 @@ import { type HostedApp, hostedApp, type HostAppOptions, type SqliteOptions } fr
 import type { BackupContents } from '../machine/backup.js';
 import type { DatabaseDeclaration, Engine, StoredCopy } from '../machine/engine.js';
 import { taskError } from '../machine/task-draft.js';
-import { historyOf } from '../calls/versions.js';
+import { historyOf } from '../machine/versions.js';
 import { changedFields } from '../manifest.js';
 import { hasDatabase } from '../state/database.js';
 import { digestOf, NO_STATE, storeState } from '../state/stored-state.js';
@@ -60,7 +60,7 @@ export function hostDevelopmentApp<A extends DeclaredApp>(
         if (hasRows || machine.digest !== digest) rmSync(undoFolder(options.folder), { recursive: true, force: true });
         file.save(machine);
         // With a log of changes, `state()` may give another result each time.
-        if (machine.replicatesChanges && meta.manifest === undefined) initial = digestOf(machine.state);
+        if (machine.mode === 'changes' && meta.manifest === undefined) initial = digestOf(machine.state);
         else if (hasRows || digestOf(machine.state) !== initial) onChange();
         return responses;
       };

@@ -1,6 +1,6 @@
 // The development mode for an app that replicates changes. Its migrations are still being written.
 import { complete } from '@lolraft/raft-core/internal';
-import type { NamedMigration } from '../changes/declared-migrations.js';
+import type { NamedMigration } from '../declared-migrations.js';
 import { storeTasks } from '../changes/entry.js';
 import { migrated } from '../changes/migration-log.js';
 import { recordMigrations } from '../changes/record-migrations.js';

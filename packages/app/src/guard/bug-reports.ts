@@ -1,11 +1,16 @@
 import { bugError, errorMessage, errorStack, isUnexpected, LIMIT_EXCEEDED } from '../errors.js';
 import { type FailureLog, failureLog } from './failure-log.js';
-import type { CommandInfo } from '../machine/context.js';
 import { refusals } from './call-limits.js';
 import type { ErrorHook, FailedCall } from './error-hook.js';
 import { describeEnd, type Incident, parseCode } from './incidents.js';
 import { schemaResults } from '../schema.js';
 import { isPlainObject } from '../state/check-value.js';
+
+/** The part of a command's `CommandInfo` that identifies its entry. */
+interface EntryId {
+  readonly index: number;
+  readonly seed: string;
+}
 
 interface BugReportsDeps {
   readonly log: (line: string) => void;
@@ -42,14 +47,14 @@ export class BugReports {
   }
 
   /** For a promise that a call has dropped. The runner logs it. */
-  ofPromise(name: string, error: unknown, command?: Pick<CommandInfo, 'index' | 'seed'>): void {
+  ofPromise(name: string, error: unknown, command?: EntryId): void {
     if (command === undefined) this.ofWork('query', name, error);
     else if (this.#deps.isOwn(command.seed))
       this.#deps.onError?.(error, { kind: 'command', name, index: command.index });
   }
 
   /** For a command that fails on all nodes, and at each replay. The node that has written its entry reports it. */
-  ofEntry(name: string, error: unknown, { index, seed }: Pick<CommandInfo, 'index' | 'seed'>): void {
+  ofEntry(name: string, error: unknown, { index, seed }: EntryId): void {
     if (!this.#deps.isOwn(seed) || index <= this.#reportedIndex || !isUnexpected(error)) return;
     this.#reportedIndex = index;
     this.ofCall('command', name, error, index);

@@ -2,18 +2,25 @@ import { crc32 } from 'node:zlib';
 import { type AppError, type AppHost, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { bugError, FUNCTION_SUSPENDED, LIMIT_EXCEEDED } from '../errors.js';
-import type { ThreadLimit } from '../machine/engine.js';
 import { hashText } from '../state/digest.js';
 import { trackCallbacks } from './callback-origins.js';
-import { checkDeadline, setDeadline } from './deadline.js';
+import { checkDeadline, setDeadline } from '../deadline.js';
 import { HeapBudget } from './heap-budget.js';
 import { ADVICE, type Incident, type Incidents } from './incidents.js';
 import { NOTICE } from './notices.js';
 import { type Excess, STUCK_GRACE, Watchdog } from './watchdog.js';
 import { endProcess, type Peers, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
-import type { CheckedTimeLimits } from './time-limits.js';
+import type { CheckedTimeLimits } from '../time-limits.js';
 import type { Schemas } from '../declaration.js';
 import { schemaLimits } from '../schema.js';
+
+/** The limit of a query's statement in a worker thread. */
+export interface ThreadLimit {
+  /** Aborts the query if rows of that many bytes would nearly fill the heap. */
+  checkSize(bytes: number): void;
+  /** Call it when the thread is free again. */
+  end(): void;
+}
 
 /** Up to this many characters, a loop is quicker than a native call. */
 const SHORT_INPUT = 64;

@@ -1,6 +1,5 @@
 import { type AppHost, InvalidArgumentError, type MountedService, type NodeId } from '@lolraft/raft-core';
 import type { ThreadMethod } from '@lolraft/raft-core/internal';
-import { textOf } from '../machine/messages.js';
 import type { Incidents, Notice } from './incidents.js';
 
 /** The payload is a `Notice` in JSON. The longest name of a function fits, even if each character is escaped. */
@@ -26,7 +25,8 @@ export function noticeService(
 /** @throws {InvalidArgumentError} */
 function parseNotice(request: Uint8Array): Notice {
   try {
-    const { node, code, cause, input, id, sentAt } = JSON.parse(textOf(request.subarray(0, NOTICE.maxBytes))) as Notice;
+    const text = Buffer.from(request.subarray(0, NOTICE.maxBytes)).toString();
+    const { node, code, cause, input, id, sentAt } = JSON.parse(text) as Notice;
     const isValid =
       [node, code].every((each) => typeof each === 'string') &&
       [input, id, sentAt].every(Number.isFinite) &&

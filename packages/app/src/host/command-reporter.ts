@@ -1,7 +1,7 @@
 import { FailedEntries } from '../inspect/failed-entries.js';
 import type { CommandListener } from '../machine/evaluate.js';
 import type { Tracing } from '../tracing.js';
-import type { CallCounts } from './call-counts.js';
+import type { CallCounts } from '../group/call-counts.js';
 
 /** Reports the commands of one group at the end of each batch, because a database may apply an entry several times. */
 export class CommandReporter {

@@ -7,8 +7,8 @@ import { runKey } from '../machine/task-entries.js';
 import { queueOf, type Task } from '../machine/tasks.js';
 import { encodeKey } from '../state/keys.js';
 import type { FailureLog } from '../guard/failure-log.js';
-import { type Leader, waitForTrustedClock, writeEntry } from './leader.js';
-import type { Handler } from './workers.js';
+import { type Leader, waitForTrustedClock, writeEntry } from '../group/leader.js';
+import type { Handler, Workers } from './workers.js';
 
 /**
  * A handler that crashes its process would crash every following leader too. So a task that this many leaders have
@@ -37,9 +37,13 @@ function slotOf({ id, key, orderingKey }: Task): string {
   return orderingKey === undefined ? id : encodeKey([key, orderingKey]);
 }
 
+export interface WorkingLeader extends Leader {
+  readonly workers: Workers;
+}
+
 /** Runs the handlers of effects and cron jobs and stores their results, during one term of the leader. */
 export class HandlerRuns {
-  readonly #leader: Leader;
+  readonly #leader: WorkingLeader;
   readonly #logFailure: FailureLog;
   readonly #serves: ((key: string) => boolean) | undefined;
   readonly #startDate: number;
@@ -53,7 +57,7 @@ export class HandlerRuns {
   #holds: Promise<void> | undefined;
 
   /** @param serves see `Scheduler`. */
-  constructor(leader: Leader, logFailure: FailureLog, serves: ((key: string) => boolean) | undefined) {
+  constructor(leader: WorkingLeader, logFailure: FailureLog, serves: ((key: string) => boolean) | undefined) {
     this.#serves = serves;
     this.#logFailure = logFailure;
     this.#leader = leader;

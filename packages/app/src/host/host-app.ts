@@ -4,7 +4,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
 import type { AppStatus } from '../status.js';
-import type { LocalReport } from './call-counts.js';
+import type { LocalReport } from '../group/call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
 import { type RestorePlan, restorePlan } from '../inspect/restore-plan.js';
@@ -77,8 +77,8 @@ export function hostedApp<A extends DeclaredApp>(
       oftenBlocking: incidents.oftenBlocking(),
     }),
     restorePlan: () => restorePlan(replica.machine),
-    replicatesChanges: () => replica.machine.replicatesChanges,
-    pauseWork: () => void (workers.isPaused = true),
+    replicatesChanges: () => replica.machine.mode === 'changes',
+    pauseWork: () => workers.pause(),
     close: () => replica.machine.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

@@ -1,6 +1,6 @@
 import { waitFor } from '@lolraft/raft-core';
 import { errorStack } from '../errors.js';
-import type { Leader } from './leader.js';
+import type { Leader } from '../group/leader.js';
 import { retryDelay } from './handler-runs.js';
 import type { Lead } from './workers.js';
 import type { BugReports } from '../guard/bug-reports.js';

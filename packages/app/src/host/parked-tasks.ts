@@ -1,6 +1,6 @@
 import { MAX_CLOCK_SKEW } from '../machine/messages.js';
 import { delayStart, type Task, type Tasks } from '../machine/tasks.js';
-import type { AppClock } from './leader.js';
+import type { AppClock } from '../group/leader.js';
 
 /**
  * The tasks whose delay has begun in the future, because the clock has been set back since.

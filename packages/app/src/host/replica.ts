@@ -1,42 +1,47 @@
+import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { type AppHost, type AppliedCommand, bytesCodec, type CodedApp, systemClock } from '@lolraft/raft-core';
-import { onAbort, complete, type Stepwise } from '@lolraft/raft-core/internal';
-import { Deploy } from '../changes/deploy.js';
-import { LeaderEvaluator } from '../changes/evaluator.js';
+import { complete, onAbort, type Stepwise } from '@lolraft/raft-core/internal';
+import { CallsMode } from '../calls/calls-mode.js';
+import { ClassMode } from '../calls/class-mode.js';
+import { versionsInUse } from '../calls/needed-versions.js';
+import { sourceWarnings } from '../calls/source-warnings.js';
+import { ChangesMode } from '../changes/changes-mode.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
-import { inspectService } from '../inspect/inspect-service.js';
-import { LiveQueries } from '../live/live-queries.js';
-import { watchService } from '../live/watch-service.js';
-import type { Engine, EngineOptions } from '../machine/engine.js';
-import { Machine } from '../machine/machine.js';
-import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
-import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
-import { digestIn } from '../machine/response.js';
-import { type Guard, Runner } from '../machine/runner.js';
-import { changedCommands, type Manifest } from '../manifest.js';
-import { keyOrderOf } from '../state/stored-state.js';
-import { type AppReport, type MemoryUse, sumTaskCounts } from '../status.js';
-import { CommandReporter } from './command-reporter.js';
-import { oldSpaceBytes } from '../guard/heap-size.js';
-import { runLead } from './lead.js';
-import type { AppClock, Leader } from './leader.js';
-import { MemberWatch, type Sample } from './member-watch.js';
-import { newDescription, runSameCode } from './members.js';
-import { versionsInUse } from '../calls/needed-versions.js';
-import { sourceWarnings } from '../calls/source-warnings.js';
-import { Requests } from './requests.js';
-import { Scheduler } from './scheduler.js';
-import { countByList } from './task-reports.js';
-import { Upgrader, warnOfOtherMigration } from '../calls/upgrade.js';
-import type { Workers } from './workers.js';
+import { Callers } from '../group/callers.js';
+import { VersionRaise } from '../group/cluster-version.js';
+import { Entries } from '../group/entries.js';
+import type { AppClock, Leader } from '../group/leader.js';
+import { MemberWatch, type Sample } from '../group/member-watch.js';
+import { newDescription, runSameCode } from '../group/members.js';
+import type { Mode } from '../group/mode.js';
+import { Queries } from '../group/queries.js';
 import { BugReports } from '../guard/bug-reports.js';
 import { CallLimits } from '../guard/call-limits.js';
 import type { ErrorHook } from '../guard/error-hook.js';
+import { oldSpaceBytes } from '../guard/heap-size.js';
 import type { Incidents } from '../guard/incidents.js';
 import { noticeService } from '../guard/notices.js';
+import { inspectService } from '../inspect/inspect-service.js';
+import { LiveQueries, type RunQuery } from '../live/live-queries.js';
+import { watchService } from '../live/watch-service.js';
+import type { Engine, EngineOptions } from '../machine/engine.js';
+import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
+import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
+import { digestIn } from '../machine/response.js';
+import { type Guard, Runner, type RunnerDeps } from '../machine/runner.js';
+import { keyOrderOf } from '../state/stored-state.js';
+import { type AppReport, sumTaskCounts } from '../status.js';
+import { CommandReporter } from './command-reporter.js';
 import { expireKeys } from './expire-keys.js';
+import { runLead } from './lead.js';
+import { Machine } from './machine.js';
+import { Requests } from './requests.js';
+import { Scheduler } from './scheduler.js';
+import { countByList } from './task-reports.js';
+import type { Workers } from './workers.js';
 
 export interface ReplicaOptions extends EngineOptions {
   readonly workers: Workers;
@@ -49,8 +54,10 @@ export interface ReplicaOptions extends EngineOptions {
   readonly seed?: string | undefined;
   /** Default: `oldSpaceBytes`. */
   readonly heapBytes?: number | undefined;
-  /** On shards: a runner with more rules. It replaces `guard`. */
-  readonly runner?: Runner | undefined;
+  /** On shards: makes a runner with more rules. It replaces `guard`. */
+  readonly newRunner?: ((deps: RunnerDeps) => Runner) | undefined;
+  /** On shards: throws unless this group serves the query of a watch. */
+  readonly checkWatch?: ((request: Uint8Array) => void) | undefined;
   /** On shards: whether this group serves a key. */
   readonly serves?: ((key: string) => boolean) | undefined;
   /** On shards: what the groups of this host know of the other hosts. */
@@ -69,6 +76,8 @@ const warned = new WeakSet<Workers>();
 /** A declared app in one group on one node: its state machine, and the work of its leader. */
 export class Replica {
   readonly machine: Machine;
+  readonly entries: Entries;
+  readonly modes: { readonly class: ClassMode; readonly calls: CallsMode; readonly changes: ChangesMode };
   readonly requests: Requests;
   readonly commands: CommandReporter;
   readonly watches: LiveQueries;
@@ -78,89 +87,92 @@ export class Replica {
   scheduler: Scheduler | undefined;
   readonly #options: ReplicaOptions;
   readonly #clock: AppClock;
-  /** Milliseconds since 1970. */
-  readonly #startedAt: number;
   readonly #heapBytes: number;
-  #hasCheckedSource = false;
+  #memoryLimit: number;
+  #host: AppHost | undefined;
+  #limits: CallLimits | undefined;
   #hasWarnedOfKeyOrder = false;
-  readonly #upgrader = new Upgrader();
-  readonly #runner: Runner;
-  /** Only for code that replicates changes. */
-  readonly #evaluator: LeaderEvaluator | undefined;
-  #deploy: Deploy | undefined;
   /** The handovers in progress. It outlasts a term, because a stopping node may be elected. */
   #handovers = 0;
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `declared`. */
   constructor(declared: DeclaredApp, options: ReplicaOptions) {
-    const runner = options.runner ?? new Runner(options.log, options.guard);
+    const { log, workers, seed = randomBytes(16).toString('base64url') } = options;
+    const { calls } = workers;
+    const latest = versionOf(declared);
+    const date = (): number => this.#clock.date();
+    const mode = (): Mode => this.mode;
     this.#options = options;
-    this.#runner = runner;
     this.#clock = options.clock ?? systemAppClock();
-    this.#startedAt = this.#clock.date();
-    this.machine = new Machine(versionOf(declared), runner, options);
     this.#heapBytes = options.heapBytes ?? oldSpaceBytes();
-    this.machine.memoryLimit = memoryLimitOf(this.#heapBytes);
-    const members: MemberWatch = new MemberWatch({
-      clock: this.#clock,
-      log: options.log,
-      samples: options.samples,
-      changed: () => {
-        this.machine.memoryLimit = memoryLimitOf(Math.min(this.#heapBytes, members.smallestHeap));
-        this.scheduler?.wake();
-        this.#deployIfNeeded()?.changed();
-      },
-    });
-    const { calls } = options.workers;
-    this.requests = new Requests(this.machine, runner, members, calls, () => this.#clock.date(), options.seed);
-    this.commands = new CommandReporter(calls, this.requests.seed, this.machine.latest.tracing);
-    this.machine.onCommand = this.commands.ran;
-    const appliedIndex = (): number | undefined => this.machine.lastIndex;
-    runner.bugs = new BugReports({
-      log: options.log,
-      onError: options.onError,
-      // The nodes of a test cluster share their seed.
-      isOwn: (seed) => seed === this.requests.seed && (options.seed === undefined || this.scheduler?.leads === true),
-      appliedIndex,
-    });
-    this.requests.raise.onEnd = () => this.scheduler?.wake();
-    this.requests.classError = () => this.#upgrader.classError;
-    const { engine, latest } = this.machine;
-    this.#evaluator = latest.migrations && new LeaderEvaluator(this.machine, runner, () => this.requests.build.mayRun);
-    this.watches = new LiveQueries(this.machine, this.requests, options.log);
-    this.app = engine === undefined ? this.#port() : this.#portWith(engine);
+    this.#memoryLimit = memoryLimitOf(this.#heapBytes);
+    this.commands = new CommandReporter(calls, seed, latest.tracing);
+    const machine = (this.machine = new Machine(latest, this.#newRunner(seed), {
+      ...options,
+      onCommand: this.commands.ran,
+      memoryLimit: () => this.#memoryLimit,
+    }));
+    const members = new MemberWatch({ clock: this.#clock, log, samples: options.samples, changed: this.#polled });
+    const raise = new VersionRaise(() => this.scheduler?.wake());
+    const callers = new Callers(latest, (missing) => this.modes.changes.callerNeeds(missing));
+    const entries = (this.entries = new Entries({ machine, members, raise, callers, calls, seed, date, rules: mode }));
+    const deps = { machine, entries, queries: new Queries(machine, calls, date), log };
+    const ofCalls = new CallsMode({ ...deps, workers, startedAt: date() });
+    const changes = new ChangesMode({ ...deps, callers, isDraining: this.#isDraining });
+    this.modes = { class: new ClassMode(machine, ofCalls), calls: ofCalls, changes };
+    this.requests = new Requests({ machine, entries, mode, host: () => this.#host });
+    this.watches = new LiveQueries(machine, this.#queryOfWatch, log);
+    this.app = machine.engine === undefined ? this.#port() : this.#portWith(machine.engine);
+  }
+
+  /** The one in force, as far as this node has applied its log. */
+  get mode(): Mode {
+    return this.modes[this.machine.mode];
+  }
+
+  /** Known once the group has started. */
+  get host(): AppHost | undefined {
+    return this.#host;
   }
 
   /** As far as this node has applied its log. */
   report(): AppReport {
-    const { descriptions, problem, ahead } = this.requests.members;
-    const buildProblem = this.requests.build.problem;
-    const applied = this.machine.meta.migrations?.length ?? 0;
-    const lacked = [...descriptions].flatMap(([id, { build }]) =>
-      build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
-    );
-    const waitingTasks = this.scheduler?.waitingTasks ?? [];
+    const { descriptions, problem, ahead } = this.entries.members;
     return {
       ...this.requests.status(),
       tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
       idempotencyBytes: this.machine.tasks.results.bytes,
-      memory: this.#memoryUse(),
+      // A node warns only of its own heap, because the hosts of shards hold different data.
+      memory: { used: memoryUsedBy(this.machine), limit: memoryLimitOf(this.#heapBytes), isFull: false },
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
-      ...(buildProblem !== undefined && { buildProblem }),
-      ...(buildProblem !== undefined && this.requests.build.error === undefined && { isMigrating: true }),
-      ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
-      ...(waitingTasks.length > 0 && { waitingTasks }),
+      ...this.mode.report?.(),
     };
   }
 
-  /** With a log of calls, each node warns only of its own heap: the hosts of shards hold different data. */
-  #memoryUse(): MemoryUse {
-    const { replicatesChanges, memoryLimit } = this.machine;
-    const used = memoryUsedBy(this.machine);
-    const limit = replicatesChanges ? memoryLimit : memoryLimitOf(this.#heapBytes);
-    return { used, limit, isFull: replicatesChanges && used >= limit };
+  #newRunner(ownSeed: string): Runner {
+    const { log, guard, onError, newRunner, seed: sharedSeed } = this.#options;
+    const bugs = new BugReports({
+      log,
+      onError,
+      // The nodes of a test cluster share their seed.
+      isOwn: (seed) => seed === ownSeed && (sharedSeed === undefined || this.scheduler?.leads === true),
+      appliedIndex: () => this.machine.lastIndex,
+    });
+    const deps = { bugs, limits: () => this.#limits };
+    return newRunner?.(deps) ?? new Runner(log, guard, deps);
   }
+
+  readonly #polled = (): void => {
+    this.#memoryLimit = memoryLimitOf(Math.min(this.#heapBytes, this.entries.members.smallestHeap));
+    this.scheduler?.wake();
+    this.mode.polled?.();
+  };
+
+  readonly #queryOfWatch: RunQuery = (request, timeLeft, reads) => {
+    this.#options.checkWatch?.(request);
+    return this.requests.query(request, timeLeft, reads);
+  };
 
   /** An engine divides a batch itself, and may wait for its disk. It also decides when a checkpoint is due. */
   #portWith(engine: Engine): CodedApp<Uint8Array, Uint8Array> {
@@ -182,7 +194,8 @@ export class Replica {
   }
 
   #port(): CodedApp<Uint8Array, Uint8Array> {
-    const { machine, requests, watches } = this;
+    const { machine, entries, requests, watches, modes } = this;
+    const { evaluator } = modes.changes;
     const description = newDescription(machine.latest.manifest, machine.engine?.build);
     return {
       codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
@@ -190,31 +203,27 @@ export class Replica {
       applyInSteps: (commands) => this.#apply(commands),
       query: (request) => requests.query(request),
       install: async (snapshot) => {
-        this.#evaluator?.drop();
+        evaluator?.drop();
         await machine.install(snapshot);
         this.commands.failures.clear();
         watches.changed(true);
       },
-      snapshot: () => {
-        machine.wantsSnapshot = false;
-        return machine.snapshot();
-      },
+      snapshot: () => machine.takeSnapshot(),
       wantsSnapshot: () => machine.wantsSnapshot,
       validate: (payload, terms) => {
-        if (!isMessage(payload)) machine.classApp?.validate?.(payload, terms);
+        if (!isMessage(payload)) this.mode.rawApp?.validate?.(payload, terms);
       },
       prepareEntry: (payload) => requests.prepare(payload),
-      ...(this.#evaluator && { entryEvaluator: this.#evaluator }),
+      ...(evaluator && { entryEvaluator: evaluator }),
       describeCode: () =>
         description({
-          oldestNeeded: versionsInUse(machine, requests.host).oldestNeeded,
-          migratedFor: this.#upgrader.migratedFor,
+          ...modes.calls.describe(),
           date: this.#clock.date(),
-          isDateConfirmed: requests.members.isConfirmed,
+          isDateConfirmed: entries.members.isConfirmed,
           heapBytes: this.#heapBytes,
-          build: this.#deploy?.describe(),
+          ...modes.changes.describe(),
         }),
-      versionsInUse: () => machine.latest.previous && versionsInUse(machine, requests.host),
+      versionsInUse: () => machine.latest.previous && versionsInUse(machine, this.#host),
       // Timers that are overdue fire at once, and must give their effects the keys that they had. A higher version
       // depends on the state, which may not be loaded yet: see `Meta.inputKeys`.
       commandAfterRestore: () => ({
@@ -222,12 +231,12 @@ export class Replica {
         isVersionOnly: true,
         clusterVersion: DERIVED_IDS_SINCE,
       }),
-      prepareErasure: (signal) => expireKeys(machine, requests, this.#clock.date(), signal),
+      prepareErasure: (signal) => expireKeys(machine, entries, this.#host as AppHost, this.#clock.date(), signal),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [
         watchService(() => watches),
         inspectService({ app: machine.latest.app, replicas: () => [this] }),
-        noticeService(this.#options.incidents, () => [requests.host]),
+        noticeService(this.#options.incidents, () => [this.#host]),
       ],
       comparison: {
         state: () => machine.comparableState(),
@@ -235,8 +244,7 @@ export class Replica {
         keyOrder: { digest: () => keyOrderOf(machine.state), differs: (index) => this.#warnOfKeyOrder(index) },
         format: COMPARISON_FORMAT,
         repair: true,
-        isRandom: () =>
-          machine.rules?.readsClockOrRandom === true && runSameCode(requests.host, machine.latest.manifest),
+        isRandom: () => machine.rules?.readsClockOrRandom === true && runSameCode(this.#host, machine.latest.manifest),
         version: () => (machine.meta.manifest?.version ?? 0) + (machine.meta.migrations?.length ?? 0),
       },
     };
@@ -262,35 +270,14 @@ export class Replica {
     const { manifest, pausedFor } = machine.meta;
     return (responses) => {
       const { tasks, meta } = machine;
-      const wantsVersion = machine.calls.wantsSplit || (machine.calls.wantsOrdering && this.requests.raise.isNeeded);
+      const wantsVersion = this.mode.wantsSplit || (machine.runner.wantsOrdering && this.entries.raise.isNeeded);
       if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || wantsVersion)
         this.scheduler?.wake();
-      if (this.requests.host) this.#upgrader.migrateAhead({ machine, log: this.#options.log }, this.requests.host);
-      if (meta.manifest !== manifest) this.#deployIfNeeded()?.changed();
+      this.mode.applied(meta.manifest !== manifest);
       this.commands.endBatch();
       this.watches.changed();
-      this.#warnOfOtherSource();
       return responses;
     };
-  }
-
-  /**
-   * Checks once per start. A replay may pass through older source hashes, so only an entry from after the start
-   * counts.
-   */
-  #warnOfOtherSource(): void {
-    const { meta, rules } = this.machine;
-    if (this.#hasCheckedSource || rules === undefined || meta.now < this.#startedAt) return;
-    this.#hasCheckedSource = true;
-    if (this.machine.replicatesChanges) return;
-    warnOfOtherMigration(meta.manifest as Manifest, rules, this.#options.log);
-    const changed = changedCommands(meta.manifest as Manifest, rules.manifest);
-    if (changed.length > 0)
-      this.#options.log(
-        `this node runs version ${rules.app.version} with another source text of ${changed.join(', ')} ` +
-          'than the cluster has recorded. If a command behaves differently, go back and declare a new version: ' +
-          'the nodes would differ',
-      );
   }
 
   /** The replica warns once for each start, because every later check finds the same difference. */
@@ -305,43 +292,38 @@ export class Replica {
   }
 
   #attach(host: AppHost): void {
-    const { machine, requests } = this;
+    const { machine, entries } = this;
     const { log, workers } = this.#options;
     if (!warned.has(workers)) for (const line of sourceWarnings(machine.latest)) log(line);
     warned.add(workers);
-    requests.host = requests.raise.host = host;
+    this.#host = host;
+    entries.attach(host);
+    entries.raise.attach(host);
     this.#limitCalls(host);
-    requests.members.attach(host);
+    entries.members.attach(host);
     this.watches.attach(host);
     machine.attach(host);
     host.onHandover?.((resumed) => this.#drain(resumed));
     const isDraining = this.#isDraining;
-    this.#deployIfNeeded();
+    this.modes.calls.attach(host);
+    this.modes.changes.attach(host);
     host.onLeadership((term, signal) =>
-      this.#lead({ machine, requests, host, clock: this.#clock, log, workers, signal, isDraining }, term),
+      this.#lead({ machine, entries, host, clock: this.#clock, log, signal, isDraining }, term),
     );
   }
 
   #limitCalls(host: AppHost): void {
     const { incidents } = this.#options;
-    const { latest } = this.machine;
+    const { latest, runner } = this.machine;
     if (incidents === undefined) return;
     const last = incidents.load();
-    if (last !== undefined) this.#runner.bugs?.ofIncident(last);
+    if (last !== undefined) runner.bugs?.ofIncident(last);
     const limits = new CallLimits({ host, incidents, limits: latest.timeLimits });
     for (const schemas of [latest.app.input, latest.app.effects]) limits.limitSchemas(schemas);
-    this.#runner.limits = limits;
+    this.#limits = limits;
   }
 
   readonly #isDraining = (): boolean => this.#handovers > 0;
-
-  /** Code that logs calls needs it only if it meets a state that has a log of changes. */
-  #deployIfNeeded(): Deploy | undefined {
-    const { machine, requests } = this;
-    if (requests.host === undefined || (this.#evaluator === undefined && !machine.replicatesChanges)) return undefined;
-    const deps = { machine, requests, runner: this.#runner, log: this.#options.log, isDraining: this.#isDraining };
-    return (this.#deploy ??= new Deploy(deps, requests.host));
-  }
 
   async #drain(resumed: AbortSignal): Promise<void> {
     if (resumed.aborted) return;
@@ -354,21 +336,22 @@ export class Replica {
     await this.scheduler?.drain(resumed);
   }
 
+  /** Within a term, only the work of the mode in force can put another in force. */
+  async #leadModes(leader: Leader): Promise<void> {
+    for (let mode: Mode | undefined; mode !== this.mode && !leader.signal.aborted; ) {
+      mode = this.mode;
+      await mode.lead(leader);
+    }
+  }
+
   #lead(leader: Leader, term: number): void {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
-    // The former leader may have handed over because its migration has failed.
-    leader.requests.members.lead(leader.signal, leader.machine.replicatesChanges);
-    const scheduler = new Scheduler(leader, serves);
+    leader.entries.members.lead(leader.signal);
+    const scheduler = new Scheduler({ ...leader, workers, mode: () => this.mode }, serves);
     this.scheduler = scheduler;
-    this.#upgrader
-      .run(leader)
-      .catch((error: unknown) => log(`the upgrade of the app has failed: ${errorStack(error)}`));
-    this.#deployIfNeeded()
-      ?.lead(leader)
-      .catch((error: unknown) => log(`the deploy has failed: ${errorStack(error)}`));
-    onAbort(leader.signal, () => this.#evaluator?.drop());
+    this.#leadModes(leader).catch((error: unknown) => log(`the deploy has failed: ${errorStack(error)}`));
     if (workers.isPaused) return;
     let started = 0;
     const startNewWork = (): void => {
@@ -376,7 +359,7 @@ export class Replica {
       // The work may register more work.
       for (let work = workers.leads[started]; work !== undefined; work = workers.leads[started]) {
         started++;
-        void runLead(leader, term, work, this.#runner.bugs);
+        void runLead(leader, term, work, this.machine.runner.bugs);
       }
     };
     workers.listeners.add(startNewWork);

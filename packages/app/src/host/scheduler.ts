@@ -1,6 +1,5 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
 import { backoff, onAbort } from '@lolraft/raft-core/internal';
-import { WaitingTasks } from '../changes/waiting-tasks.js';
 import type { Version } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
@@ -10,8 +9,9 @@ import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '..
 import { checkEncoded } from '../schema.js';
 import { CronJobs } from './cron-jobs.js';
 import { type FailureLog, failureLog } from '../guard/failure-log.js';
-import { HandlerRuns, SUSPECT_STARTS } from './handler-runs.js';
-import { type Leader, writeEntry } from './leader.js';
+import { HandlerRuns, SUSPECT_STARTS, type WorkingLeader } from './handler-runs.js';
+import { writeEntry } from '../group/leader.js';
+import type { Mode } from '../group/mode.js';
 import { ParkedTasks } from './parked-tasks.js';
 
 /** The maximum number of timer entries in flight. */
@@ -29,6 +29,11 @@ const HANDLER_GRACE = 5_000;
 const SUSPECT_DELAY = 10_000;
 /** A suspect may run for hours. After this many milliseconds, other tasks overtake the suspects that wait for it. */
 const LONG_SUSPECT = 60_000;
+
+interface Leader extends WorkingLeader {
+  /** The one in force. */
+  readonly mode: () => Mode;
+}
 
 function isSuspect({ starts = 0 }: Task): boolean {
   return starts >= SUSPECT_STARTS;
@@ -48,7 +53,6 @@ export class Scheduler {
   readonly #runs: HandlerRuns;
   readonly #cronJobs: CronJobs;
   readonly #parked: ParkedTasks;
-  readonly #waiting: WaitingTasks;
   #timer: Timer | undefined;
   #isAwake = false;
   /** The version of the app whose fields this leader has tried to split. */
@@ -72,7 +76,6 @@ export class Scheduler {
     this.#runs = new HandlerRuns(leader, this.#logFailure, serves);
     this.#cronJobs = new CronJobs(leader.log);
     this.#parked = new ParkedTasks(leader.clock);
-    this.#waiting = new WaitingTasks(leader.machine.latest, leader.log);
     onAbort(leader.signal, () => this.#timer?.cancel());
     this.wake();
   }
@@ -102,33 +105,29 @@ export class Scheduler {
     return !this.#leader.signal.aborted;
   }
 
-  /** See `AppReport.waitingTasks`. */
-  get waitingTasks(): string[] {
-    return this.leads ? [...this.#waiting.found] : [];
-  }
-
   /** See `HandlerRuns.hold`. */
   hold(released: Promise<void>): void {
     this.#runs.hold(released);
   }
 
   #startDueTasks(): void {
-    const { machine, requests, clock, signal, workers } = this.#leader;
+    const { machine, entries, clock, signal, workers } = this.#leader;
     if (workers.isPaused) return;
     this.#timer?.cancel();
     this.#runs.abortObsolete();
     // The end of a pause wakes the scheduler, and so does each comparison of the clocks.
     if (signal.aborted || machine.rules === undefined || machine.meta.pausedFor !== undefined) return;
-    if (!requests.build.mayRun) return;
-    this.#waiting.found.clear();
+    const mode = this.#leader.mode();
+    if (!mode.mayRun) return;
+    mode.taskWaits?.reset();
     const date = clock.date();
-    const clocks = requests.members.clocks();
+    const clocks = entries.members.clocks();
     if (clocks === undefined || clocks.own === 'wrong') return;
     // Timers and cron jobs wait until a majority has reached their date, so one wrong clock fires none early.
     const agreed = date - clocks.ahead;
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
     const raiseDelay = this.#raiseIfWanted();
-    if (machine.calls.wantsSplit) this.#splitFields();
+    if (mode.wantsSplit) this.#splitFields();
     this.#recordInputKeys();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
@@ -139,15 +138,15 @@ export class Scheduler {
     const delays = queues
       .sort((a, b) => startsOf(a) - startsOf(b))
       .map((queue) => this.#startQueue(queue, queue.startsWith('effect ') ? date : agreed));
-    const parked = this.#parked.release(machine.tasks, requests.members.jumps, (task) => this.#runNow(task));
+    const parked = this.#parked.release(machine.tasks, entries.members.jumps, (task) => this.#runNow(task));
     const sleep = Math.min(raiseDelay, parked, ...delays);
     if (sleep !== Infinity)
       this.#timer = clock.setTimer(Math.min(sleep, clock.maxSleep ?? MAX_SLEEP), () => this.wake());
   }
 
   #splitFields(): void {
-    const { machine, requests, log } = this.#leader;
-    if (!requests.raise.isDone || this.#splitIn === machine.rules) return;
+    const { machine, entries, log } = this.#leader;
+    if (!entries.raise.isDone || this.#splitIn === machine.rules) return;
     this.#splitIn = machine.rules;
     writeEntry(this.#leader, { type: 'splitFields' }).catch((error: unknown) =>
       log(`the fields of the state cannot be stored apart: ${errorMessage(error)}`),
@@ -156,9 +155,8 @@ export class Scheduler {
 
   /** Backups and moves copy the state, but not the cluster version. */
   #recordInputKeys(): void {
-    const { machine, requests, log } = this.#leader;
-    if (this.#hasRecordedInputKeys || machine.meta.inputKeys === 'used' || !requests.raise.has(INPUT_KEYS_SINCE))
-      return;
+    const { machine, entries, log } = this.#leader;
+    if (this.#hasRecordedInputKeys || machine.meta.inputKeys === 'used' || !entries.raise.has(INPUT_KEYS_SINCE)) return;
     this.#hasRecordedInputKeys = true;
     writeEntry(this.#leader, { type: 'useInputKeys' }).catch((error: unknown) =>
       log(`the state cannot record cluster version ${INPUT_KEYS_SINCE}: ${errorMessage(error)}`),
@@ -167,18 +165,18 @@ export class Scheduler {
 
   /** Whether the state comes from a cluster or shard with `INPUT_KEYS_SINCE`, and this group is still below it. */
   get #awaitsInputKeys(): boolean {
-    const { machine, requests } = this.#leader;
-    return machine.meta.inputKeys === 'used' && requests.raise.lacks(INPUT_KEYS_SINCE);
+    const { machine, entries } = this.#leader;
+    return machine.meta.inputKeys === 'used' && entries.raise.lacks(INPUT_KEYS_SINCE);
   }
 
   #correctCronJobs(now: number, isClockRight: boolean): void {
     if (this.#serves?.('') === false) return;
-    const { machine, requests, workers } = this.#leader;
+    const { machine, entries, workers } = this.#leader;
     for (const [queue, { name, cron }] of workers.handlers) {
       const id = cronId(name);
       if (cron === undefined || this.#runningIn(queue).has(id)) continue;
       const job = { name, cron, task: machine.tasks.get('', id) };
-      const entry = this.#cronJobs.correction(job, now, isClockRight ? requests.members.jumps : undefined);
+      const entry = this.#cronJobs.correction(job, now, isClockRight ? entries.members.jumps : undefined);
       if (entry !== undefined)
         this.#track(queue, { id, name }, writeEntry(this.#leader, { ...entry, key: this.#serves && '' }));
     }
@@ -191,23 +189,22 @@ export class Scheduler {
     if (running.has(id) || this.#serves?.(key) === false) return true;
     this.#hasParked = true;
     this.#raiseIfWanted();
-    if (this.#leader.requests.raise.isNeeded || running.size >= TIMER_CONCURRENCY) return false;
+    if (this.#leader.entries.raise.isNeeded || running.size >= TIMER_CONCURRENCY) return false;
     this.#track(queueOf(task), task, writeEntry(this.#leader, { type: 'runNow', id, due, key: this.#serves && key }));
     return true;
   }
 
   /** Returns the milliseconds after which the queue needs attention again. */
   #startQueue(queue: string, now: number): number {
-    const { machine, requests, workers, clock, isDraining } = this.#leader;
+    const { machine, entries, workers, clock, isDraining } = this.#leader;
     // The effects of a timer get their keys by the cluster version.
-    if (queue === TIMERS ? requests.raise.attempt !== undefined || this.#awaitsInputKeys : isDraining())
-      return Infinity;
+    if (queue === TIMERS ? entries.raise.attempt !== undefined || this.#awaitsInputKeys : isDraining()) return Infinity;
     const handler = workers.handlers.get(queue);
     const running = this.#runningIn(queue);
     const elapsed = clock.now() - this.#startedAt;
     const due: Task[] = [];
     let delay = Infinity;
-    const waiting = machine.replicatesChanges ? this.#waiting : undefined;
+    const waiting = this.#leader.mode().taskWaits;
     for (const task of waiting?.inOrder(machine.tasks, queue, now) ?? machine.tasks.inOrder(queue)) {
       if (running.size + due.length >= (handler?.concurrency ?? TIMER_CONCURRENCY)) break;
       if (running.has(task.id) || this.#runs.isBusy(task) || this.#serves?.(task.key) === false) continue;
@@ -247,14 +244,14 @@ export class Scheduler {
 
   /** Raises the cluster version if the app wants that. Returns the milliseconds until the next attempt. */
   #raiseIfWanted(): number {
-    const { machine, requests, clock, log } = this.#leader;
-    const { raise } = requests;
+    const { machine, entries, clock, log } = this.#leader;
+    const { raise } = entries;
     const version = machine.meta.inputKeys === undefined ? DERIVED_IDS_SINCE : INPUT_KEYS_SINCE;
     if (!raise.lacks(version) || raise.attempt !== undefined) return Infinity;
     const isNew = machine.meta.mayRaise === true;
-    const isUsed = machine.calls.wantsSplit || machine.tasks.size(TIMERS) > 0;
+    const isUsed = this.#leader.mode().wantsSplit || machine.tasks.size(TIMERS) > 0;
     const timersWait = this.#awaitsInputKeys;
-    const isUrgent = timersWait || machine.calls.wantsOrdering || this.#hasParked || (isNew && isUsed);
+    const isUrgent = timersWait || machine.runner.wantsOrdering || this.#hasParked || (isNew && isUsed);
     // A raise needs all members, so a new cluster does not wait for its first ordering key.
     if (!isUrgent && !(isNew && Object.keys(machine.latest.app.effects).length > 0)) return Infinity;
     if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();
@@ -316,8 +313,8 @@ export class Scheduler {
       id,
       name,
       version,
-      derivesIds: this.#leader.requests.raise.isDone || undefined,
-      hasInputKeys: this.#leader.requests.raise.has(INPUT_KEYS_SINCE) || undefined,
+      derivesIds: this.#leader.entries.raise.isDone || undefined,
+      hasInputKeys: this.#leader.entries.raise.has(INPUT_KEYS_SINCE) || undefined,
       key: this.#serves && key,
     } as const;
     if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);

@@ -5,9 +5,9 @@ import { captureRootContext, detached, toMilliseconds } from '@lolraft/raft-core
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';
-import { historyOf } from '../calls/versions.js';
+import { historyOf } from '../machine/versions.js';
 import { checkEncoded } from '../schema.js';
-import { CallCounts } from './call-counts.js';
+import { CallCounts } from '../group/call-counts.js';
 import { parseCron } from './cron-pattern.js';
 
 captureRootContext(AsyncResource);
@@ -141,12 +141,20 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   readonly listeners = new Set<() => void>();
   readonly calls: CallCounts;
   /** For a drill: no timer, effect, cron job or `lead` work runs on this node. Set it before the start. */
-  isPaused = false;
+  #isPaused = false;
   readonly #app: A;
 
   constructor(app: A) {
     this.#app = app;
     this.calls = new CallCounts(app);
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
   }
 
   readonly handles = (task: Task): boolean => this.handlers.has(queueOf(task));

@@ -9,11 +9,11 @@ import {
 } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError } from '../errors.js';
-import type { Requests } from '../host/requests.js';
-import type { Machine } from '../machine/machine.js';
+import type { Mode } from '../group/mode.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
 import { textOf } from '../machine/messages.js';
 import { PendingQuery } from '../machine/pending-query.js';
-import { type KeyFunctions, shardKeyOfCall } from '../shards/shard-keys.js';
+import { type KeyFunctions, shardKeyOfCall } from '../key-functions.js';
 import { decode } from '../state/codec.js';
 import { hasDatabase } from '../state/database.js';
 import type { AppReport } from '../status.js';
@@ -28,8 +28,10 @@ const DEFAULT_TIMEOUT = 10_000;
 
 /** The part of the class `Replica` that the service reads. */
 interface Replica {
-  readonly machine: Machine;
-  readonly requests: Requests;
+  readonly machine: ReplicatedState;
+  readonly mode: Mode;
+  /** Known once the group has started. */
+  readonly host: AppHost | undefined;
   readonly commands: { readonly failures: FailedEntries };
   report(): AppReport;
 }
@@ -85,18 +87,16 @@ function method(
 
 function describe({ app: latest, keys, replicas }: InspectDeps): AppDescription {
   const running = replicas();
-  const machine = running.find((replica) => replica.machine.rules !== undefined)?.machine;
-  const app = machine?.rules?.app ?? latest;
+  const replica = running.find(({ machine }) => machine.rules !== undefined);
+  const app = replica?.machine.rules?.app ?? latest;
   return {
     name: app.name,
-    cluster: running[0] && (running[0].requests.host?.clusterName ?? app.name),
+    cluster: running[0] && (running[0].host?.clusterName ?? app.name),
     version: app.version,
-    replicate: running[0]?.machine.replicatesChanges === true ? 'changes' : undefined,
+    replicate: running[0]?.machine.mode === 'changes' ? 'changes' : undefined,
     storage: hasDatabase(app) ? 'sqlite' : 'memory',
     isSharded: keys !== undefined,
-    commands:
-      (machine?.replicatesChanges === true ? undefined : machine?.meta.manifest?.commands) ??
-      Object.keys(app.commands).sort(),
+    commands: replica?.mode.commands() ?? Object.keys(app.commands).sort(),
     queries: Object.keys(app.queries).sort(),
   };
 }
@@ -120,8 +120,8 @@ async function upToDate(
   context: MethodContext,
 ): Promise<{ readonly replica: Replica; readonly host: AppHost }> {
   const group = text(request['group']);
-  const replica = replicas().find(({ requests }) => keys === undefined || requests.host?.group === group);
-  const host = replica?.requests.host;
+  const replica = replicas().find(({ host }) => keys === undefined || host?.group === group);
+  const host = replica?.host;
   if (replica === undefined || host === undefined)
     throw new UnavailableError(`this node does not run the group ${group.slice(0, 128)}`, 'not_applied');
   await host.readState?.('linearizable', timeoutOf(context), () => undefined);
@@ -135,9 +135,10 @@ async function report(replica: Replica, timeLeft: () => number): Promise<GroupRe
     usesEngine && engine !== undefined
       ? await query.settleWith(engine.countRows(query))
       : [...state.tables].map(([name, { size }]) => [name, size] as const);
-  const { build, host } = replica.requests;
+  const { buildError: error } = replica.mode;
+  const { host } = replica;
   // The error of another member has its id already.
-  const own = build.error !== undefined && host !== undefined && { upgradeError: `${host.node}: ${build.error}` };
+  const own = error !== undefined && host !== undefined && { upgradeError: `${host.node}: ${error}` };
   return { report: { ...replica.report(), ...own }, tables };
 }
 

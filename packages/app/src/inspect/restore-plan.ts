@@ -1,13 +1,13 @@
 import { AppError } from '@lolraft/raft-core';
 import { checkFitsCalls } from '../changes/migrate.js';
 import { migrationsText, planFor } from '../changes/plan.js';
-import type { Machine } from '../machine/machine.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
 
 /** See `RestorePlan` of `@lolraft/node`. */
 export type RestorePlan = { readonly conflict: string } | { readonly change: string; readonly fittingCode: string };
 
 /** What the machine's code would do with the backup that it has installed. Undefined if it uses the state as it is. */
-export function restorePlan(machine: Machine): RestorePlan | undefined {
+export function restorePlan(machine: ReplicatedState): RestorePlan | undefined {
   const { latest, meta } = machine;
   if (meta.manifest === undefined) return undefined;
   const { version, replicate } = meta.manifest;
@@ -36,7 +36,7 @@ export function versionPlan(state: number | undefined, code: number): RestorePla
   };
 }
 
-function planForCalls(machine: Machine): RestorePlan {
+function planForCalls(machine: ReplicatedState): RestorePlan {
   try {
     checkFitsCalls(machine);
   } catch (error) {

@@ -1,4 +1,4 @@
-import type { Machine } from '../machine/machine.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { RowTree } from '../state/tree.js';
 import { RangeIndex } from './range-index.js';
 import type { ReadSet } from '../state/read-set.js';
@@ -18,14 +18,14 @@ interface WatchedTable<T> {
  * commands need not record their writes.
  */
 export class Dependencies<T> {
-  readonly #machine: Machine;
+  readonly #machine: ReplicatedState;
   readonly #reads = new Map<T, ReadSet>();
   readonly #byField = new Map<string, Set<T>>();
   readonly #byTable = new Map<string, WatchedTable<T>>();
-  #rules: Machine['rules'];
-  #fields: Machine['state']['fields'];
+  #rules: ReplicatedState['rules'];
+  #fields: ReplicatedState['state']['fields'];
 
-  constructor(machine: Machine) {
+  constructor(machine: ReplicatedState) {
     this.#machine = machine;
     this.#rules = machine.rules;
     this.#fields = machine.state.fields;

@@ -1,5 +1,6 @@
 import {
   type AppHost,
+  type MaybePromise,
   DeadlineExceededError,
   NotLeaderError,
   OverloadedError,
@@ -7,8 +8,7 @@ import {
   waitFor,
 } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
-import type { Requests } from '../host/requests.js';
-import type { Machine } from '../machine/machine.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
 import { decodeRequest, textOf } from '../machine/messages.js';
 import { Dependencies } from './dependencies.js';
 import { ReadSet } from '../state/read-set.js';
@@ -39,6 +39,9 @@ const MAX_RUNNING = 256;
  */
 const MAX_BYTES = 128 * 1024 * 1024;
 const WATCH_BYTES = 1024;
+
+/** See `Requests.query`. */
+export type RunQuery = (payload: Uint8Array, timeLeft?: () => number, reads?: ReadSet) => MaybePromise<Uint8Array>;
 
 export interface Watcher {
   /** The bytes are shared. */
@@ -75,10 +78,8 @@ export function missedChange(query: string): string {
 
 /** The watched queries of one replica. Each runs again if something that it has read changes. */
 export class LiveQueries {
-  /** On shards: throws unless this group serves the query. */
-  checkServed: ((request: Uint8Array) => void) | undefined;
-  readonly #machine: Machine;
-  readonly #requests: Requests;
+  readonly #machine: ReplicatedState;
+  readonly #runQuery: RunQuery;
   readonly #log: (line: string) => void;
   readonly #dependencies: Dependencies<SharedQuery>;
   /** By request, in the order of their last runs. */
@@ -89,6 +90,7 @@ export class LiveQueries {
   readonly #impure = new Set<string>();
   /** Watchers that wait for the next linearizable read to start. */
   readonly #joining = new Map<Watcher, SharedQuery>();
+  #attached: AppHost | undefined;
   #bytes = 0;
   #isAllChanged = false;
   #isConfirming = false;
@@ -98,19 +100,21 @@ export class LiveQueries {
   #ranAt = -Infinity;
   #pausedUntil = -Infinity;
 
-  constructor(machine: Machine, requests: Requests, log: (line: string) => void) {
+  constructor(machine: ReplicatedState, runQuery: RunQuery, log: (line: string) => void) {
     this.#machine = machine;
-    this.#requests = requests;
+    this.#runQuery = runQuery;
     this.#log = log;
     this.#dependencies = new Dependencies(machine);
   }
 
   /** `watch` has checked it. */
   get #host(): Required<AppHost> {
-    return this.#requests.host as Required<AppHost>;
+    return this.#attached as Required<AppHost>;
   }
 
-  attach({ signal }: AppHost): void {
+  attach(host: AppHost): void {
+    const { signal } = host;
+    this.#attached = host;
     onAbort(signal, () => this.#failAll(signal.reason));
   }
 
@@ -120,7 +124,7 @@ export class LiveQueries {
    * @throws {RaftError}
    */
   watch(request: Uint8Array, watcher: Watcher): () => void {
-    if (this.#requests.host?.readState === undefined)
+    if (this.#attached?.readState === undefined)
       throw new UnavailableError('the app has not started on this node', 'not_applied');
     const bytes = request.length + WATCH_BYTES;
     if (this.#bytes + bytes > MAX_BYTES) throw new OverloadedError('this node has too many watches');
@@ -276,8 +280,7 @@ export class LiveQueries {
     this.#queries.set(key, query);
     query.runs++;
     try {
-      this.checkServed?.(request);
-      const result = this.#requests.query(request, timeLeft, reads);
+      const result = this.#runQuery(request, timeLeft, reads);
       this.#dependencies.set(query, reads);
       // SQL may use 'now' unobserved.
       query.isTimed = reads.usesNow || this.#machine.engine !== undefined || this.#impure.has(name);

@@ -1,9 +1,15 @@
 import { AppError } from '@lolraft/raft-core';
-import type { Replica } from '../host/replica.js';
 import { decodeRequest, textOf } from '../machine/messages.js';
 import { Dependencies } from './dependencies.js';
-import { missedChange } from './live-queries.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import { missedChange, type RunQuery } from './live-queries.js';
 import { ReadSet } from '../state/read-set.js';
+
+/** The part of the class `Replica` that the check reads. */
+interface Replica {
+  readonly machine: ReplicatedState;
+  readonly requests: { readonly query: RunQuery };
+}
 
 /** For tests: runs a query after each write, to find a change that a watch would miss. */
 export class WatchCheck {

@@ -4,7 +4,7 @@ import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
-import { checkDeadline } from '../guard/deadline.js';
+import { checkDeadline } from '../deadline.js';
 import type { Trace } from '../tracing.js';
 
 /** The largest time value of a `Date`, in milliseconds. */

@@ -9,6 +9,7 @@ import type {
   StoredSnapshot,
 } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
+import type { ThreadLimit } from '../guard/call-limits.js';
 import type { DatabaseSchema, SqlStep } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
@@ -75,13 +76,6 @@ export interface QueryLimits {
   ofThread(): ThreadLimit | undefined;
   /** Call it in the microtask that settles the promise of a statement. */
   ofCallbacks(): void;
-}
-
-export interface ThreadLimit {
-  /** Aborts the query if rows of that many bytes would nearly fill the heap. */
-  checkSize(bytes: number): void;
-  /** Call it when the thread is free again. */
-  end(): void;
 }
 
 export interface MigrationStep {

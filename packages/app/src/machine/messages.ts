@@ -1,7 +1,7 @@
 import { InvalidArgumentError, UnknownEntryError } from '@lolraft/raft-core/client/internal';
 import type { Manifest } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
-import type { InitialState } from '../calls/initial-state.js';
+import type { EncodedFields } from '../state/fields.js';
 import type { Trace } from '../tracing.js';
 
 /**
@@ -126,6 +126,12 @@ export interface Stamp {
   /** The leader's log time, if there are idempotency keys. The first such entry starts `Meta.keyClock`. */
   readonly logTime?: number | undefined;
 }
+
+/** See `Stamp.state`. */
+export type InitialState = readonly [
+  fields: EncodedFields,
+  tables: readonly [name: string, rows: [string, string][]][],
+];
 
 /** The result of one run of a handler. */
 export interface Settlement {

@@ -2,10 +2,15 @@ import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import type { Engine } from './engine.js';
 import type { Target } from './evaluate.js';
+import type { Runner } from './runner.js';
+
+/** See `Mode`. */
+export type ModeName = 'class' | 'calls' | 'changes';
 
 /** The part of the `Machine` that both kinds of log change. */
 export interface ReplicatedState extends Target {
   readonly latest: Version;
+  readonly runner: Runner;
   /** The declaration of the version in force. With a log of changes, that is always `latest`. */
   rules: Version | undefined;
   /** Set by a migration, so that the next start does not have to replay it. */
@@ -16,7 +21,7 @@ export interface ReplicatedState extends Target {
   readonly engine: Engine | undefined;
   readonly usesEngine: boolean;
   /** Before the first entry, the code decides. */
-  readonly replicatesChanges: boolean;
+  readonly mode: ModeName;
   /** Of the state in memory and the tasks. */
   readonly digest: number;
   /** Undefined for a version whose state is in memory. */

@@ -1,7 +1,5 @@
 import { AppError, type MaybePromise } from '@lolraft/raft-core';
-import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
-import type { Version } from '../define-app.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { bugError, callerError, errorMessage, stackFrames, synchronous, versionPending } from '../errors.js';
 import { checkEncoded, checkInput, own } from '../schema.js';
@@ -10,15 +8,13 @@ import type { ReadSet } from '../state/read-set.js';
 import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
-import type { Engine, StateTransaction, ThreadLimit } from './engine.js';
+import type { Engine, StateTransaction } from './engine.js';
 import { checkStorable } from './idempotency.js';
 import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
-import type { TaskDraft } from './task-draft.js';
-import { migrate } from '../calls/versions.js';
 import type { BugReports } from '../guard/bug-reports.js';
-import type { CallLimits, LimitedCall } from '../guard/call-limits.js';
+import type { CallLimits, LimitedCall, ThreadLimit } from '../guard/call-limits.js';
 
 /** A command decodes and encodes each field that it uses, which is slow above this many bytes. */
 const LARGE_FIELDS = 64 * 1024;
@@ -27,6 +23,12 @@ const BUG_LOG_INTERVAL = 10_000;
 
 /** Wraps each call of code that must be deterministic. */
 export type Guard = <T>(run: () => T) => T;
+
+export interface RunnerDeps {
+  readonly bugs?: BugReports;
+  /** Only a running node has them. */
+  readonly limits?: () => CallLimits | undefined;
+}
 
 export interface CommandCall {
   readonly app: DeclaredApp;
@@ -66,18 +68,23 @@ export class Runner {
   readonly guard: Guard;
   /** Whether a command has given an ordering key before the cluster version allowed that. */
   wantsOrdering = false;
-  bugs: BugReports | undefined;
-  /** Only a running node has them. */
-  limits: CallLimits | undefined;
+  readonly bugs: BugReports | undefined;
+  readonly #limits: RunnerDeps['limits'];
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
   readonly #handlePromises: typeof handlePromises;
   readonly #bugLoggedAt = new Map<string, number>();
   #warnAboveLength = LARGE_FIELDS;
 
-  constructor(log: (line: string) => void, guard?: Guard) {
+  constructor(log: (line: string) => void, guard?: Guard, { bugs, limits }: RunnerDeps = {}) {
     this.log = log;
+    this.bugs = bugs;
+    this.#limits = limits;
     this.guard = guard ?? ((run) => run());
     this.#handlePromises = guard === undefined ? handlePromises : (run) => run();
+  }
+
+  get limits(): CallLimits | undefined {
+    return this.#limits?.();
   }
 
   /** Returns the error for the caller if the command fails. Then nothing has changed. */
@@ -220,11 +227,6 @@ export class Runner {
   /** See `CallLimits.run`. */
   limited<T>(call: LimitedCall, work: () => T): T {
     return this.limits === undefined ? work() : this.limits.run(call, work);
-  }
-
-  /** See the function `migrate`. */
-  migrate(target: Version, from: number, old: Parameters<typeof migrate>[2], draft: TaskDraft): Stepwise<StoredState> {
-    return migrate(target, from, old, draft.context());
   }
 
   /**

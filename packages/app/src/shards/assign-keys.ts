@@ -2,21 +2,14 @@ import { InvalidArgumentError, type SnapshotSource, type StoredSnapshot } from '
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorMessage } from '../errors.js';
-import { Machine } from '../machine/machine.js';
+import { Machine } from '../host/machine.js';
+import { isShardKey, type KeyFunctions, shardKeyOfCall } from '../key-functions.js';
 import { Runner } from '../machine/runner.js';
 import { isTask, type Task } from '../machine/tasks.js';
 import { decode } from '../state/codec.js';
 import { decodeKey } from '../state/keys.js';
 import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytesOf, taskBytes } from './pieces.js';
-import {
-  entriesOf,
-  isShardKey,
-  type KeyFunctions,
-  shardKeyOf,
-  shardKeyOfCall,
-  shardKeysIn,
-  tasksOf,
-} from './shard-keys.js';
+import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
 import { otherFields, tooManyRows, tooManyTasks } from './shard-runner.js';
 
 /** An error names at most this many obstacles. */
@@ -35,7 +28,7 @@ export async function assignShardKeys(
   // No function of the app runs here, so there is nothing to log.
   const machine = new Machine(versionOf(app), new Runner(() => undefined));
   await machine.install(snapshot);
-  if (machine.replicatesChanges)
+  if (machine.mode === 'changes')
     throw new InvalidArgumentError(
       `this backup of ${app.name} has a log of changes, and shards log calls: ` +
         'first restore it without shards, with code that logs calls, and take a backup of that cluster',

@@ -1,8 +1,8 @@
 import { type AppHost, waitFor } from '@lolraft/raft-core';
 import { errorMessage, versionPending } from '../errors.js';
-import { describeMembers } from '../host/members.js';
-import type { Machine } from '../machine/machine.js';
-import { rulesFor } from '../calls/versions.js';
+import { describeMembers } from '../group/members.js';
+import type { Machine } from '../host/machine.js';
+import { rulesFor } from '../machine/versions.js';
 import { type Manifest, missingFrom } from '../manifest.js';
 
 /** Milliseconds between polls of the code descriptions of a new group's members. */

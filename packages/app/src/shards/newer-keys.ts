@@ -1,7 +1,7 @@
 import type { Version } from '../define-app.js';
 import type { Contents } from '../machine/snapshot.js';
 import { type NewerKey, type TaskRecord, Tasks } from '../machine/tasks.js';
-import { historyOf } from '../calls/versions.js';
+import { historyOf } from '../machine/versions.js';
 import { storeState } from '../state/stored-state.js';
 import { entriesOf, shardKeysIn } from './shard-keys.js';
 import { wrongCode } from '../errors.js';

@@ -1,11 +1,11 @@
-import { type AppHost, InvalidArgumentError, type RaftApp, type SnapshotSource } from '@lolraft/raft-core';
+import { type AppHost, InvalidArgumentError, invariant, type RaftApp, type SnapshotSource } from '@lolraft/raft-core';
 import { complete } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { versionPending, wrongCode } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import { type Clocks, keyClockAt } from '../machine/key-clock.js';
-import type { Machine } from '../machine/machine.js';
+import type { Machine } from '../host/machine.js';
 import {
   decodeMessage,
   decodeRequest,
@@ -19,17 +19,18 @@ import {
 import { TaskDraft } from '../machine/task-draft.js';
 import { hasUsedOrdering } from '../machine/task-order.js';
 import { isTask, type Tasks, TIMERS } from '../machine/tasks.js';
-import { rulesFor } from '../calls/versions.js';
+import { rulesFor } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
 import { NO_STATE, type StoredState } from '../state/stored-state.js';
 import { ImportGate } from './import-gate.js';
 import { packKeys, shiftExpiry, tasksWith, versionBoundaries } from './newer-keys.js';
 import { type Piece, readPiece, readPieceHeader, writePiece } from './pieces.js';
 import { REPORTS, rangeOfReport, report } from './range-reports.js';
-import { checkShardKey, entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
+import { checkShardKey } from '../key-functions.js';
+import { entriesOf, shardKeysIn, type ShardKeyRange } from './shard-keys.js';
 import { hasDataWithoutKey, ShardRunner } from './shard-runner.js';
 
-export interface ShardReplicaOptions extends Omit<ReplicaOptions, 'runner'> {
+export interface ShardReplicaOptions extends Omit<ReplicaOptions, 'newRunner'> {
   /** Whether the group serves a key. */
   readonly serves: (key: string) => boolean;
   /** The ranges that the group serves. */
@@ -76,8 +77,10 @@ export class ShardReplica {
   constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
     const { log, guard, held } = options;
     this.#options = options;
-    this.#runner = new ShardRunner(log, guard);
-    this.replica = new Replica(declared, { ...options, runner: this.#runner });
+    this.replica = new Replica(declared, { ...options, newRunner: (deps) => new ShardRunner(log, guard, deps) });
+    const { runner } = this.replica.machine;
+    invariant(runner instanceof ShardRunner, 'a shard has another runner');
+    this.#runner = runner;
     this.#machine = this.replica.machine;
     this.#gate = new ImportGate(this.#machine);
     const { app } = this.replica;
@@ -122,15 +125,15 @@ export class ShardReplica {
   }
 
   #prepare(payload: Uint8Array): Uint8Array {
-    const { requests } = this.replica;
-    if (!isMessage(payload) || requests.isOwnEntry(payload)) return requests.prepare(payload);
+    const { requests, entries } = this.replica;
+    if (!isMessage(payload) || entries.isOwn(payload)) return requests.prepare(payload);
     const { type, name, key } = decodeRequest(payload, WRITES).header;
     if (type === 'call' || key !== '') checkRequestKey(key, name);
     if (this.#options.serves(key) && !this.#machine.tasks.newerKeys.has(key)) return requests.prepare(payload);
     // Only the state machine may reject a key, because this may be a retry of a write that was applied before the key
     // moved. This group's version says nothing about the key. If the key arrives meanwhile, the client retries the
     // call, as it does for a newer key.
-    return requests.entry({ type: 'command', name, version: UNCHECKED, key });
+    return entries.own({ type: 'command', name, version: UNCHECKED, key });
   }
 
   #onLeadership(host: AppHost, work: Parameters<AppHost['onLeadership']>[0]): void {
@@ -190,9 +193,9 @@ export class ShardReplica {
     const { manifest, sequence, keyClock } = readPieceHeader(bytes);
     // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
     if (keyClock !== undefined)
-      this.replica.requests.raise.require('a move with idempotency keys', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
+      this.replica.entries.raise.require('a move with idempotency keys', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
     if (hasUsedOrdering(sequence) || isExtended(bytes))
-      this.replica.requests.raise.require('a move with ordering keys or idempotency keys', { ignoresAbsent: true });
+      this.replica.entries.raise.require('a move with ordering keys or idempotency keys', { ignoresAbsent: true });
     if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 

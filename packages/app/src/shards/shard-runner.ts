@@ -8,7 +8,8 @@ import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import type { Task } from '../machine/tasks.js';
-import { classVersionOf, historyOf, migrate } from '../calls/versions.js';
+import { migrate } from '../calls/migrate.js';
+import { classVersionOf, historyOf } from '../machine/versions.js';
 import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
@@ -111,8 +112,8 @@ export class ShardRunner extends Runner {
     return undefined;
   }
 
-  /** Also unpacks the newer keys up to the version of `target`. */
-  override *migrate(
+  /** See `CallRunner.migrate`. It also unpacks the newer keys up to the version of `target`. */
+  *migrate(
     target: Version,
     from: number,
     old: StoredState | { readonly classState: unknown },

@@ -8,7 +8,7 @@ import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
 import { bugError, errorMessage, invalidValue } from '../errors.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
-import { checkDeadline } from '../guard/deadline.js';
+import { checkDeadline } from '../deadline.js';
 
 /** The access rights of a command or query to the tables of the state. */
 export interface Access {

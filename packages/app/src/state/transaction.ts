@@ -1,5 +1,5 @@
 import type { Stepwise } from '@lolraft/raft-core/internal';
-import { checkDeadline } from '../guard/deadline.js';
+import { checkDeadline } from '../deadline.js';
 import type { StateChanges } from './changes.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';

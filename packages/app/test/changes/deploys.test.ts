@@ -127,7 +127,7 @@ describe('a deploy of an app that replicates changes', () => {
     await using cluster = await Cluster.of(build());
     cluster.code.set(
       'n2',
-      withMigrations({ crash: () => cluster.node('n2').replica.requests.host?.fail?.(new Error('crash')) }),
+      withMigrations({ crash: () => cluster.node('n2').replica.host?.fail?.(new Error('crash')) }),
     );
     for (let attempt = 0; attempt < 3; attempt++) {
       await cluster.restart('n2');
@@ -301,7 +301,7 @@ describe('a deploy of an app that replicates changes', () => {
     await cluster.logged('this build logs calls');
     await restored.start();
     expect(await restored.client.commands.add({})).to.equal(3);
-    expect((await restored.leader()).replica.machine.replicatesChanges).to.equal(false);
+    expect((await restored.leader()).replica.machine.mode === 'changes').to.equal(false);
   });
 
   it('runs neither a retry in flight nor a call of an unknown session', async () => {

@@ -101,7 +101,7 @@ describe('a state at its memory limit', () => {
 
   it('counts the entries in flight', () => {
     const leader = TestLeader.start(app);
-    leader.machine.memoryLimit = LIMIT;
+    Object.defineProperty(leader.machine, 'memoryLimit', { value: LIMIT });
     const [first, second] = ['a', 'b'].map((key) => leader.evaluate(leader.prepare('put', [key, LIMIT])));
     leader.commit(first!);
     expect(thrown(() => leader.commit(second!))).to.include(FULL);
@@ -128,7 +128,7 @@ describe('the memory of an app', () => {
 
   it('is summed over the shards of a host, and only warns in a log of calls', () => {
     const log = new TestLog(defineApp({ name: 'rows', state: app.state, commands: { put: app.commands.put } }));
-    log.machine.memoryLimit = 0;
+    Object.defineProperty(log.machine, 'memoryLimit', { value: 0 });
     log.call('put', ['a', 100_000]);
     const memory = combineReports([log.replica.report(), log.replica.report()]).memory!;
     expect(memoryProblem({ ...memory, limit: 300_000 })).to.equal(undefined);

@@ -24,7 +24,7 @@ export class TestLeader extends TestLog {
     this.operate({ type: 'beginMigration', build: '' });
     const base = this.machine.meta.base!;
     for (const [position, text] of lines.entries())
-      this.append(this.replica.requests.entry({ type: 'fragment', base, position }, text));
+      this.append(this.replica.entries.own({ type: 'fragment', base, position }, text));
     return {
       type: 'commitMigration',
       base,

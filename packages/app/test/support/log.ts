@@ -58,7 +58,7 @@ export class TestLog {
   }
 
   operate(operation: Operation): unknown {
-    return this.append(this.replica.requests.entry(operation));
+    return this.append(this.replica.entries.own(operation));
   }
 
   query(name: string, input?: unknown): unknown {

@@ -111,7 +111,7 @@ export class Cluster {
     let check: WatchCheck | undefined;
     return () => {
       const replica = this.nodes.leader?.replica;
-      if (replica?.requests.build.fits !== true || this.isClosed) return;
+      if (replica?.modes.changes.build.fits !== true || this.isClosed) return;
       if (check?.replica !== replica) check = new WatchCheck(replica, query);
       const message = check.run();
       if (message !== undefined) this.#violation ??= new AppTestError('MISSED_CHANGE', message);
@@ -251,7 +251,7 @@ export class Cluster {
   #untilMigrated(): Promise<void> {
     return this.nodes.until(() => {
       const { leader } = this.nodes;
-      const build = leader?.replica?.requests.build;
+      const build = leader?.replica?.modes.changes.build;
       if (build?.error !== undefined) throw new AppTestError('MIGRATION_FAILED', build.error);
       return leader !== undefined && build?.mayRun !== false;
     });

@@ -100,7 +100,7 @@ export class Instance {
   }
 
   get replicatesChanges(): boolean {
-    return this.replica?.machine.replicatesChanges === true;
+    return this.replica?.machine.mode === 'changes';
   }
 
   /** An entry with changes lacks a long input, so this records the calls before they are evaluated. */

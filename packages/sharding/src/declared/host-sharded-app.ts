@@ -90,7 +90,7 @@ export function hostShardedApp<A extends DeclaredApp>(
       errors: workers.calls.errors.list(),
       oftenBlocking: shared.incidents.oftenBlocking(),
     }),
-    pauseWork: () => void (workers.isPaused = true),
+    pauseWork: () => workers.pause(),
     failedMigrations: () =>
       [...running].flatMap(([{ group }, { replica }]) =>
         replica.requests.status().upgradeError === undefined ? [] : group,
@@ -115,15 +115,15 @@ function createGroup(
   let held = new KeySet();
   /** The keys whose tasks are in the queues of the scheduler. */
   let queued: readonly KeyRange[] = [];
-  const shard = new ShardReplica(app, {
+  const shard: ShardReplica = new ShardReplica(app, {
     ...options,
     serves: (key) => held.covers(rangeOf(key)),
     held: () => held.ranges,
+    checkWatch: (request) => {
+      const keys = shard.keysOfQuery(request);
+      if (!rangesOf(keys).every((range) => held.covers(range))) throw notHere(keys);
+    },
   });
-  shard.replica.watches.checkServed = (request) => {
-    const keys = shard.keysOfQuery(request);
-    if (!rangesOf(keys).every((range) => held.covers(range))) throw notHere(keys);
-  };
   const shardable: JoinableApp = {
     ...shard.app,
     install: async (snapshot) => {

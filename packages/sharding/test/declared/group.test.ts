@@ -48,8 +48,8 @@ class Group {
     return this.append(this.shard.app.prepareEntry!(this.request(name, input, input.owner, idempotencyKey)));
   }
 
-  operate(operation: Parameters<Replica['requests']['entry']>[0]): void {
-    this.append(this.shard.replica.requests.entry(operation));
+  operate(operation: Parameters<Replica['entries']['own']>[0]): void {
+    this.append(this.shard.replica.entries.own(operation));
   }
 
   query(name: string, owner: string): unknown {
@@ -138,7 +138,7 @@ describe('a group of a declared app', () => {
   it('keeps the remaining time of an idempotency key in a move and a join, whatever the log times', () => {
     const MINUTE = 60_000;
     const deposit = (group: Group, owner: string, minutes: number) => {
-      group.shard.replica.requests.host = { logTime: () => minutes * MINUTE } as AppHost;
+      group.shard.replica.entries.attach({ logTime: () => minutes * MINUTE } as AppHost);
       return group.call('deposit', { owner, amount: 1 }, 'a');
     };
     const [source, target, joined] = [new Group(bank1), new Group(bank1), new Group(bank1)];
@@ -160,7 +160,7 @@ describe('a group of a declared app', () => {
       logStatus: () => ({ clusterVersion: 7, commitIndex: 0, replaysAfter: 0 }),
       raiseClusterVersion: () => Promise.reject(new Error('a member is too old')),
     };
-    old.shard.replica.requests.raise.host = host as AppHost;
+    old.shard.replica.entries.raise.attach(host as AppHost);
     deposit(old, 'fig');
     deposit(raised, 'pear');
     const range = { from: '', to: 'm' };
@@ -168,7 +168,7 @@ describe('a group of a declared app', () => {
     expect(() => old.shard.checkImport(raised.piece())).to.throw('needs cluster version 10');
     raised.shard.importKeys(range, old.piece(range));
     expect(deposit(raised, 'fig')).to.equal(1);
-    raised.shard.replica.requests.host = { logTime: () => Date.now() + 3_600_000 } as AppHost;
+    raised.shard.replica.entries.attach({ logTime: () => Date.now() + 3_600_000 } as AppHost);
     expect(deposit(raised, 'fig')).to.equal(2);
   });
 

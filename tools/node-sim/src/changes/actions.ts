@@ -66,7 +66,7 @@ async function deployUnfit(fleet: Fleet, id: string, build: Build): Promise<void
   const node = cluster.nodes.get(id) as Node;
   const { lastIndex } = fleet.history;
   const hasError = (): boolean =>
-    node.group.consensusState.appliedIndex >= lastIndex && node.replica.requests.build.error !== undefined;
+    node.group.consensusState.appliedIndex >= lastIndex && node.replica.modes.changes.build.error !== undefined;
   await world.until(`${id} reports its build`, hasError);
   await fleet.write(fleet.members.find((each) => each !== id) as string);
   if (node.isReady()) throw new Violation(`ready with an unfit build: ${id}`);

@@ -214,7 +214,7 @@ export class Fleet {
         return (
           timers + effects === 0 &&
           group.consensusState.appliedIndex >= history.lastIndex &&
-          replica.requests.build.fits
+          replica.modes.changes.build.fits
         );
       }),
     );

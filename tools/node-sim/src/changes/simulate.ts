@@ -36,7 +36,7 @@ async function moveOver(fleet: Fleet): Promise<void> {
   await rollWithFault(fleet, { ...newest, mode: 'moving' }, world.random.pick(fleet.members));
   await fleet.ready();
   await world.until('the log of calls ends', () =>
-    cluster.running.every(({ replica }) => replica.machine.replicatesChanges),
+    cluster.running.every(({ replica }) => replica.machine.mode === 'changes'),
   );
   await insist(cluster, 'compact', '--no-erase');
   fleet.changesFrom = fleet.history.lastIndex;

@@ -29,11 +29,11 @@ export class DeployTrial {
   #newest: DeclaredApp | undefined;
 
   /** @throws {AppTestError} */
-  async check({ machine, requests }: Replica, app: DeclaredApp, options: TrialOptions): Promise<void> {
+  async check({ machine, modes }: Replica, app: DeclaredApp, options: TrialOptions): Promise<void> {
     const old = machine.latest.app;
     const index = options.history.lastIndex;
     this.#builds.push({ app: old, index });
-    if (!requests.build.plan.isBehind) this.#newest = old;
+    if (!modes.changes.build.plan.isBehind) this.#newest = old;
     const state = await bytesOf(machine.snapshot());
     await using next = new StateCopy(app, options);
     await next.load({ read: () => [state] });

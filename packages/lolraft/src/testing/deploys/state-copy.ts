@@ -27,8 +27,8 @@ export class StateCopy implements AsyncDisposable {
     this.machine = this.#replica.machine;
   }
 
-  get plan(): Replica['requests']['build']['plan'] {
-    return this.#replica.requests.build.plan;
+  get plan(): Replica['modes']['changes']['build']['plan'] {
+    return this.#replica.modes.changes.build.plan;
   }
 
   /** Replaces the state. Without a folder, no view needs a release. @throws {AppTestError} `NODE_FAILED` */
@@ -45,15 +45,15 @@ export class StateCopy implements AsyncDisposable {
 
   /** Runs the pending migrations as a leader does. Returns `MIGRATION_FAILED` if the build does not fit then. */
   async migrate(): Promise<AppTestError | undefined> {
-    const { machine, requests } = this.#replica;
+    const { machine, entries, modes } = this.#replica;
     const { pending, conflict } = this.plan;
     if (conflict !== undefined) return new AppTestError('MIGRATION_FAILED', conflict);
-    if (!requests.build.needsMigration) return undefined;
+    if (!modes.changes.build.needsMigration) return undefined;
     const write = (payload: Uint8Array): Promise<Uint8Array> =>
       this.apply({ index: ++this.#index, term: 0, time: 0, payload });
     const { signal } = new AbortController();
     try {
-      await migrate({ machine, requests, host: { clock: this.#clock, write }, signal }, this.#runner, pending, '');
+      await migrate({ machine, entries, host: { clock: this.#clock, write }, signal }, pending, '');
       return undefined;
     } catch (error) {
       const cause = error instanceof Error ? (error.cause ?? error) : error;

@@ -2,25 +2,30 @@ import {
   AppFailedError,
   type AppHost,
   type AppliedCommand,
-  type RaftApp,
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import { CallLog } from '../calls/call-log.js';
-import { rulesFor } from '../calls/versions.js';
+import { rulesFor } from '../machine/versions.js';
 import { ChangeLog } from '../changes/change-log.js';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { hasDatabase } from '../state/database.js';
 import { digestOf, NO_STATE } from '../state/stored-state.js';
-import type { DatabaseDeclaration, DatabaseLoader, Engine, EngineMachine, EngineOptions } from './engine.js';
-import type { CommandListener } from './evaluate.js';
-import { isMessage } from './messages.js';
-import type { ReplicatedState } from './replicated-state.js';
-import type { Runner } from './runner.js';
-import { changesMeta, type Meta, NO_META, readSnapshot, writeSnapshot } from './snapshot.js';
-import { Tasks } from './tasks.js';
+import type { DatabaseDeclaration, DatabaseLoader, Engine, EngineMachine, EngineOptions } from '../machine/engine.js';
+import type { CommandListener } from '../machine/evaluate.js';
+import { isMessage } from '../machine/messages.js';
+import type { ModeName, ReplicatedState } from '../machine/replicated-state.js';
+import type { Runner } from '../machine/runner.js';
+import { changesMeta, type Meta, NO_META, readSnapshot, writeSnapshot } from '../machine/snapshot.js';
+import { Tasks } from '../machine/tasks.js';
+
+interface MachineOptions extends EngineOptions {
+  readonly onCommand?: CommandListener;
+  /** See `ReplicatedState.memoryLimit`. */
+  readonly memoryLimit?: () => number;
+}
 
 /** The replicated state of a declared app, as a function of its log. */
 export class Machine implements ReplicatedState, EngineMachine {
@@ -33,19 +38,21 @@ export class Machine implements ReplicatedState, EngineMachine {
   tasks = new Tasks();
   rules: Version | undefined;
   wantsSnapshot = false;
-  memoryLimit = Infinity;
-  onCommand: CommandListener | undefined;
+  readonly onCommand: CommandListener | undefined;
   readonly runner: Runner;
   /** That of the last entry which this process has applied, for messages. */
   lastIndex: number | undefined;
+  readonly #options: MachineOptions;
   /** The last install. It never rejects. */
   #installing: Promise<unknown> | undefined;
 
-  constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
+  constructor(latest: Version, runner: Runner, options: MachineOptions = runner) {
+    this.#options = options;
+    this.onCommand = options.onCommand;
     this.latest = latest;
     this.runner = runner;
-    this.changes = new ChangeLog(this, runner);
-    this.calls = new CallLog(this, runner);
+    this.changes = new ChangeLog(this);
+    this.calls = new CallLog(this);
     if (hasDatabase(latest.app))
       this.engine = (latest.app.state.database as DatabaseDeclaration).createEngine(this, options);
   }
@@ -58,8 +65,13 @@ export class Machine implements ReplicatedState, EngineMachine {
     return this.engineOf(this.rules?.app) !== undefined;
   }
 
-  get replicatesChanges(): boolean {
-    return (this.meta.manifest ?? this.latest.manifest).replicate === 'changes' && this.classApp === undefined;
+  get mode(): ModeName {
+    if (this.calls.classApp !== undefined) return 'class';
+    return (this.meta.manifest ?? this.latest.manifest).replicate ?? 'calls';
+  }
+
+  get memoryLimit(): number {
+    return this.#options.memoryLimit?.() ?? Infinity;
   }
 
   resume(meta: Meta, tasks: Tasks): void {
@@ -73,11 +85,6 @@ export class Machine implements ReplicatedState, EngineMachine {
   attach(host: AppHost): void {
     this.calls.attach(host);
     this.engine?.attach(host);
-  }
-
-  /** The class app, as long as its rules are in force. */
-  get classApp(): RaftApp | undefined {
-    return this.calls.classApp;
   }
 
   /** @throws {AppError} `WRONG_CODE` */
@@ -131,9 +138,15 @@ export class Machine implements ReplicatedState, EngineMachine {
     }
   }
 
+  /** A `snapshot` that the node stores. */
+  takeSnapshot(): SnapshotSource {
+    this.wantsSnapshot = false;
+    return this.snapshot();
+  }
+
   /** A class app keeps its own format until the upgrade begins, so that a rollback to its code stays possible. */
   snapshot(): SnapshotSource {
-    const { classApp } = this;
+    const { classApp } = this.calls;
     if (classApp === undefined) return writeSnapshot(this, undefined, this.engineOf(this.rules?.app)?.view('snapshot'));
     // `classApp` accepts only classes with this method.
     const source = classApp.snapshot?.() as SnapshotSource;
@@ -146,7 +159,7 @@ export class Machine implements ReplicatedState, EngineMachine {
     const shared = [manifest, pausedFor, pause, upgradeFailure, now, sequence, this.digest];
     if (keyClock !== undefined) shared.push(keyClock.time);
     const own = Buffer.from(JSON.stringify(this.meta.base === undefined ? shared : [shared, changesMeta(this.meta)]));
-    const rest = this.engineOf(this.rules?.app)?.view('comparison') ?? this.classApp?.comparison?.state?.();
+    const rest = this.engineOf(this.rules?.app)?.view('comparison') ?? this.calls.classApp?.comparison?.state?.();
     return {
       async *read() {
         yield own;

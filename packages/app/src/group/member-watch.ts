@@ -94,17 +94,22 @@ export class MemberWatch {
     this.#timer = host.clock.setTimer(0, () => void this.#pollMembers(host));
   }
 
-  /** Call at the start of each term that this node leads. @param polls whether it needs new descriptions. */
-  lead(signal: AbortSignal, polls = false): void {
+  /** Call at the start of each term that this node leads. */
+  lead(signal: AbortSignal): void {
     this.#waitsSince = this.#deps.clock.now();
     onAbort(signal, () => (this.#waitsSince = undefined));
-    if (this.#host !== undefined && (polls || this.#comparison?.own !== 'right')) void this.#pollMembers(this.#host);
+    if (this.#comparison?.own !== 'right') this.poll();
+  }
+
+  /** Requests new descriptions now. */
+  poll(): void {
+    if (this.#host !== undefined) void this.#pollMembers(this.#host);
   }
 
   /** The comparison that holds for the present date, and for one that the caller has just read. */
   clocks(): ClockComparison | undefined {
     const needsPoll = this.#noticeJump() || (this.#comparison === undefined && this.#poll === undefined);
-    if (needsPoll && this.#host !== undefined) void this.#pollMembers(this.#host);
+    if (needsPoll) this.poll();
     return this.#comparison;
   }
 

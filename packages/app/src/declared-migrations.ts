@@ -1,9 +1,9 @@
 // Clients load this file too.
 import { createHash } from 'node:crypto';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
-import type { DeclaredApp, MigrationContext } from '../declaration.js';
-import { isPlainObject } from '../state/check-value.js';
-import { hasDatabase, type MigrationRecord } from '../state/database.js';
+import type { DeclaredApp, MigrationContext } from './declaration.js';
+import { isPlainObject } from './state/check-value.js';
+import { hasDatabase, type MigrationRecord } from './state/database.js';
 
 /** A migration of a build. One in SQL has neither function: its engine knows the statements. */
 export interface NamedMigration extends MigrationRecord {

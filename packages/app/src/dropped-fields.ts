@@ -1,9 +1,9 @@
 // Most schemas drop unknown fields without an error, and a newer caller would take that for a success. Two builds
 // compare what their schemas drop of one input. Clients load this file too.
-import type { Schemas } from '../declaration.js';
-import { checkEncoded } from '../schema.js';
-import { isPlainObject } from '../state/check-value.js';
-import { decode } from '../state/codec.js';
+import type { Schemas } from './declaration.js';
+import { checkEncoded } from './schema.js';
+import { isPlainObject } from './state/check-value.js';
+import { decode } from './state/codec.js';
 
 const UNREAD = ' (unread)';
 

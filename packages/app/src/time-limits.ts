@@ -1,5 +1,5 @@
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
-import type { TimeLimits } from '../declaration.js';
+import type { TimeLimits } from './declaration.js';
 
 export type CheckedTimeLimits = Readonly<Record<keyof TimeLimits, number>>;
 

@@ -1,9 +1,7 @@
 import { AppError, type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
-import { VERSION_PENDING } from '../errors.js';
-import type { Machine } from '../machine/machine.js';
 import type { Operation } from '../machine/messages.js';
-import type { Requests } from './requests.js';
-import type { Workers } from './workers.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import type { Entries } from './entries.js';
 
 /** The clock of timers, retries and cron jobs. */
 export interface AppClock extends Clock {
@@ -15,9 +13,8 @@ export interface AppClock extends Clock {
 
 /** The dependencies of the background work of one leader term. */
 export interface Leader {
-  readonly machine: Machine;
-  readonly requests: Requests;
-  readonly workers: Workers;
+  readonly machine: ReplicatedState;
+  readonly entries: Entries;
   readonly host: AppHost;
   readonly clock: AppClock;
   readonly log: (line: string) => void;
@@ -28,7 +25,7 @@ export interface Leader {
 }
 
 /** The part of a leader that writes entries. A trial on a copy of the state has no more. */
-export interface EntryWriter extends Pick<Leader, 'machine' | 'requests' | 'signal'> {
+export interface EntryWriter extends Pick<Leader, 'machine' | 'entries' | 'signal'> {
   readonly host: Pick<AppHost, 'clock' | 'write' | 'maxPayloadBytes'>;
 }
 
@@ -36,8 +33,8 @@ export interface EntryWriter extends Pick<Leader, 'machine' | 'requests' | 'sign
 const RETRY_DELAY_MS = 100;
 
 /** Waits until the leader's clock may date an entry. Resolves with false if the term has ended. */
-export async function waitForTrustedClock({ host, requests, signal }: Leader): Promise<boolean> {
-  while (!signal.aborted && requests.members.refusal() !== undefined) await waitFor(host.clock, RETRY_DELAY_MS, signal);
+export async function waitForTrustedClock({ host, entries, signal }: Leader): Promise<boolean> {
+  while (!signal.aborted && entries.members.refusal() !== undefined) await waitFor(host.clock, RETRY_DELAY_MS, signal);
   return !signal.aborted;
 }
 
@@ -47,20 +44,19 @@ export async function waitForTrustedClock({ host, requests, signal }: Leader): P
  * @throws {AppError} if the entry was applied and its response is an error.
  */
 export async function writeEntry(
-  { host, machine, requests, signal }: EntryWriter,
+  { host, entries, signal }: EntryWriter,
   operation: Operation,
   input?: string,
 ): Promise<boolean> {
-  // A migration that has read the tasks would have to begin again.
-  while (operation.type === 'settle' && machine.calls.migratesTasks && !signal.aborted)
+  while (entries.rules().delays?.(operation) === true && !signal.aborted)
     await waitFor(host.clock, RETRY_DELAY_MS, signal);
   while (!signal.aborted) {
     try {
-      unwrapResponse(await host.write(requests.entry(operation, input)));
+      unwrapResponse(await host.write(entries.own(operation, input)));
       return true;
     } catch (error) {
       // A stale entry, backpressure, a full disk, a wrong clock, or the end of the term. The node reports the latter.
-      const isStale = error instanceof AppError && error.appCode === VERSION_PENDING && machine.replicatesChanges;
+      const isStale = error instanceof AppError && entries.rules().isStale?.(error) === true;
       if (!isStale && (error instanceof AppError || !(error instanceof RaftError))) throw error;
     }
     await waitFor(host.clock, RETRY_DELAY_MS, signal);

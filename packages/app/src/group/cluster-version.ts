@@ -13,13 +13,21 @@ export class VersionRaise {
   attempt: Promise<void> | undefined;
   /** Why the last attempt has failed. */
   error: string | undefined;
-  host: AppHost | undefined;
-  /** Called after each attempt. */
-  onEnd: (() => void) | undefined;
-  /** Each command asks, and a version never falls. */
+  readonly #onEnd: () => void;
+  #host: AppHost | undefined;
+  /** The cluster version as last read. It never falls, so most calls of `has` need not read it again. */
   #known = 0;
   /** Undefined until an attempt of `prefer` has ended. */
   #retryAt: number | undefined;
+
+  /** @param onEnd is called after each attempt. */
+  constructor(onEnd: () => void) {
+    this.#onEnd = onEnd;
+  }
+
+  attach(host: AppHost): void {
+    this.#host = host;
+  }
 
   get isDone(): boolean {
     return this.has(DERIVED_IDS_SINCE);
@@ -30,13 +38,13 @@ export class VersionRaise {
   }
 
   has(version: number): boolean {
-    if (this.#known < version) this.#known = this.host?.logStatus?.().clusterVersion ?? 0;
+    if (this.#known < version) this.#known = this.#host?.logStatus?.().clusterVersion ?? 0;
     return this.#known >= version;
   }
 
   /** Whether the entries of that version must wait for a raise. A test cluster has no other builds, and no raise. */
   lacks(version: number): boolean {
-    return this.host?.raiseClusterVersion !== undefined && !this.has(version);
+    return this.#host?.raiseClusterVersion !== undefined && !this.has(version);
   }
 
   /**
@@ -59,8 +67,8 @@ export class VersionRaise {
    * @throws {AppError} `VERSION_PENDING` until the first attempt has ended.
    */
   prefer(what: string, options: RaiseOptions, version: number): void {
-    if (this.host === undefined || !this.lacks(version)) return;
-    const { clock } = this.host;
+    if (this.#host === undefined || !this.lacks(version)) return;
+    const { clock } = this.#host;
     if (this.attempt === undefined && clock.now() >= (this.#retryAt ?? -Infinity))
       void this.start(this.#retryAt === undefined ? options : undefined, version).then(
         () => (this.#retryAt = clock.now() + RETRY_DELAY),
@@ -73,13 +81,13 @@ export class VersionRaise {
   start(options?: RaiseOptions, version = DERIVED_IDS_SINCE): Promise<void> {
     return (this.attempt ??= this.#raise(options, version).then(() => {
       this.attempt = undefined;
-      this.onEnd?.();
+      this.#onEnd();
     }));
   }
 
   async #raise(options: RaiseOptions, version: number): Promise<void> {
     try {
-      await this.host?.raiseClusterVersion?.(version, options);
+      await this.#host?.raiseClusterVersion?.(version, options);
       this.error = undefined;
     } catch (error) {
       this.error = errorMessage(error);

@@ -1,0 +1,167 @@
+import { type AppError, type AppHost, type MaybePromise, UnavailableError } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
+import { FUNCTION_SUSPENDED, LIMIT_EXCEEDED, unknownFunction, VERSION_PENDING, versionPending } from '../errors.js';
+import type { Leader } from '../group/leader.js';
+import type { Description } from '../group/members.js';
+import type { Mode, ModeDeps } from '../group/mode.js';
+import type { QueryOptions } from '../group/queries.js';
+import { memoryUsedBy } from '../machine/memory.js';
+import type { Request } from '../machine/messages.js';
+import type { AppReport } from '../status.js';
+import { Build } from './build.js';
+import type { Callers } from '../group/callers.js';
+import type { ChangesMachine } from './change-log.js';
+import { Deploy } from './deploy.js';
+import { LeaderEvaluator } from './evaluator.js';
+import { WaitingTasks } from './waiting-tasks.js';
+
+interface ChangesDeps extends ModeDeps<ChangesMachine> {
+  readonly callers: Callers;
+  /** See `Leader.isDraining`. */
+  readonly isDraining: () => boolean;
+}
+
+/** A log of changes: the leader runs each command with its own build, and the other nodes apply the result. */
+export class ChangesMode implements Mode {
+  readonly wantsSplit = false;
+  readonly build: Build;
+  /** Only for code that replicates changes. */
+  readonly evaluator: LeaderEvaluator | undefined;
+  readonly #deps: ChangesDeps;
+  /** Those of this leader term. */
+  #waiting: WaitingTasks;
+  #host: AppHost | undefined;
+  #deploy: Deploy | undefined;
+
+  constructor(deps: ChangesDeps) {
+    const { machine, entries, log } = deps;
+    this.#deps = deps;
+    this.build = new Build(machine, entries.raise);
+    this.evaluator = machine.latest.migrations && new LeaderEvaluator(machine, () => this.build.mayRun);
+    this.#waiting = new WaitingTasks(machine.latest, log);
+  }
+
+  get mayRun(): boolean {
+    return this.build.mayRun;
+  }
+
+  get taskWaits(): WaitingTasks {
+    return this.#waiting;
+  }
+
+  get buildError(): string | undefined {
+    return this.build.error;
+  }
+
+  attach(host: AppHost): void {
+    this.#host = host;
+    // Code that logs calls needs a `Deploy` only if it meets a state that has a log of changes.
+    if (this.evaluator !== undefined || this.#deps.machine.mode === 'changes') this.#startDeploy();
+  }
+
+  #startDeploy(): Deploy | undefined {
+    if (this.#host === undefined) return undefined;
+    return (this.#deploy ??= new Deploy({ ...this.#deps, build: this.build }, this.#host));
+  }
+
+  /** See `Deploy.callerNeeds`. */
+  callerNeeds(missing: string): void {
+    this.#deploy?.callerNeeds(missing);
+  }
+
+  prepare(request: Request, input: string): Uint8Array {
+    const { machine, entries, callers } = this.#deps;
+    const notNow = this.build.writeRefusal;
+    // The Raft client retries a write within its session, and so learns the result of an earlier attempt.
+    if (notNow !== undefined) throw versionPending(notNow, { retryable: this.#deploy?.stage !== 'stuck' });
+    if (request.type !== 'call') return entries.ofTask(request);
+    const { app } = machine.latest;
+    const { name } = request;
+    return entries.ofCall(request, input, app, () => {
+      const lacking = callers.lacks(request, 'command');
+      if (lacking !== undefined) throw versionPending(lacking);
+      if (!Object.hasOwn(app.commands, name)) throw unknownFunction('command', name, `a newer build of ${app.name}`);
+      return entries.checkedInput(app, request, input);
+    });
+  }
+
+  query(request: Request, input: string, options: QueryOptions): MaybePromise<string> {
+    const { build } = this;
+    const { machine, callers, queries } = this.#deps;
+    const { app } = machine.latest;
+    const reason = build.queryRefusal ?? callers.lacks(request, 'query') ?? callers.queryLacks(request, input);
+    if (reason !== undefined) {
+      // Another node may have fitting code, so only the leader makes a query wait.
+      const stage = this.#deploy?.stage ?? 'following';
+      const waits = stage === 'stuck' || (stage !== 'following' && build.fits);
+      throw waits ? versionPending(reason) : new UnavailableError(reason, 'not_applied');
+    }
+    if (!Object.hasOwn(app.queries, request.name))
+      throw unknownFunction('query', request.name, `a newer build of ${app.name}`);
+    return queries.run(app, request, input, options);
+  }
+
+  isStale({ appCode }: AppError): boolean {
+    return appCode === VERSION_PENDING;
+  }
+
+  mayHaveRun({ appCode }: AppError): boolean {
+    return appCode === VERSION_PENDING || appCode === LIMIT_EXCEEDED || appCode === FUNCTION_SUSPENDED;
+  }
+
+  status(): ReturnType<Mode['status']> {
+    const { meta, latest } = this.#deps.machine;
+    return {
+      version: meta.manifest?.version ?? latest.app.version,
+      upgradeError: meta.upgradeFailure?.error ?? this.build.error,
+      ...(meta.migrations && { migrations: meta.migrations.map(({ name }) => name) }),
+    };
+  }
+
+  /** Each node holds the whole state, so the memory limit is that of the smallest heap. */
+  report(): Partial<AppReport> {
+    const { machine, entries } = this.#deps;
+    const { problem, error } = this.build;
+    const applied = machine.meta.migrations?.length ?? 0;
+    const lacked = [...entries.members.descriptions].flatMap(([id, { build }]) =>
+      build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
+    );
+    const [used, limit] = [memoryUsedBy(machine), machine.memoryLimit];
+    const waitingTasks = [...this.#waiting.found];
+    return {
+      memory: { used, limit, isFull: used >= limit },
+      ...(problem !== undefined && { buildProblem: problem }),
+      ...(problem !== undefined && error === undefined && { isMigrating: true }),
+      ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
+      ...(waitingTasks.length > 0 && { waitingTasks }),
+    };
+  }
+
+  commands(): readonly string[] {
+    return Object.keys(this.#deps.machine.latest.app.commands).sort();
+  }
+
+  /** What the other members learn of this node, in any mode. */
+  describe(): Pick<Description, 'build'> {
+    return { build: this.#deploy?.describe() };
+  }
+
+  applied(hasOtherManifest: boolean): void {
+    if (hasOtherManifest) this.#startDeploy()?.changed();
+  }
+
+  polled(): void {
+    this.#startDeploy()?.changed();
+  }
+
+  async lead(leader: Leader): Promise<void> {
+    const { machine, entries, log } = this.#deps;
+    // The former leader may have handed over because its migration has failed.
+    entries.members.poll();
+    onAbort(leader.signal, () => {
+      this.evaluator?.drop();
+      this.#waiting = new WaitingTasks(machine.latest, log);
+    });
+    await this.#startDeploy()?.lead(leader);
+  }
+}

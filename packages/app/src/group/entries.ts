@@ -1,0 +1,194 @@
+import { AppError, type AppHost } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import { MAX_NAME } from '../define-app.js';
+import { callerError, versionPending } from '../errors.js';
+import { idempotencyOf } from '../machine/idempotency.js';
+import {
+  encodeMessage,
+  type Idempotency,
+  KEY_CLOCK_SINCE,
+  type Operation,
+  type Request,
+  type Stamp,
+  UNCHECKED,
+} from '../machine/messages.js';
+import type { ReplicatedState } from '../machine/replicated-state.js';
+import { isDismissible } from '../machine/task-entries.js';
+import { decode, encode } from '../state/codec.js';
+import { validTrace } from '../tracing.js';
+import type { CallCounts } from './call-counts.js';
+import type { Callers } from './callers.js';
+import type { VersionRaise } from './cluster-version.js';
+import type { MemberWatch } from './member-watch.js';
+
+export type FirstEntry = Pick<Stamp, 'init' | 'state' | 'plansInputKeys'>;
+
+/** What differs between the entries of the modes. */
+export interface EntryRules {
+  /** What an entry carries while no version is in force. @throws {AppError} if it could not be applied. */
+  firstEntry?(now: number): FirstEntry | undefined;
+  /** Whether the leader's own entry must wait. */
+  delays?(operation: Operation): boolean;
+  /** Whether this response to the leader's own entry means that it had no effect, and may be written again. */
+  isStale?(error: AppError): boolean;
+  /** Whether another leader may have accepted a call that this one refuses with that error. */
+  mayHaveRun(error: AppError): boolean;
+}
+
+interface EntriesDeps {
+  readonly machine: ReplicatedState;
+  readonly members: MemberWatch;
+  readonly raise: VersionRaise;
+  readonly callers: Callers;
+  readonly calls: CallCounts;
+  /** In each entry that this node writes. */
+  readonly seed: string;
+  /** Milliseconds since 1970. */
+  readonly date: () => number;
+  /** Those of the mode in force. */
+  readonly rules: () => EntryRules;
+}
+
+/** Makes the log entries of one replica. Each method throws `UnavailableError` if this node's clock may be wrong. */
+export class Entries {
+  readonly members: MemberWatch;
+  readonly raise: VersionRaise;
+  readonly seed: string;
+  readonly rules: () => EntryRules;
+  readonly #deps: EntriesDeps;
+  /** No client can write one of these. */
+  readonly #own = new WeakSet<Uint8Array>();
+  #host: AppHost | undefined;
+
+  constructor(deps: EntriesDeps) {
+    this.#deps = deps;
+    ({ members: this.members, raise: this.raise, seed: this.seed, rules: this.rules } = deps);
+  }
+
+  attach(host: AppHost): void {
+    this.#host = host;
+  }
+
+  /** An entry of the leader's own background work. */
+  own(operation: Operation, input?: string): Uint8Array {
+    const payload = this.#stamp(operation, input);
+    this.#own.add(payload);
+    return payload;
+  }
+
+  isOwn(payload: Uint8Array): boolean {
+    return this.#own.has(payload);
+  }
+
+  /**
+   * The entry for a client's call of a command.
+   * @param admit returns the input for the log, or undefined if the command is not in force yet. It throws to refuse.
+   * @throws {RaftError}
+   */
+  ofCall(request: Request, input: string, app: DeclaredApp, admit: () => string | undefined): Uint8Array {
+    const { name, key } = request;
+    const idempotency = this.#idempotency(request, input);
+    const data = request.data === true || undefined;
+    const trace = this.#deps.machine.latest.tracing && validTrace(request.trace);
+    let refusal: Extract<Operation, { type: 'command' }>['refusal'];
+    try {
+      const checked = admit();
+      if (checked !== undefined)
+        return this.#stamp({ type: 'command', name, version: app.version, key, data, idempotency, trace }, checked);
+    } catch (error) {
+      // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
+      // Likewise for a retry within a session, whose first attempt may have committed.
+      if (!(error instanceof AppError) || (idempotency === undefined && !this.rules().mayHaveRun(error))) throw error;
+      refusal = { appCode: error.appCode, message: error.message, data: error.data };
+    }
+    // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
+    // command.
+    const shortName = name.slice(0, MAX_NAME + 1);
+    return this.#stamp({ type: 'command', name: shortName, version: UNCHECKED, key, data, idempotency, refusal });
+  }
+
+  /** The log gets the output of the schema, so defaults and transforms run once, at the leader. @throws {AppError} */
+  checkedInput(app: DeclaredApp, request: Request, text: string): string {
+    const { machine, callers, calls, date } = this.#deps;
+    const { name } = request;
+    let lacking: string | undefined;
+    try {
+      const input = decode(text);
+      if (!Object.hasOwn(app.input, name)) return text;
+      const output = machine.runner.checkInput(app, name, input, text);
+      lacking = callers.commandLacks(app, request, text, input, output);
+      if (lacking === undefined) return encode(output, () => `the input of ${name}`);
+    } catch (error) {
+      const refusal = callerError(error, 'COMMAND_FAILED');
+      calls.add('command', name, true);
+      calls.errors.add('command', name, refusal, date());
+      throw refusal;
+    }
+    throw versionPending(lacking);
+  }
+
+  #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
+    if (idempotencyKey === undefined) return undefined;
+    const { meta, latest } = this.#deps.machine;
+    // A leader that has not applied its log yet cannot tell a new cluster from one that must keep its rollback.
+    if (meta.manifest === undefined && this.raise.lacks(KEY_CLOCK_SINCE))
+      throw versionPending('an idempotency key waits for the first entry of the app', { retryable: true });
+    // In a cluster that began on this build, each member supports the version, so the raise waits for no absent one.
+    if (meta.inputKeys !== undefined) this.raise.prefer('an idempotency key', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
+    const isNew = meta.mayRaise === true;
+    this.raise.require('an idempotency key', isNew ? { ignoresAbsent: true } : undefined);
+    try {
+      return idempotencyOf(idempotencyKey, name, input, latest.app.idempotency);
+    } catch (error) {
+      throw callerError(error, 'COMMAND_FAILED');
+    }
+  }
+
+  /** The entry for a client's change of a task. @throws {RaftError} */
+  ofTask(request: Request): Uint8Array {
+    return this.#stamp({ ...this.#taskOperation(request), key: request.key });
+  }
+
+  /** It refuses no key, because a repeated request must reach the state machine to get its first result. */
+  #taskOperation({ type, name: id, key = '' }: Request): Operation {
+    const task = this.#deps.machine.tasks.get(key, id);
+    const awaitsRetry = task !== undefined && task.error === undefined && task.attempts > 0;
+    if (type === 'retry') return awaitsRetry ? this.#afterRaise({ type: 'runNow', id, due: task.due }) : { type, id };
+    if (type === 'dismiss' || (this.raise.isNeeded && (task === undefined || isDismissible(task))))
+      return { type: 'dismiss', id };
+    return this.#afterRaise({ type: 'dismiss', id, orPending: true });
+  }
+
+  #afterRaise(operation: Operation): Operation {
+    this.raise.require('a change of a pending task');
+    return operation;
+  }
+
+  #stamp(operation: Operation, input?: string): Uint8Array {
+    const { seed } = this;
+    const now = this.#deps.date();
+    const refusal = this.members.refusal();
+    if (refusal !== undefined) throw refusal;
+    const { init, state, plansInputKeys } = this.rules().firstEntry?.(now) ?? {};
+    const ordering = operation.type === 'command' || operation.type === 'fire' ? this.#ordering : undefined;
+    // A test cluster has no log time for the app, so that its `advance` expires keys.
+    const logTime = this.#needsLogTime(operation) ? (this.#host?.logTime?.() ?? now) : undefined;
+    // With a spread instead, a loop of commands takes 1.2 times the CPU time.
+    return encodeMessage(
+      Object.assign({}, operation, { now, seed, init, state, plansInputKeys, ordering, logTime }),
+      input,
+    );
+  }
+
+  /** A restored cluster may be below the version, but only builds that know the clock can load its state. */
+  #needsLogTime(operation: Operation): boolean {
+    const { meta, tasks } = this.#deps.machine;
+    const hasKeys = tasks.results.bytes > 0 || (operation.type === 'command' && operation.idempotency !== undefined);
+    return hasKeys && (meta.keyClock !== undefined || !this.raise.lacks(KEY_CLOCK_SINCE));
+  }
+
+  /** See `Stamp.ordering`. */
+  get #ordering(): boolean | undefined {
+    return !this.raise.isNeeded || (this.members.hasOlderBuild ? undefined : false);
+  }
+}
