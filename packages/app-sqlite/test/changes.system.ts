@@ -5,12 +5,14 @@ import { sqlite } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
 import { changesApp, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
-import { Cluster, raftctl, run } from './support/cluster.js';
+import { Cluster, failure, raftctl, run } from './support/cluster.js';
 import { createFile, withFile } from './support/plain.js';
 
 const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 const FILE = 'state/main/app.db';
 const COLUMN = 'ALTER TABLE t ADD w DEFAULT 7';
+
+const succeeds = async (call: Promise<unknown>) => (await failure(call)) === 'no failure';
 
 describe('nodes that replicate the changes of SQLite', function () {
   this.timeout(120_000);
@@ -79,6 +81,32 @@ describe('nodes that replicate the changes of SQLite', function () {
     await cluster.logged('give other rows here');
     await until(() => installs > 0 && follower.health().ready, 'the repair');
     expect(withFile(cluster.path(follower.id, FILE), (file) => file.all('SELECT id FROM t'))).to.deep.equal([[1n]]);
+  });
+
+  it('serve nothing without a write that only their lost leader could apply, until one is kept', async () => {
+    await using cluster = await Cluster.of(3);
+    // This leader writes no report, as if it had crashed at once.
+    const options = (id: string) => (id === 'n1' ? { consensus: { checkInterval: Infinity } } : {});
+    const [leader, ...others] = await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.start(id, options(id), app)));
+    await leader!.commands.sql(ADD, { timeout: 60_000 });
+    await raftctl('transfer', 'n1', '--endpoints', leader!.raft.address);
+    for (const node of others) {
+      await node.queries.read('SELECT 1');
+      createFile(cluster.path(node.id, FILE), 'INSERT INTO t (id, v) VALUES (5, 5)');
+    }
+    await leader!.commands.sql('UPDATE t SET v = 1');
+    await until(() => others.every((node) => !node.health().ready), 'both followers are unready');
+    await cluster.stop('n1');
+    // Only the log and the database can tell the new process of the failure.
+    const kept = await cluster.start('n2', {}, app);
+    await until(() => kept.raft.status().divergence?.repairing === true, 'n2 has found the entry again');
+    await until(() => kept.raft.status().leader !== undefined, 'a leader');
+    expect(await failure(kept.queries.read('SELECT 1', { timeout: 1_000 }))).to.include('could not apply entry');
+    await until(() => succeeds(raftctl('keep', 'n2', '--yes', '--endpoints', kept.raft.address)), 'keep');
+    expect(await kept.commands.sql(ADD, { timeout: 60_000 })).to.deep.equal([[6]]);
+    await until(() => others[1]!.health().ready, 'the repair of n3');
+    const restarted = await cluster.start('n2', {}, app);
+    expect(await restarted.queries.read('SELECT count(*) FROM t', { timeout: 60_000 })).to.deep.equal([[3]]);
   });
 
   it('evaluate a command again if it has found no free descriptor', async function () {

@@ -29,7 +29,7 @@ import { LiveQueries, type RunQuery } from '../live/live-queries.js';
 import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
-import { DERIVED_IDS_SINCE, isMessage } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, hasChanges, isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner, type RunnerDeps } from '../machine/runner.js';
 import { keyOrderOf } from '../state/stored-state.js';
@@ -187,7 +187,12 @@ export class Replica {
         return Array.isArray(responses) ? notify(responses) : responses.then(notify);
       },
       queryWithDeadline: (request, timeLeft) => this.requests.query(request, timeLeft),
-      comparison: { ...port.comparison, changesOf: (index) => engine.changesOf(index) },
+      comparison: {
+        ...port.comparison,
+        changesOf: (index) => engine.changesOf(index),
+        // For an entry with changes, that digest is the difference from the leader's rows.
+        hasFailed: ({ index, payload }) => (engine.changesOf(index) ?? 0) !== 0 && hasChanges(payload),
+      },
       durableState: engine.durableState,
       wantsSnapshot: () => (machine.usesEngine ? engine.wantsCheckpoint : machine.wantsSnapshot),
     };

@@ -61,6 +61,11 @@ export interface AppComparison {
    * `apply` or `AppliedState.responses` for their commands. Undefined if it is not known.
    */
   readonly changesOf?: (index: number) => number | undefined;
+  /**
+   * @internal Whether the app knows that its state lacks the effect of this command, which other replicas may have.
+   * Called like `changesOf`. It needs `repair`.
+   */
+  readonly hasFailed?: (command: AppliedCommand) => boolean;
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**

@@ -31,6 +31,7 @@ export interface AttachmentDeps {
   readonly administration: Administration;
   readonly writes: GroupWrites;
   readonly reads: GroupReads;
+  readonly comparison: { readonly lacksEntry: boolean };
   readonly failure: RaftError | undefined;
   /** The app's own description: see `describeApp`. */
   describe(): Uint8Array | undefined;
@@ -44,6 +45,8 @@ type LeaderWork = Parameters<AppHost['onLeadership']>[0];
 
 type Drain = (resumed: AbortSignal) => Promise<void>;
 
+type ReasonNotToLead = 'app' | 'stop' | 'unapplied';
+
 const NO_PAYLOAD = new Uint8Array(0);
 
 /** Connects the background work of an app with its group. Only a group whose app has `attachToHost` has one. */
@@ -55,7 +58,7 @@ export class Attachment {
   readonly #drains: Drain[] = [];
   /** Set once the node has begun to stop. */
   #finalDrain: Promise<unknown> | undefined;
-  readonly #reasonsNotToLead = new Set<'app' | 'stop'>();
+  readonly #reasonsNotToLead = new Set<ReasonNotToLead>();
   /** The last start of the leader's work. */
   #leadership: { readonly term: number; readonly end: AbortController } | undefined;
 
@@ -127,11 +130,13 @@ export class Attachment {
   update(): void {
     const { consensus, applier, failure } = this.#deps;
     const { term, leadership, lacksState, appBlocked } = consensus.state;
+    const { lacksEntry } = this.#deps.comparison;
+    if (lacksEntry !== this.#reasonsNotToLead.has('unapplied')) this.avoidLeading('unapplied', lacksEntry);
     // Callers would wait for this app, although another node can respond.
     if (appBlocked && leadership === undefined) this.#deps.failCalls('the app of this node is blocked: see its log');
     const preferred = consensus.takeWantedTransfer();
     if (preferred !== undefined) void this.#transferByPriority(preferred);
-    const leads = failure === undefined && leadership !== undefined && !lacksState;
+    const leads = failure === undefined && leadership !== undefined && !lacksState && !lacksEntry;
     if (!leads || this.#leadership?.term !== term) this.#leadership?.end.abort();
     const isStarted = this.#leadership?.end.signal.aborted === false;
     if (!leads || isStarted || applier.busy || applier.applied < leadership.termStart) return;
@@ -166,7 +171,7 @@ export class Attachment {
     }
   }
 
-  avoidLeading(reason: 'app' | 'stop', avoids: boolean): void {
+  avoidLeading(reason: ReasonNotToLead, avoids: boolean): void {
     if (avoids) this.#reasonsNotToLead.add(reason);
     else this.#reasonsNotToLead.delete(reason);
     this.#deps.consensus.setAppAvoidsLeading(this.#reasonsNotToLead.size > 0);

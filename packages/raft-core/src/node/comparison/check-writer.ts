@@ -18,6 +18,7 @@ interface Replica {
   readonly results: ResultDigest;
   readonly scanner: StateScanner;
   readonly isDisputed: boolean;
+  readonly lacksEntry: boolean;
   readonly divergence: Divergence;
 }
 
@@ -144,8 +145,9 @@ export class CheckWriter {
     // That scan confirms no copy and ends no alarm, so another one follows.
     if (isInherited && own.some(({ kind }) => kind === 'state')) this.isScanWanted = true;
     // After `keep` or a new version, the rule applies again only once a majority agrees.
-    const { isDisputed, results, divergence } = this.#replica;
-    const onlyWarns = isDisputed || (results.disputedIn !== undefined && open.length > 0);
+    const { isDisputed, lacksEntry, results, divergence } = this.#replica;
+    // A leader that lacks an entry must not stop a voter that has applied it.
+    const onlyWarns = isDisputed || lacksEntry || (results.disputedIn !== undefined && open.length > 0);
     const limit = onlyWarns ? 'unconfirmed' : isInherited ? 'inherited' : 'majority';
     const digests = own.flatMap((digest) => tally.byLeader(digest, limit));
     if (!isDisputed && !hasSupport({ digests }, 'disputed') && open.some((digest) => tally.hasRival(digest)))

@@ -62,11 +62,16 @@ export class Comparison {
 
   /** The error with which a replica that has stopped refuses to serve its state. */
   get refusal(): UnavailableError | undefined {
-    if (this.#deps.consensus.state.divergence === undefined) return undefined;
+    if (this.#deps.consensus.state.divergence === undefined && !this.lacksEntry) return undefined;
     return because(
       'DIVERGED',
       new UnavailableError(this.divergence.status?.message ?? 'this replica differs from the others', 'not_applied'),
     );
+  }
+
+  /** Whether the replica must serve nothing, and yield its leadership, because of `Divergence.unappliedIndex`. */
+  get lacksEntry(): boolean {
+    return this.divergence.unappliedIndex !== undefined && this.#mayStop;
   }
 
   /** Whether this replica may have acknowledged results that a peer's snapshot or a replay lacks. */
@@ -103,7 +108,7 @@ export class Comparison {
    */
   blocksSnapshot(isRequested: boolean): boolean {
     const { applier, consensus } = this.#deps;
-    if (consensus.state.divergence !== undefined || this.isVerifying) return true;
+    if (consensus.state.divergence !== undefined || this.lacksEntry || this.isVerifying) return true;
     const isReplay = !isRequested && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
     return (isReplay || this.#scanReport !== undefined) && this.#mayStop;
   }
@@ -172,12 +177,17 @@ export class Comparison {
 
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
     const isOn = this.#isOn;
+    const hasFailed = this.#deps.app.comparison?.hasFailed;
     if (!isOn) this.#restartAt(batch.lastIndex);
     for (let index = batch.firstIndex, next = 0; isOn && index <= batch.lastIndex; index++) {
       const response = commands[next]?.index === index ? responses[next++] : undefined;
-      if (response !== undefined) this.results.add(index, response, this.#hashes?.get(response));
-      else this.#pass(batch, index);
+      if (response === undefined) this.#pass(batch, index);
+      else {
+        this.results.add(index, response, this.#hashes?.get(response));
+        if (hasFailed?.(commands[next - 1] as AppliedCommand) === true) this.divergence.couldNotApply(index);
+      }
     }
+    this.divergence.announceUnapplied(this.#mayStop);
     this.#hashes = undefined;
     this.#deps.consensus.setUnreported(followsLeader(this.#deps) && this.firstUnreported !== Infinity);
     if (batch.lastIndex >= (this.#request?.mark ?? Infinity) || this.blocksApply) this.#request?.resolve();
@@ -187,10 +197,12 @@ export class Comparison {
     return this.#isOn ? this.results.store() : {};
   }
 
-  installed(index: number, stored: StoredDigests): void {
+  installed(index: number, stored: StoredDigests, unappliedIndex?: number): void {
     this.#restartAt(index, stored);
     this.#wantScan();
     this.divergence.installed(index);
+    if (unappliedIndex !== undefined) this.divergence.couldNotApply(unappliedIndex);
+    this.divergence.announceUnapplied(this.#mayStop);
   }
 
   #restartAt(index: number, stored?: StoredDigests): void {
@@ -218,6 +230,7 @@ export class Comparison {
     const { divergence } = this;
     this.#compareScan();
     if (divergence.finding !== undefined && !this.#mayReplace) divergence.resume(0, 'repair is switched off');
+    divergence.announceUnapplied(this.#mayStop);
     if (this.isDisputed && !this.isVerifying) divergence.warn(this.#stateAgreedAt + 1, DISPUTED, 'unique');
     divergence.update();
     if (this.#scanRequestedIn !== undefined && this.#isOn) this.#requestScan();

@@ -4,7 +4,7 @@ import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
 import { asRaftError } from '../calls/call-errors.js';
 import { type Check, checkAt, type Digest, hasSupport, hashText } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
-import { DECIDE, REPAIRS, SERVES, WAITS } from './messages.js';
+import { DECIDE, REPAIRS, SERVES, unapplied, WAITS } from './messages.js';
 
 /** The supports that stop a replica. The notes store the position; older builds stored a larger number. */
 export const BINDING: readonly Digest['support'][] = ['inherited', 'leader', 'majority'];
@@ -15,6 +15,9 @@ export const BINDING: readonly Digest['support'][] = ['inherited', 'leader', 'ma
  * - `outvoted`: only a peer's snapshot or `keep` ends the alarm.
  */
 type Warning = 'unconfirmed' | 'unique' | 'outvoted';
+
+/** `unapplied`: see `Divergence.unappliedIndex`. */
+type Cause = Finding | Warning | 'unapplied';
 
 /** Why a replica stops. */
 export interface Finding {
@@ -37,8 +40,9 @@ export class Divergence {
   acceptedTo = 0;
   /** When the node requests a snapshot. */
   deadline = Infinity;
+  #unappliedIndex: number | undefined;
   readonly #deps: ComparisonDeps;
-  #alarm: { readonly status: DivergenceStatus; readonly cause: Finding | Warning } | undefined;
+  #alarm: { readonly status: DivergenceStatus; readonly cause: Cause } | undefined;
   /** The last entry that the stopped replica has read; Infinity during a read. */
   #readTo = 0;
   /** Repairs in a row, each soon after the previous one, and when the last one ended. */
@@ -57,6 +61,26 @@ export class Divergence {
     return typeof this.#alarm?.cause === 'object' ? this.#alarm.cause : undefined;
   }
 
+  /**
+   * The first entry that the app could not apply, until the replica is repaired or kept. The replica applies further
+   * entries, so that it can lead a comparison. It takes no snapshot, so a restart finds that entry again.
+   */
+  get unappliedIndex(): number | undefined {
+    return this.#unappliedIndex;
+  }
+
+  couldNotApply(index: number): void {
+    this.#unappliedIndex ??= index;
+  }
+
+  /** Keeps the alarm in line with `unappliedIndex`. @param refuses whether the options let the replica stop serving. */
+  announceUnapplied(refuses: boolean): void {
+    const index = this.#unappliedIndex;
+    if (index === undefined || this.finding !== undefined || refuses === (this.#alarm?.cause === 'unapplied')) return;
+    if (refuses) this.#deps.failCalls(this.#announce('unapplied', index, unapplied(index)));
+    else this.#announce('outvoted', index, `its replica could not apply entry ${index}, and repair is off. ${SERVES}`);
+  }
+
   warns(warning: Warning): boolean {
     return this.#alarm?.cause === warning;
   }
@@ -69,7 +93,9 @@ export class Divergence {
   }
 
   agrees(mark: number): void {
-    if (!this.warns('outvoted') && mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
+    // The majority may lack the same entry.
+    if (this.warns('outvoted') || this.#unappliedIndex !== undefined) return;
+    if (mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
   }
 
   /** @param foundAt the entry at which a replay finds this again. Without it, the finding is noted. */
@@ -157,6 +183,7 @@ export class Divergence {
   }
 
   end(index: number, what: string): void {
+    this.#unappliedIndex = undefined;
     if (this.status === undefined) return;
     this.#alarm = undefined;
     this.deadline = Infinity;
@@ -164,11 +191,11 @@ export class Divergence {
     host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
   }
 
-  #announce(cause: Finding | Warning, index: number, text: string): string {
+  #announce(cause: Cause, index: number, text: string): string {
     const message = `${this.#subject}: ${text} ${DECIDE}`;
     const status = {
       index: Math.min(index, this.status?.index ?? index),
-      repairing: typeof cause === 'object',
+      repairing: typeof cause === 'object' || cause === 'unapplied',
       message,
     };
     this.#alarm = { status, cause };

@@ -17,6 +17,13 @@ export const CONTESTED = `other voters differ from this leader, whose results th
 export const REPAIRS = 'It serves no calls until it has the snapshot of a peer.';
 export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
 
+export function unapplied(index: number): string {
+  return (
+    `its replica could not apply entry ${index} as the leader had run it, so it may lack an acknowledged write. ` +
+    'It serves no calls until it is repaired or kept. Start each voter that is down: one may have that write.'
+  );
+}
+
 /** @param reference what the replica differs from; undefined for its own log. */
 export function difference(isState: boolean, index: number, mark: number, reference: string | undefined): string {
   const what = isState ? 'another state' : 'other results';

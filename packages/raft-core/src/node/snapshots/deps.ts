@@ -20,7 +20,7 @@ export interface SnapshotComparison {
   blocksSnapshot(isRequested: boolean): boolean;
   readonly mayLoseResults: boolean;
   storeDigests(): StoredDigests;
-  installed(index: number, stored: StoredDigests): void;
+  installed(index: number, stored: StoredDigests, unappliedIndex?: number): void;
 }
 
 /** The dependencies that a group provides to its snapshot components. */

@@ -96,7 +96,8 @@ export class SnapshotInstaller {
     else this.#installed(record, loaded, clock.now() - startedAt);
   }
 
-  #installed(record: TaggedRecord, { index, time, sessions, digests }: LoadedState, milliseconds: number): void {
+  #installed(record: TaggedRecord, loaded: LoadedState, milliseconds: number): void {
+    const { index, time, sessions, digests, unappliedIndex } = loaded;
     const { clock, events, group, applier } = this.#deps;
     const { size } = record;
     this.#rereads = 0;
@@ -104,7 +105,7 @@ export class SnapshotInstaller {
     this.#deps.installed(index);
     this.#deps.step({ type: 'snapshotInstalled', now: clock.now(), index });
     if (this.#stopped) return;
-    this.#deps.comparison.installed(index, digests);
+    this.#deps.comparison.installed(index, digests, unappliedIndex);
     this.#hooks.installed(record);
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }

@@ -27,6 +27,8 @@ export interface LoadedState {
   readonly time: number;
   readonly sessions: SessionTable;
   readonly digests: StoredDigests;
+  /** For files that are ahead of their checkpoint: see `Divergence.unappliedIndex`. */
+  readonly unappliedIndex?: number | undefined;
 }
 
 /** A recorded snapshot for the app to read. It remembers read errors, to distinguish them from errors of the app. */

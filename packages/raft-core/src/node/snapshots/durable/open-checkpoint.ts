@@ -69,6 +69,7 @@ async function recoverUpTo(
   const { sessions } = base;
   const slicer = new TimeSlicer(deps.clock);
   let { index, time } = base;
+  let unappliedIndex: number | undefined;
   const digest = new ResultDigest(index, deps.app.comparison, base.digests);
   while (index < to) {
     throwIfAborted(signal);
@@ -82,16 +83,20 @@ async function recoverUpTo(
     const entry = new EntryCursor(batch);
     let next = 0;
     for (const decision of decisions) {
-      const response = decision.type === 'apply' ? responses[next++] : undefined;
+      const command = decision.type === 'apply' ? commands[next] : undefined;
+      const response = command && responses[next++];
       sessions.settle(entry, decision, response);
       const check = checkAt(batch, entry.index);
       if (response !== undefined) digest.add(entry.index, response);
       else if (check !== undefined) digest.pass(check, entry.index);
+      if (command && deps.app.comparison?.hasFailed?.(command) === true) unappliedIndex ??= entry.index;
+      // A replica passes only the decision to keep its own state.
+      else if (check?.type === 'keep') unappliedIndex = undefined;
       entry.index++;
     }
     index = batch.lastIndex;
     time = batch.time(index);
     await slicer.yieldIfDue();
   }
-  return { index, time, sessions, digests: digest.store() };
+  return { index, time, sessions, digests: digest.store(), unappliedIndex };
 }
