@@ -12,12 +12,15 @@
 // 2. An attempt that ends within its term has applied all pending migrations or none.
 // 3. A leader transfers only to a better build: see `compareBuilds`. That order has no cycle, so the transfers end.
 // 4. A node is stuck only while its build cannot lead.
+// 5. A stopping leader hands over to an older build only once its program has no calls left: they would wait forever.
 import { type AppHost, invariant, type NodeId, RaftError, waitFor } from '@lolraft/raft-core';
 import { backoff, type LeadershipControl, onAbort, type SuccessorPolicy } from '@lolraft/raft-core/internal';
+import { idsOf, splitIds } from '../declared-migrations.js';
 import { errorMessage, errorStack } from '../errors.js';
 import type { Leader } from '../group/leader.js';
 import { type BuildDescription, parseDescription } from '../group/members.js';
 import { CHANGES_SINCE } from '../machine/messages.js';
+import { missingFrom } from '../manifest.js';
 import { hashText } from '../state/digest.js';
 import type { Build } from './build.js';
 import { migrate, returnToCalls } from './migrate.js';
@@ -71,6 +74,8 @@ export class Deploy implements SuccessorPolicy {
   readonly #host: AppHost;
   readonly #control: LeadershipControl | undefined;
   readonly #startedAt: number;
+  /** See `BuildDescription.functions`. */
+  readonly #functions: string;
   #stage: Stage = 'following';
   /** Whether this node has caught up since its start, so that its plan is not that of an old state. */
   #isCurrent = false;
@@ -90,6 +95,8 @@ export class Deploy implements SuccessorPolicy {
     this.#deps = deps;
     this.#host = host;
     this.#startedAt = host.clock.now();
+    const { commands, queries } = deps.machine.latest.app;
+    this.#functions = idsOf(Object.keys({ ...commands, ...queries }).map((name) => ({ name })));
     this.#control = host.controlLeadership?.(this);
     if (this.#control !== undefined) this.#follow(this.#control).catch((error: unknown) => host.fail?.(error));
   }
@@ -119,7 +126,8 @@ export class Deploy implements SuccessorPolicy {
     const canLead = this.#isCurrent && !isDraining() && this.#control?.canLead() === true;
     const error = this.#isCurrent ? build.error : undefined;
     const lacks = [...this.#missedAt.keys()];
-    return { rank: canLead ? this.#rank : CANNOT_LEAD, missing: this.#missing, lacks, uptime: this.#uptime, error };
+    const rank = canLead ? this.#rank : CANNOT_LEAD;
+    return { rank, missing: this.#missing, lacks, functions: this.#functions, uptime: this.#uptime, error };
   }
 
   /** Unless it is blocked, a build has a subset or a superset of the applied migrations. So their number ranks it. */
@@ -164,7 +172,22 @@ export class Deploy implements SuccessorPolicy {
   }
 
   async choose(): Promise<NodeId | undefined> {
-    return this.#deps.machine.mode === 'changes' ? (await this.#voters())[0]?.id : undefined;
+    if (this.#deps.machine.mode !== 'changes') return undefined;
+    const voters = await this.#voters();
+    return (voters.find((voter) => !this.#isOlder(voter)) ?? voters[0])?.id;
+  }
+
+  async isIrreplaceable(): Promise<boolean> {
+    const { machine, build } = this.#deps;
+    if (machine.mode !== 'changes') return false;
+    const voters = await this.#voters();
+    return build.mayRun && voters.length > 0 && voters.every((voter) => this.#isOlder(voter));
+  }
+
+  /** Whether a caller with this node's build might wait at that voter: see `Callers`. */
+  #isOlder({ rank, functions = this.#functions }: Voter): boolean {
+    if (rank !== this.#rank) return rank < this.#rank;
+    return missingFrom([...splitIds(functions)], [...splitIds(this.#functions)]).length > 0;
   }
 
   /** The other voters that can lead: the best build first, and then the most recently started. */

@@ -11,6 +11,8 @@ export interface BuildDescription {
   readonly missing: number;
   /** The last few of those, however long ago. */
   readonly lacks: readonly string[];
+  /** A short hash for each command and query: see `idsOf`. Older builds do not report it. */
+  readonly functions?: string;
   /** Milliseconds since its start. */
   readonly uptime: number;
   /** See `Build.error`. */

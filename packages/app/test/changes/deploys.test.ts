@@ -67,6 +67,30 @@ class Cluster<A extends DeclaredApp> extends AppCluster<A> {
 }
 
 describe('a deploy of an app that replicates changes', () => {
+  const withCommand = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, newer: () => 1 } });
+  for (const [what, newer] of [
+    ['a migration', build('a')],
+    ['a command', withCommand],
+  ] as const)
+    it(`lets the last node with ${what} lead while it drains, and hands over when it stops`, async () => {
+      await using cluster = await Cluster.of(build());
+      await cluster.deploy(newer, ['n1', 'n2']);
+      await cluster.makeLeader('n2');
+      const drain = async (id: string) => {
+        let hasHandedOver: boolean | undefined;
+        const { host } = cluster.node(id);
+        void host.drain().then((result) => (hasHandedOver = result));
+        await cluster.until(() => hasHandedOver !== undefined, 'the drain ends');
+        await cluster.pass(2_000);
+        return [hasHandedOver, cluster.findLeader()?.id];
+      };
+      expect(await drain('n2')).to.deep.equal([true, 'n1']);
+      await cluster.deploy(build(), ['n2']);
+      expect(await drain('n1')).to.deep.equal([false, 'n1']);
+      void cluster.node('n1').host.handOverToStop();
+      await cluster.until(() => ['n2', 'n3'].includes(cluster.findLeader()?.id ?? ''), 'the transfer');
+    });
+
   it('runs each migration once, at the first node, also after a merge and a rollback', async () => {
     await using cluster = await Cluster.of(build('initial'));
     await cluster.deploy(build('initial', 'b'), ['n3']);

@@ -76,7 +76,7 @@ export class Shutdown {
       log(`this node closes, ${GRACE_PERIOD / 1_000} s after the signal: call node.close() in your signal handler`);
       void this.#logged(this.close());
     }, GRACE_PERIOD).unref();
-    await (await this.#node())?.host.handOverToStop();
+    await (await this.#node())?.host.drain();
   }
 
   #stop(): Promise<void> {

@@ -5,9 +5,24 @@ import { FEES, v2 } from './support/bank.js';
 import { rejection } from './support/service.js';
 
 const NODE = await quickProgram(new URL('support/bank-node.js', import.meta.url));
+const COUNTER = await quickProgram(new URL('support/rollback-node.js', import.meta.url));
 const LONG = { timeout: 120_000 };
 
 describe('a deploy to processes', () => {
+  it('serves the last calls of the last new node in a rollback', async () => {
+    await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
+    const members = JSON.stringify(Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address])));
+    const launch = async (id: string, build: string) => {
+      await cluster.node(id).process?.stop('SIGKILL');
+      await cluster.launch(id, [process.execPath, COUNTER, id, cluster.node(id).dataDir, members, build]);
+      await until(() => cluster.log(id).includes(`${build} build has counted`), `${id} serves`);
+    };
+    await Promise.all(['n1', 'n2', 'n3'].map((id) => launch(id, 'old')));
+    await launch('n1', 'new');
+    await cluster.node('n1').process?.stop('SIGTERM');
+    expect(cluster.log('n1')).to.include('last calls: 5, 6');
+  });
+
   it('goes node by node under load, with kills, forwards, back and forwards again', async () => {
     await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
     const members = Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address]));

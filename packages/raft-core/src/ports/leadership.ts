@@ -6,6 +6,8 @@ export interface SuccessorPolicy {
   allows(target: NodeId): Promise<boolean>;
   /** The voter that a stopping leader tries first. Never rejects. */
   choose(): Promise<NodeId | undefined>;
+  /** Whether no other voter could serve the calls of this node's own program. Never rejects. */
+  isIrreplaceable(): Promise<boolean>;
   /** A member has called `LeadershipControl.notifyLeader`. */
   notified(): void;
 }

@@ -11,8 +11,11 @@ import type { Administration } from './administration.js';
 /** Milliseconds for which a shutdown waits for the snapshot of a state that a replay may not reproduce. */
 const SNAPSHOT_TIMEOUT = 60_000;
 
-/** The app's work continues only after a `transfer`. After `beforeStop`, the node still serves as a follower. */
-export type HandoverReason = 'transfer' | 'beforeStop' | 'stop';
+/**
+ * The app's work continues only after a `transfer`. After `beforeStop`, the node still serves as a follower. A `drain`
+ * is like that, except that a leader stays if the calls that its program still makes need its code.
+ */
+export type HandoverReason = 'transfer' | 'drain' | 'beforeStop' | 'stop';
 
 interface HandoverDeps extends ComparisonDeps {
   readonly comparison: Comparison;
@@ -34,14 +37,19 @@ export class Handover {
     this.#deps = deps;
   }
 
-  /** Lets the app's work end, and hands over. */
-  async run(reason: HandoverReason): Promise<void> {
-    const { appWork } = this.#deps;
-    if (appWork === undefined) return this.#handOver(reason === 'stop');
-    if (reason === 'transfer') return appWork.whileDrained({}, () => this.#handOver(false));
-    await appWork.drainToStop();
-    await this.#handOver(reason === 'stop');
-    appWork.avoidLeading('stop', true);
+  /** Lets the app's work end, and hands over. Resolves with false if a `drain` has left this node the leader. */
+  async run(reason: HandoverReason): Promise<boolean> {
+    const { appWork, consensus } = this.#deps;
+    if (appWork === undefined) await this.#handOver(reason === 'stop');
+    else if (reason === 'transfer') await appWork.whileDrained({}, () => this.#handOver(false));
+    else {
+      await appWork.drainToStop();
+      const mayStay = reason === 'drain' && consensus.state.role === 'leader';
+      if (mayStay && (await appWork.successors?.isIrreplaceable()) === true) return false;
+      await this.#handOver(reason === 'stop');
+      appWork.avoidLeading('stop', true);
+    }
+    return true;
   }
 
   /**

@@ -736,17 +736,23 @@ export class RaftHost {
    * Transfers the leadership of all groups, as the first step of `shutdown`. The node keeps running as a follower, so
    * pending calls can complete. It remains the leader if no other node takes over in time.
    */
-  handOver(): Promise<void> {
-    return this.#handOver('transfer');
+  async handOver(): Promise<void> {
+    await this.#handOver('transfer');
   }
 
   /** @internal `handOver` for a node that stops soon: its apps start no work again. */
-  handOverToStop(): Promise<void> {
-    return this.#handOver('beforeStop');
+  async handOverToStop(): Promise<void> {
+    await this.#handOver('beforeStop');
   }
 
-  async #handOver(reason: HandoverReason): Promise<void> {
-    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(reason)));
+  /** @internal `handOverToStop` while the program finishes its calls. False if a group must lead until that ends. */
+  drain(): Promise<boolean> {
+    return this.#handOver('drain');
+  }
+
+  async #handOver(reason: HandoverReason): Promise<boolean> {
+    const results = await Promise.all([...this.#groups.drivers.values()].map((group) => group.handover.run(reason)));
+    return !results.includes(false);
   }
 
   /**

@@ -7,9 +7,22 @@ const BASE = 'rule 28';
 const FITS = 'rule 29';
 const LIMITS = 'rule 31';
 const NEWER = 'rule 30';
+const UNAPPLIED = 'rule 23';
 
 /** Faults of apps that replicate changes. */
 export const CHANGES: readonly Mutant[] = [
+  core('unapplied-entry-is-ignored', UNAPPLIED, 'node/comparison/comparison', ' && !this.lacksEntry)', ')'),
+  core('unapplied-entry-is-snapshotted', UNAPPLIED, 'node/comparison/comparison', ' || this.lacksEntry', ''),
+  core('unapplied-leader-stops-others', UNAPPLIED, 'node/comparison/check-writer', ' || lacksEntry', ''),
+  core('unapplied-leader-stays', UNAPPLIED, 'node/app/attachment', "('unapplied', lacksEntry)", "('unapplied', false)"),
+  core(
+    'unapplied-entry-is-lost-in-a-restart',
+    UNAPPLIED,
+    'node/snapshots/durable/open-checkpoint',
+    'unappliedIndex ??= entry.index',
+    'unappliedIndex = undefined',
+  ),
+  app('last-new-node-hands-over-early', NEWER, 'changes/deploy', 'voters.length > 0 &&', 'voters.length < 0 &&'),
   app('stale-changes-are-applied', BASE, 'changes/change-log', ' || changes.base !== meta.base', ''),
   app(
     'queries-see-the-working-state',
