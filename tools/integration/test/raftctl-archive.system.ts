@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process';
-import { cpSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { cpSync, readdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import path from 'node:path';
+import { connectionOf, processTerminal } from '@lolraft/cli';
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
+import { run } from '@lolraft/raftctl';
 import { freePort, LocalCluster, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -155,6 +157,45 @@ describe('raftctl archive, and init --from an archive', function () {
       const init = await raftctl(['--endpoints', `ws://127.0.0.1:${await freePort()}`, 'init', '--from', damaged]);
       expect(init.code).to.equal(1);
       expect(init.err).to.include(`restore to before ${gap}`);
+    });
+
+    it('does not fail for entries that are pruned while it reads, but for later ones that are missing', async () => {
+      const pruned = cluster.path('pruned');
+      const backup = { to: pruned, logInterval: 20 };
+      const members = { n2: 'ws://127.0.0.1:0' };
+      const node = cluster.adopt(await start({ ...cluster.options('n2'), members, app, backup }));
+      await until(() => readdirSync(cluster.folder).includes('pruned') && partsOf(pruned, 'backups')[0], 'a backup');
+      const indexes: number[] = [];
+      // The log has more segments than a reader fetches ahead.
+      for (let n = 0; n < 16; n++) {
+        await node.commands.add(`text ${n}`);
+        indexes.push(node.raft.status().appliedIndex);
+        await archived(pruned, indexes[n]!);
+      }
+      await cluster.stop('n2');
+      const segmentOf = (n: number) => partsOf(pruned, 'log').find(({ index }) => index >= indexes[n]!)!;
+      const { index: oldest } = segmentOf(12);
+      const [lines, notes]: [string[], string[]] = [[], []];
+      /** What the leader does once a newer backup has replaced the oldest. */
+      const prune = (): void => {
+        for (const { file } of partsOf(pruned, 'backups'))
+          renameSync(file, file.replace(/-\d+(-\d+-\d+-\w+)$/, `-${oldest}$1`));
+        for (const { file, index } of partsOf(pruned, 'log')) if (index <= oldest) rmSync(file);
+      };
+      const terminal = {
+        ...processTerminal,
+        print(line: string) {
+          if (lines.push(line) === 1) prune();
+        },
+        note: (line: string) => void notes.push(line),
+      };
+      expect(await run(['archive', 'log', pruned], { terminal, connect: connectionOf }), notes.join()).to.equal(0);
+      expect(notes.join()).to.include(` to ${oldest} have expired`);
+      expect(lines.join()).to.include('text 13').and.not.include('text 12');
+
+      rmSync(segmentOf(13).file);
+      const { code, err } = await raftctl(['archive', 'log', pruned]);
+      expect([code, err.includes('are missing')], err).to.deep.equal([1, true]);
     });
 
     it('reports a log that ends before a backup as a gap, unless the backup is new', async () => {

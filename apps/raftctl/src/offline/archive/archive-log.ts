@@ -4,6 +4,7 @@ import { openBucket } from '@lolraft/cli/backup';
 import {
   type Backup,
   type History,
+  listBackups,
   listHistories,
   openArchive,
   readLog,
@@ -63,6 +64,10 @@ async function printLog(
   let outcomes: EntryOutcomes | undefined;
   for await (const read of readLog(archive, segments, { after })) {
     if (!(read instanceof DatedBatch)) {
+      if (read.damage === undefined && (await hasExpired(archive, id, read.to))) {
+        terminal.note(`raftctl: the entries ${read.from} to ${read.to} have expired: the oldest backup includes them`);
+        continue;
+      }
       const cause = read.damage === undefined ? '' : `: ${read.damage}`;
       terminal.note(`raftctl: warning: the entries ${read.from} to ${read.to} are missing${cause}`);
       code = EXIT.failed;
@@ -85,6 +90,11 @@ async function printLog(
     }
   }
   return code;
+}
+
+/** The leader prunes the log up to its oldest backup, also during a read. So the backups are listed again. */
+async function hasExpired(archive: Archive, history: string, index: number): Promise<boolean> {
+  return index <= ((await listBackups(archive, history)).at(-1)?.index ?? 0);
 }
 
 /** Only a log of changes needs this second pass. The caller reports gaps. */
