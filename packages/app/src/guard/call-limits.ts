@@ -3,6 +3,7 @@ import { type AppError, type AppHost, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { bugError, FUNCTION_SUSPENDED, LIMIT_EXCEEDED } from '../errors.js';
 import { hashText } from '../state/digest.js';
+import { describeCall, KINDS } from './call-kinds.js';
 import { trackCallbacks } from './callback-origins.js';
 import { checkDeadline, setDeadline } from '../deadline.js';
 import { HeapBudget } from './heap-budget.js';
@@ -27,18 +28,6 @@ const SHORT_INPUT = 64;
 /** The frames of lol and of a library, such as Drizzle, would hide those of the app. */
 const STACK_FRAMES = 32;
 
-/**
- * Rule 31: what every node runs for an entry has no limit and is never refused, because the nodes would differ. It is
- * only named.
- */
-const KINDS = {
-  query: { noun: 'the query ', limit: 'query' },
-  command: { noun: 'the command ', limit: 'command' },
-  schema: { noun: 'the schema of ', limit: 'command' },
-  loggedCommand: { noun: 'the command ', limit: undefined },
-  other: { noun: '', limit: undefined },
-} as const;
-
 export interface LimitedCall {
   readonly kind: keyof typeof KINDS;
   readonly name: string;
@@ -47,6 +36,8 @@ export interface LimitedCall {
   readonly index?: number;
   /** Equal for each attempt of the call. */
   readonly input?: string;
+  /** `CallLimits` keeps the hash of `input` here, because each phase of the call needs it. */
+  inputHash?: number;
 }
 
 interface RunningCall extends WatchedCall {
@@ -220,14 +211,14 @@ export class CallLimits {
     const known = byName.get(name);
     if (known !== undefined) return known;
     const { node, group, limits, incidents } = this.#deps;
-    const { noun, limit } = KINDS[kind];
+    const { limit } = KINDS[kind];
     const subject: Subject = {
       id: this.#watchdog.newId(),
       peers: this.#peers.id,
       node,
       group,
       isQuery: kind === 'query',
-      what: noun + name + (group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${group}`),
+      what: describeCall(kind, name) + (group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${group}`),
       code: `${kind} ${name} ${hashText(String(code))}`,
       limit: limit === undefined ? Infinity : limits[limit],
       file: incidents.file,
@@ -249,6 +240,7 @@ function exceeded({ subject: { what, limit } }: WatchedCall, excess: Excess): Ap
   return error;
 }
 
-function hashOfInput({ input = '' }: LimitedCall): number {
-  return input.length <= SHORT_INPUT ? hashText(input) : crc32(input) | 0;
+function hashOfInput(call: LimitedCall): number {
+  const { input = '' } = call;
+  return (call.inputHash ??= input.length <= SHORT_INPUT ? hashText(input) : crc32(input) | 0);
 }

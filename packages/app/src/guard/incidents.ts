@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { errorMessage } from '../errors.js';
+import { describeCall } from './call-kinds.js';
 
 /** A call that has exceeded its limit, blocked a node, or ended a process. */
 export interface Incident {
@@ -126,7 +127,7 @@ export class Incidents {
     const earlier = this.#all.find((each) => each.notice?.node === node && each.notice.id === id);
     if (earlier?.notice !== undefined && earlier.notice.sentAt > sentAt) return;
     const { kind, name } = parseCode(code);
-    const what = `the ${kind === 'schema' ? 'schema of' : kind} ${name}`;
+    const what = describeCall(kind, name);
     const message = `${what} has blocked ${node}`;
     this.#all = this.#all.filter((each) => each !== earlier);
     this.add({ cause, what, code, input, index: 0, date: Date.now(), message: `${message}: ${ADVICE}`, notice });
