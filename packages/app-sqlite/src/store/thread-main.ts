@@ -109,7 +109,9 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
 
 async function respond(request: Request): Promise<ThreadResponse> {
   try {
-    return 'sql' in request ? run(request) : 'page' in request ? readPage(request) : { rows: await migrate(request) };
+    if ('sql' in request) return run(request);
+    if ('page' in request) return readPage(request);
+    return { rows: await migrate(request) };
   } catch (error) {
     if (access === 'write') close();
     const { message, appCode, code, errcode, refused } = error as ThreadError;

@@ -25,6 +25,9 @@ interface Read {
   reject(error: unknown): void;
 }
 
+/** Adds rows to those that a query holds, and aborts it if they would nearly fill the heap. */
+type CountRows = (rows: readonly SqlValue[][]) => void;
+
 interface WorkerReadsDeps {
   /** No query begins while this returns a promise. That promise never rejects. */
   pause(): Promise<void> | undefined;
@@ -111,6 +114,7 @@ export class WorkerReads {
       'a shutdown wait for it. If it never ends, see docs/bugs.md';
     const timer = setTimeout(() => this.#deps.log(warning), SLOW_STATEMENT);
     const limit = query.limits?.ofThread();
+    const count = limit && rowCounter(limit);
     try {
       const thread = (this.#thread ??= new Thread(this.#data));
       const isMixed = call?.hasRead === true;
@@ -118,7 +122,7 @@ export class WorkerReads {
       if (hasTransaction) await control(thread, 'BEGIN');
       if (isMixed) await (this.#holding = this.#repeat(thread, query)).finally(() => (this.#holding = undefined));
       for (let [read] = this.#running; read !== undefined; [read] = this.#running) {
-        await this.#run(thread, read, limit);
+        await this.#run(thread, read, count);
         this.#running.shift();
       }
       if (hasTransaction) await control(thread, 'COMMIT');
@@ -155,10 +159,11 @@ export class WorkerReads {
     this.#running = this.#waiting.splice(0, Infinity, ...others);
   }
 
-  async #run(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<void> {
+  async #run(thread: Thread, read: Read, count: CountRows | undefined): Promise<void> {
     if (isAbandoned(read)) return;
     try {
-      const rows = await readRows(thread, read, limit).finally(() => read.query.limits?.ofCallbacks());
+      const isLast = this.#running.length === 1;
+      const rows = await readRows(thread, read, count, isLast).finally(() => read.query.limits?.ofCallbacks());
       if (rows !== undefined && this.#running[0] === read) read.resolve(rows);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
@@ -188,29 +193,44 @@ export class WorkerReads {
   }
 }
 
-/** Reads page by page, so that a large result does not block this thread. Undefined if the query ends first. */
-async function readRows(thread: Thread, read: Read, limit: ThreadLimit | undefined): Promise<unknown[] | undefined> {
+/**
+ * Reads page by page, so that a large result does not block this thread. Undefined if the query ends first.
+ * @param isLast whether the query has no further statement.
+ */
+async function readRows(
+  thread: Thread,
+  read: Read,
+  count: CountRows | undefined,
+  isLast: boolean,
+): Promise<unknown[] | undefined> {
   const rows: unknown[] = [];
-  let bytes = 0;
   for (let page = await thread.run(read.request); ; page = await thread.run({ page: 'next' })) {
     for (const row of page) rows.push(read.shape(row));
+    // After the query's last page, a failure would save no memory.
+    if (thread.hasMore || !isLast) count?.(page);
     if (!thread.hasMore) return rows;
-    for (const row of page) bytes += bytesOf(row);
-    limit?.checkSize(bytes);
     if (isAbandoned(read)) break;
   }
   await thread.run({ page: 'stop' });
   return undefined;
 }
 
-/** An estimate, because the program allocates too while the thread reads. A character may take two bytes. */
-function bytesOf(row: readonly SqlValue[]): number {
-  let bytes = ROW_BYTES;
-  for (const value of row)
-    bytes +=
-      CELL_BYTES +
-      (typeof value === 'string' ? 2 * value.length : value instanceof Uint8Array ? BLOB_BYTES + value.length : 0);
-  return bytes;
+/** It estimates, because the program allocates too while the thread reads. */
+function rowCounter(limit: ThreadLimit): CountRows {
+  let bytes = 0;
+  return (rows) => {
+    for (const row of rows) {
+      bytes += ROW_BYTES;
+      for (const value of row) bytes += CELL_BYTES + bytesOf(value);
+    }
+    limit.checkSize(bytes);
+  };
+}
+
+/** A character may take two bytes. */
+function bytesOf(value: SqlValue): number {
+  if (typeof value === 'string') return 2 * value.length;
+  return value instanceof Uint8Array ? BLOB_BYTES + value.length : 0;
 }
 
 /** Aborts the query if its caller no longer waits. */
