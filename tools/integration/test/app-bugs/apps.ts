@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { sqlite } from '@lolraft/app-sqlite';
+import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
+import { ENDLESS, slowSum } from './statements.js';
 
 function countTo(step: number, each: (at: number) => unknown = () => undefined): void {
   for (let at = 0; at < 480; at += step) each(at);
@@ -16,6 +17,15 @@ function block(file: string): string {
   console.log(`runs ${file}`);
   while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
   return 'released';
+}
+
+/** Its encoding blocks, but only once `isArmed` holds. */
+function slowToEncode(file: string, isArmed: () => boolean): object {
+  const ownKeys = (): string[] => {
+    if (isArmed() && !existsSync(file)) block(file);
+    return [];
+  };
+  return new Proxy({}, { ownKeys });
 }
 
 async function retryForEver(attempt: () => unknown): Promise<void> {
@@ -65,17 +75,24 @@ export const blocking = defineApp({
     ...changes.commands,
     block: (_, file: string) => block(file),
     blockLater: (_, file: string, { after }) => after(0, 'block', file),
+    blockInRow({ parents }, file: string) {
+      let hasReturned = false;
+      parents.set('row', slowToEncode(file, () => hasReturned) as never);
+      hasReturned = true;
+    },
     spin() {
       console.log('runs spin');
       countTo(0);
     },
   },
-  queries: { ...changes.queries, blockQuery: (_, file: string) => block(file) },
+  queries: {
+    ...changes.queries,
+    blockQuery: (_, file: string) => block(file),
+    blockInResult: (_, file: string) => [slowToEncode(file, () => true)],
+  },
 });
 export const patient = defineApp({ ...changes, timeLimits: { command: 600_000 } });
 export const limitedQueries = defineApp({ ...calls, timeLimits: { query: 100 } });
-
-const ENDLESS = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)';
 
 const endlessSchema: StandardSchemaV1<undefined> = {
   '~standard': {
@@ -116,5 +133,38 @@ export const database = defineApp({
     afterWorker: (db) => Promise.all([db.prepare('SELECT 1').allInWorker()]).then(() => countTo(0)),
     inWorker: (db, isEndless: boolean) =>
       db.prepare(isEndless ? `${ENDLESS} SELECT count(*) FROM n` : 'SELECT 1 AS one').allInWorker(),
+  },
+});
+
+function runSlowSum(db: Database, rows: number): unknown {
+  console.log(`runs the sum of ${rows}`);
+  return db.prepare(slowSum(rows)).get();
+}
+
+/** Bytes. It exceeds what a call may take of the services' heap. */
+const LARGE_BUFFER = 64 * 2 ** 20;
+
+/** It has the default limits. */
+export const reports = defineApp({
+  name: 'shop',
+  replicate: 'changes',
+  state: sqlite('CREATE TABLE t (v)'),
+  commands: { add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid, sum: runSlowSum },
+  queries: {
+    count: (db) => db.prepare('SELECT 1 FROM t').all().length,
+    sumQuery: runSlowSum,
+    /** Each statement has only one page. */
+    manyInWorker: (db, statements: number) =>
+      Promise.all(Array.from({ length: statements }, () => db.prepare('SELECT hex(zeroblob(1e5))').allInWorker())).then(
+        ({ length }) => length,
+      ),
+    /** The program allocates a buffer for each of the first pages. It must be the first use of the thread. */
+    besideBuffers(db, rows: number) {
+      const buffers: Buffer[] = [];
+      const allocate = () => buffers.length < 4 && buffers.push(Buffer.alloc(LARGE_BUFFER));
+      process.once('worker', (thread) => thread.on('message', allocate));
+      const result = db.prepare(`${ENDLESS} SELECT i FROM n WHERE i % 5000 = 0 LIMIT ?`).allInWorker(rows);
+      return result.then(({ length }) => ({ rows: length, buffers: buffers.length }));
+    },
   },
 });

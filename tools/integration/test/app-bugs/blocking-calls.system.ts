@@ -1,13 +1,15 @@
 import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import { until } from '@lolraft/tool-process-kit';
+import { prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { describe, it } from 'mocha';
+import { before, describe, it } from 'mocha';
+import { slowSum } from './statements.js';
 import { failure, startService } from './service.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
-type Service = Awaited<ReturnType<typeof startService<'blocking'>>>;
+type Service = Awaited<ReturnType<typeof startService<'blocking'> | typeof startService<'reports'>>>;
 
 const runsOf = ({ output }: Service, what: string): number => output().split(`runs ${what}\n`).length - 1;
 
@@ -38,6 +40,24 @@ async function expectOneNode(
   service.cluster.check();
 }
 
+/** The rows whose sum takes that much processor time, which does not depend on the load of the machine. */
+function rowsFor(milliseconds: number): number {
+  type Open = new (file: string) => { exec(sql: string): void; close(): void };
+  const binding = createRequire(import.meta.url)(SQLITE_BINDING) as Open & { DatabaseSync?: Open };
+  const database = new (binding.DatabaseSync ?? binding)(':memory:');
+  try {
+    for (let rows = 100_000; ; rows *= 2) {
+      const start = process.cpuUsage();
+      database.exec(slowSum(rows));
+      const { user, system } = process.cpuUsage(start);
+      const used = (user + system) / 1_000;
+      if (used >= milliseconds / 10) return Math.round((rows * milliseconds) / used);
+    }
+  } finally {
+    database.close();
+  }
+}
+
 describe('a call that blocks its node', function () {
   this.timeout(300_000);
 
@@ -60,6 +80,37 @@ describe('a call that blocks its node', function () {
     expect(await client.commands.block(process.execPath), 'another input').to.equal('released');
     const { problems } = await client.client.status();
     expect(JSON.stringify(problems)).to.include('calls often block a node (command block)');
+  });
+
+  it('is refused by the others if the encoding of its rows or of its result blocks', async () => {
+    await using service = await startService('blocking', IDS, { scheme: 'wss' });
+    const { commands, queries } = service.client;
+    await expectOneNode(service, 'row', (file) => failure(commands.blockInRow(file)));
+    await expectOneNode(service, 'result', (file) => failure(queries.blockInResult(file)));
+  });
+
+  describe('in a statement that cannot be stopped', () => {
+    before(prepareSqlite);
+
+    for (const kind of ['command', 'query'])
+      it(`blocks one node and ends no process, as a ${kind} that a follower forwards`, async () => {
+        // Well above each limit and the election timeout, and well below the grace.
+        const rows = rowsFor(2_500);
+        await using service = await startService('reports', IDS, { scheme: 'wss' });
+        const { cluster, client } = service;
+        await underWrites(service, async () => {
+          const leader = await until(async () => (await client.client.status()).leader, 'a leader');
+          const follower = IDS.find((id) => id !== leader)!;
+          cluster.file(`${follower}.call`, JSON.stringify({ kind, rows }));
+          cluster.node(follower).process!.kill('SIGUSR2');
+          const [outcome] = await service.logged(/own call of .*/, follower);
+          expect(outcome).to.include(`TIME_LIMIT_EXCEEDED the ${kind} sum`);
+          // The blocked node responds only once its statement has ended.
+          for (const address of cluster.addresses) await client.client.status(address);
+        });
+        expect(runsOf(service, `the sum of ${rows}`), service.output()).to.equal(1);
+        cluster.check();
+      });
   });
 
   for (const options of [

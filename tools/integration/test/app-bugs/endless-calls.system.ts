@@ -96,6 +96,19 @@ describe('an endless call', function () {
       service.cluster.check();
     });
 
+    it('fails before the rows of all its statements in the worker thread fill the heap', async () => {
+      await using service = await startService('reports');
+      const { queries } = service.client;
+      expect(await failure(queries.manyInWorker(900))).to.include('manyInWorker was about to fill the heap');
+      expect(await queries.manyInWorker(10)).to.equal(10);
+      service.cluster.check();
+    });
+
+    it('is not blamed for buffers that the program allocates while the worker thread reads', async () => {
+      await using service = await startService('reports');
+      expect(await service.client.queries.besideBuffers(1_000)).to.deep.equal({ rows: 1_000, buffers: 4 });
+    });
+
     it('is undone, or ends the process once if it does not return', async () => {
       await using service = await startService('database');
       const { commands } = service.client;

@@ -3,8 +3,10 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { createToken } from '@lolraft/transport-ws';
 import { ProcessCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
-import { type AppError, connect } from 'lolraft';
+import { connect } from 'lolraft';
 import * as apps from './apps.js';
+
+export { failure } from './failure.js';
 
 const MAIN = fileURLToPath(new URL('main.js', import.meta.url));
 
@@ -27,7 +29,7 @@ export async function startService<N extends keyof typeof apps>(name: N, ids = [
   const access = tokens && { tokens: tokens.map(({ record }) => record), certificates: [] };
   const [own, user] = tokens?.map(({ token }) => ({ credential: token })) ?? [];
   const members = Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address]));
-  const sqlite = name === 'database' ? SQLITE_BINDING : undefined;
+  const sqlite = name === 'database' || name === 'reports' ? SQLITE_BINDING : undefined;
   await cluster.startAll(({ id, dataDir: folder }) => [
     process.execPath,
     '--max-old-space-size=96',
@@ -67,12 +69,4 @@ export async function startService<N extends keyof typeof apps>(name: N, ids = [
     },
   };
   return service;
-}
-
-/** The code and the message. */
-export function failure(call: Promise<unknown>): Promise<string> {
-  return call.then(
-    () => 'no failure',
-    (error: unknown) => `${(error as AppError).appCode} ${(error as AppError).message}`,
-  );
 }
