@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
-import type { Command } from '@lolraft/tool-process-kit';
+import { existsSync, mkdirSync } from 'node:fs';
+import { type Command, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from 'lolraft';
-import { changesApp, numbers, ROWS } from './support/app.js';
+import { changesApp, numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster } from './support/cluster.js';
+import { createFile } from './support/plain.js';
 
 const UNSHARE = ['unshare', '--map-root-user', '--mount'] as const;
 /** Leaves only the folder `$0` writable, of all those that SQLite tries. */
@@ -16,15 +17,23 @@ const READ_ONLY = `set -e; mount --bind "$0" "$0"; unset TMPDIR SQLITE_TMPDIR
 const SORT = `${numbers(3_000)} SELECT count(*) FROM
   (SELECT printf('%.10000c', 'x') || i AS text FROM n GROUP BY text)`;
 
+/** Creates the folder, and returns a command of Node that can write only there. */
+function readOnlyNode(folder: string): Command {
+  mkdirSync(folder);
+  return [...UNSHARE, 'sh', '-c', READ_ONLY, folder, process.execPath];
+}
+
 describe('a node on a read-only root file system', function () {
   this.timeout(120_000);
 
-  it('keeps the temporary files of SQLite in its folder, also after a restart and in a thread', async function () {
+  before(function () {
     if (spawnSync(UNSHARE[0], [...UNSHARE.slice(1), 'true']).status !== 0) this.skip();
+  });
+
+  it('keeps the temporary files of SQLite in its folder, also after a restart and in a thread', async () => {
     await using cluster = await Cluster.of(1);
     const migrations = { '0000_rows': ROWS };
-    const command: Command = [...UNSHARE, 'sh', '-c', READ_ONLY, cluster.path('n1'), process.execPath];
-    mkdirSync(cluster.path('n1'));
+    const command = readOnlyNode(cluster.path('n1'));
     const app = changesApp(migrations);
     await using client = connect(app, Object.values(cluster.members), { timeout: 20_000, log: () => undefined });
 
@@ -37,5 +46,17 @@ describe('a node on a read-only root file system', function () {
       expect(await client.queries.inWorker(SORT)).to.deep.equal([[3_000]]);
       await cluster.stop('n1');
     }
+  });
+
+  it('has a folder for them once that of an import is deleted', async () => {
+    await using cluster = await Cluster.of(1);
+    const file = cluster.path('plain.db');
+    createFile(file, `${ROWS}; INSERT INTO t (v) VALUES ('imported')`);
+    await cluster.spawn('n1', BINDING, readOnlyNode(cluster.path('n1')), undefined, file);
+    const options = { timeout: 20_000, log: () => undefined };
+    await using client = connect(sqlApp(ROWS), Object.values(cluster.members), options);
+    expect(await client.queries.read('SELECT v FROM t')).to.deep.equal([['imported']]);
+    await until(() => !existsSync(cluster.path('n1', 'restore.partial')), 'the folder of the import is deleted');
+    expect(await client.queries.read(SORT)).to.deep.equal([[3_000]]);
   });
 });

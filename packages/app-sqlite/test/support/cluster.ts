@@ -46,9 +46,10 @@ export class Cluster extends LocalCluster {
     sqlite = BINDING,
     command: Command = [process.execPath],
     migrations?: Record<string, string>,
+    restore?: string,
   ): Promise<void> {
     const server = fileURLToPath(new URL('server.js', import.meta.url));
-    const options = { id, members: this.members, folder: this.path(id), sqlite, migrations };
+    const options = { id, members: this.members, folder: this.path(id), sqlite, migrations, restore };
     const child = await this.#servers.launch(id, [...command, server, JSON.stringify(options)]);
     this.adopt({ id, close: () => child.stop('SIGKILL') });
   }
