@@ -13,6 +13,20 @@ import { IDS, Nodes, SECRET } from './support/nodes.js';
 import { PASSWORD, useReconnectingBrowser, Visitor } from './support/visitor.js';
 
 const ADD = 'Add $20';
+/** A module to preload. At the start of each hash, it prints how many run. */
+const COUNT_HASHES = `
+  const crypto = require('node:crypto');
+  const { scrypt } = crypto;
+  let running = 0;
+  crypto.scrypt = (...args) => {
+    const callback = args.pop();
+    console.log('running hashes: ' + ++running);
+    scrypt(...args, (...result) => {
+      running--;
+      callback(...result);
+    });
+  };
+  require('node:module').syncBuiltinESMExports();`;
 const failureOf = (promise: Promise<unknown>): Promise<string> => promise.then(() => 'no failure', String);
 
 describe('the starter', function () {
@@ -46,6 +60,26 @@ describe('the starter', function () {
 
   it('does not start in production without a secret', async () => {
     expect(await failureOf(project.sh('npm start'))).to.include('Set LOGIN_SECRET');
+  });
+
+  it('hashes at most two passwords at a time, so that the thread pool stays free for the log', async () => {
+    const LOGINS = 8;
+    project.write('../count-hashes.cjs', COUNT_HASHES);
+    await using single = await new Nodes().add('n1');
+    const preload = `NODE_OPTIONS=--require "${project.path('../count-hashes.cjs')}"`;
+    await single.startAll((node) => single.command(node, project.path('../v1'), startScript, preload));
+    await single.ready('n1');
+    const origin = `http://127.0.0.1:${single.node('n1').httpPort}`;
+    const body = new URLSearchParams({ name: 'nobody', password: PASSWORD });
+    const logIn = () => fetch(`${origin}/login`, { method: 'POST', body, headers: { origin }, redirect: 'manual' });
+    await Promise.all(Array.from({ length: LOGINS }, logIn));
+    const running = (): number[] =>
+      Array.from(single.log('n1').matchAll(/running hashes: (\d+)/g), ([, count]) => Number(count));
+    await until(
+      () => running().length === LOGINS,
+      () => `each login has had its hash:\n${single.log('n1')}`,
+    );
+    expect(Math.max(...running())).to.be.at.most(2);
   });
 
   describe('at its HTTP port', () => {
