@@ -22,4 +22,9 @@ describe('an app that replicates changes in the simulation', () => {
     const least = Object.fromEntries(situations.map((situation) => [situation, 1]));
     expectToPass('--scenario changes --actions block --seeds 5,7,9', least);
   }).timeout(300_000);
+
+  it('has no election and ends no process for an endless loop over the state, with the default limits', () => {
+    const least = { 'endless command without an election': 6, 'endless query without an election': 6 };
+    expectToPass('--scenario changes --actions block --seeds 2,4,6', least);
+  }).timeout(300_000);
 });

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { attempt, WorldProcess } from '../world/world.js';
+import { reliableWorlds } from '../world/watchdog-thread.js';
+import { attempt, Violation, WorldProcess } from '../world/world.js';
 import type { Build, Input } from './app.js';
 import type { Block } from './blocking.js';
 import type { Fleet, Node } from './fleet.js';
@@ -10,10 +11,13 @@ const CALLS = 3;
 const TIMEOUT = 12_000;
 /** The limits are 300 ms, and 1,000 ms for a query. A notice takes at least 500 ms, and an election 1,000 to 2,000. */
 const DURATIONS = [100, 400, 700, 700, 1_400, 2_500, 2_500, 4_000, Infinity];
+/** Milliseconds after which a fault that has begun with this action is over. */
+const FAULTS_END = 13_000;
 
 /** Some calls block their nodes, next to calls of the same functions that do not. It restarts ended processes. */
 export async function blockingCalls(fleet: Fleet): Promise<void> {
   const { world, cluster, blocking } = fleet;
+  const calmAt = world.now + FAULTS_END;
   let isSupervised = true;
   const supervise = async (): Promise<void> => {
     while (isSupervised) {
@@ -32,6 +36,45 @@ export async function blockingCalls(fleet: Fleet): Promise<void> {
     fleet.members.every((id) => cluster.nodes.get(id)?.process.blocked === false),
   );
   isSupervised = false;
+  // The other seeds keep the pace at which the next action follows these calls.
+  if (world.options.seed % 2 !== 0) return;
+  await world.sleep(Math.max(0, calmAt - world.now));
+  await loopWithoutFaults(fleet);
+}
+
+/** Without faults, an endless loop over the state fails, and costs no election, no process and no other write. */
+async function loopWithoutFaults(fleet: Fleet): Promise<void> {
+  const { world, cluster, history, blocking } = fleet;
+  const client = new WorldProcess(world);
+  // The load has loops of its own, which would add to the block.
+  fleet.hasLoad = false;
+  await world.sleep(TIMEOUT);
+  await fleet.checkLeadership(world.random.pick(fleet.members));
+  fleet.hasLoad = false;
+  reliableWorlds.add(world);
+  const nodes = cluster.running;
+  const termNow = (): number => Math.max(...nodes.map(({ group }) => group.consensusState.term));
+  const term = termNow();
+  const user = await client.run(async () => connect(fleet));
+  for (const kind of ['command', 'query'] as const) {
+    const call = plan(fleet, { kind, milliseconds: Infinity, waits: false, usesState: true });
+    const options = { timeout: TIMEOUT };
+    const [hasWritten] = await client.run(() =>
+      Promise.all([user.write(), kind === 'query' ? user.lookUp(call.id, TIMEOUT) : user.write(call, options)]),
+    );
+    // An election that the block has caused needs time too.
+    await world.sleep(3_000);
+    const what = `an endless ${kind} that uses its state`;
+    if (!history.slow.has(call.id)) throw new Violation(`no progress: ${what} has not run`);
+    if (nodes.some(({ process }) => !process.alive)) throw new Violation(`needless end: ${what} has ended a process`);
+    if (termNow() !== term) throw new Violation(`needless election: after ${what}`);
+    if (!hasWritten) throw new Violation(`needless failure: of a write beside ${what}`);
+    world.count(`endless ${kind} without an election`);
+  }
+  blocking.plans.clear();
+  reliableWorlds.delete(world);
+  fleet.hasLoad = true;
+  client.kill();
 }
 
 function plan({ blocking }: Fleet, block: Block): Input {

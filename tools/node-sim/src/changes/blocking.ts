@@ -1,4 +1,4 @@
-import { textOf, Watchdog } from '@lolraft/app/internal';
+import { checkDeadline, textOf, Watchdog } from '@lolraft/app/internal';
 import { processAs } from '../runtime/current.js';
 import { NodeProcess } from '../world/machine.js';
 import { watchdogThreads } from '../world/watchdog-thread.js';
@@ -13,6 +13,8 @@ export interface Block {
   readonly milliseconds: number;
   /** A wait counts a tenth for the limit, so a call can outlast the election timeout and pass. */
   readonly waits: boolean;
+  /** Whether the call uses its state all the time, so that its deadline ends it. */
+  readonly usesState?: boolean;
 }
 
 interface Notice {
@@ -86,17 +88,18 @@ export class Blocking {
     const world = this.#world;
     const thread = watchdogThreads.get(processAs(NodeProcess));
     const { milliseconds = Infinity, waits = false } = block ?? {};
+    const loops = block === undefined || block.usesState === true;
     const mustFail = (waits ? milliseconds / 10 : milliseconds) > limit + TOLERANCE;
     if (milliseconds > limit - TOLERANCE) history.slow.add(input.id);
     if (mustFail && token !== undefined) history.exceeded.add(token);
-    world.count(block === undefined ? 'endless loop' : `blocking ${kind}`);
-    if (block !== undefined) world.count(mustFail ? 'block over the limit' : 'block within the limit');
-    if (block !== undefined) thread?.block(milliseconds, { waits });
+    world.count(loops ? 'endless loop' : `blocking ${kind}`);
+    if (!loops) world.count(mustFail ? 'block over the limit' : 'block within the limit');
+    if (!loops) thread?.block(milliseconds, { waits });
     // Only the error of the deadline ends this loop.
     else
       for (;;) {
         thread?.block(1);
-        loop?.();
+        (loop ?? checkDeadline)();
       }
   }
 }

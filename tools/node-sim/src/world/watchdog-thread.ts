@@ -6,6 +6,7 @@ import type { ThreadMethod, ThreadSender } from '@lolraft/raft-core/internal';
 import { processAs } from '../runtime/current.js';
 import { NodeProcess } from './machine.js';
 import { probes } from './probes.js';
+import type { World } from './world.js';
 
 /** The probability that a call of the thread is lost, and that it is late by up to `MAX_LATENESS` milliseconds. */
 const [LOSS, LATENESS, MAX_LATENESS] = [0.1, 0.15, 2_500];
@@ -24,6 +25,9 @@ export class HeapBudget {
   readonly usedBefore = 0;
   readonly isExceeded = false;
 }
+
+/** The worlds in which no call of a thread is lost or late at present. */
+export const reliableWorlds = new WeakSet<World>();
 
 /** By process. */
 export const watchdogThreads = new WeakMap<NodeProcess, Worker>();
@@ -135,11 +139,12 @@ export class Worker {
     this.#schedule(() => {
       const { world, kernel, cuts } = this.#process;
       const { random, latency } = world;
-      if (cuts.has(target.address) || random.chance(LOSS)) {
+      const mayFail = !reliableWorlds.has(world);
+      if (cuts.has(target.address) || (mayFail && random.chance(LOSS))) {
         world.count('lost notice');
         return;
       }
-      const delay = random.between(0.1, random.chance(LATENESS) ? MAX_LATENESS : 3 * latency);
+      const delay = random.between(0.1, mayFail && random.chance(LATENESS) ? MAX_LATENESS : 3 * latency);
       kernel.after(delay, () => this.#deliver(target, payload));
     });
 
