@@ -2,7 +2,7 @@
 // text, and their digests need not ignore the order of its keys. Such a row needs neither devalue nor a second hash.
 import { types } from 'node:util';
 import { type Owners, ValueCheck } from './check-value.js';
-import { checkLength, decode, encodeChecked } from './codec.js';
+import { checkLength, decode, encodeChecked, isJson } from './codec.js';
 
 /** Precedes a JSON array: the row with each date as milliseconds since 1970, and its `DateMask`. */
 const WITH_DATES = '@';
@@ -15,10 +15,14 @@ export function hasDateMask(text: string): boolean {
   return text.startsWith(WITH_DATES);
 }
 
-/** Like `encode`. Only cluster version 9 may store the result. */
-export function encodeRow(value: unknown, name: () => string, owners?: Owners): string {
+/**
+ * Like `encode`. Only cluster version 9 may store the result.
+ * @param old the stored text of the row. An unchanged row keeps it, also if `encode` has made it.
+ */
+export function encodeRow(value: unknown, name: () => string, owners?: Owners, old?: string): string {
   const check = new ValueCheck(name, owners);
   check.visit(value);
+  if (check.isJsonWithDates && old !== undefined && !isJson(old) && encodeChecked(value, check) === old) return old;
   const text = check.isJsonWithDates ? WITH_DATES + JSON.stringify(withoutDates(value)) : encodeChecked(value, check);
   return checkLength(text, name, owners);
 }

@@ -196,7 +196,7 @@ export class Rows {
       new ValueCheck(name, owners).visit(value);
       return undefined;
     }
-    const text = (isEvaluated ? encodeRow : encode)(value, name, owners);
+    const text = isEvaluated ? encodeRow(value, name, owners, old?.text) : encode(value, name, owners);
     return old?.text === text ? undefined : [key, newRow(key, text, value), old];
   }
 }
@@ -231,7 +231,7 @@ export function* mapRows(
   table: string,
   tree: RowTree,
   change: (row: never, key: never) => unknown,
-  toText = encode,
+  toText: typeof encodeRow = encode,
 ): Generator<StateChanges, void, undefined> {
   const step = new Step();
   const take = (): StateChanges => ({ tables: [{ name: table, source: table, rows: step.take() }] });
@@ -251,7 +251,7 @@ export function* mapRows(
         : typeof value !== 'object' && encode(row, name) !== encode(decodeRow(text), name)
     )
       throw invalidValue(`${subject} returned no row for ${name()}: return the new row`);
-    const mapped = toText(value, name);
+    const mapped = toText(value, name, undefined, text);
     if (step.add(mapped, mapped === text ? undefined : [key, newRow(key, mapped, value)])) yield take();
   }
   yield take();
