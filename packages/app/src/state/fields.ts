@@ -1,6 +1,7 @@
 import { invalidValue } from '../errors.js';
 import { MAX_VALUE_LENGTH, type Owners, ValueCheck } from './check-value.js';
 import { decode, encode, isJson } from './codec.js';
+import { copyString } from './copy-string.js';
 import { hashEncoded, hashText } from './digest.js';
 
 export type FieldValues = Record<string, unknown>;
@@ -17,6 +18,12 @@ const MAX_LENGTH = 4 * MAX_VALUE_LENGTH;
 const stateName = (): string => 'state';
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
+function copyPrimitives(values: FieldValues): FieldValues {
+  const copy = { ...values };
+  for (const name in copy) if (typeof copy[name] === 'string') copy[name] = copyString(copy[name]);
+  return copy;
+}
+
 /** Fields that are encoded together, as one object. It never changes. */
 export class Part {
   readonly text: string;
@@ -30,7 +37,7 @@ export class Part {
     this.text = text;
     this.names = Object.keys(values);
     this.digest = hashEncoded(text, 0, values);
-    this.#primitives = this.names.some((name) => isObject(values[name])) ? undefined : { ...values };
+    this.#primitives = this.names.some((name) => isObject(values[name])) ? undefined : copyPrimitives(values);
   }
 
   get keyOrder(): number {

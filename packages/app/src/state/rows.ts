@@ -2,6 +2,7 @@ import type { RowChange, StateChanges, TableChanges } from './changes.js';
 import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
 import { type Owners, ValueCheck } from './check-value.js';
 import { encode } from './codec.js';
+import { copyString } from './copy-string.js';
 import { decodeRow, encodeRow } from './row-codec.js';
 import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
@@ -197,7 +198,8 @@ export class Rows {
       return undefined;
     }
     const text = isEvaluated ? encodeRow(value, name, owners, old?.text) : encode(value, name, owners);
-    return old?.text === text ? undefined : [key, newRow(key, text, value), old];
+    // The tree also takes the key of a row that it replaces.
+    return old?.text === text ? undefined : [copyString(key), newRow(key, text, value), old];
   }
 }
 
