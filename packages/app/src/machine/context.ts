@@ -5,6 +5,7 @@ import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
 import { warnIfUnhandled } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
 import { checkDeadline } from '../deadline.js';
+import { copyString } from '../state/copy-string.js';
 import type { Trace } from '../tracing.js';
 
 /** The largest time value of a `Date`, in milliseconds. */
@@ -174,7 +175,8 @@ export class CommandScope {
   }
 
   #add(task: NewTask): string {
-    const { kind, name, input, due, since, orderingKey } = task;
+    const { kind, input, due, since } = task;
+    const [name, orderingKey] = [copyString(task.name), task.orderingKey && copyString(task.orderingKey)];
     const id = this.#newId(task);
     // A timer that renews itself would continue one trace for ever.
     const trace = kind === 'timer' && this.#info.isTimer === true ? undefined : this.#info.trace;

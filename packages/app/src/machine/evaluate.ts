@@ -6,6 +6,7 @@ import { FUNCTION_SUSPENDED, VERSION_PENDING } from '../errors.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';
 import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
+import { copyString } from '../state/copy-string.js';
 import { keyClockAfter } from './key-clock.js';
 import { MEMORY_FULL } from './memory.js';
 import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
@@ -170,7 +171,7 @@ function fire(
     return undefined;
   }
   // Only the code of a command's error is compared, because the message may differ between Node versions.
-  const lastError = entry.error === undefined ? result.message.slice(0, MAX_LAST_ERROR) : undefined;
+  const lastError = entry.error === undefined ? copyString(result.message.slice(0, MAX_LAST_ERROR)) : undefined;
   target.tasks.put({
     ...task,
     due: info.now,

@@ -19,6 +19,7 @@ const USES: Record<string, Use> = {
   'a part of a key': ({ rows }, id) => rows.set([id], true).set(`\0${id}`, true),
   'a row': ({ rows }, id) => rows.set(rows.size, id).set(rows.size, new Set([id])),
   'a field': (data, id) => (data[id.slice(0, 3)] = id),
+  'an ordering key': (_, id, { emit }) => emit('mail', new Set([id]), { orderingKey: id }),
 };
 
 function usedHeap(): number {
