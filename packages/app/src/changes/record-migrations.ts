@@ -8,19 +8,29 @@ import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { isTask, Tasks } from '../machine/tasks.js';
-import { isTablePath, type Manifest } from '../manifest.js';
+import { isTablePath } from '../manifest.js';
 import type { StateChanges } from '../state/changes.js';
-import { isPlainObject } from '../state/check-value.js';
+import type { Owners } from '../state/check-value.js';
 import { mapRows } from '../state/rows.js';
-import { cloneState, Draft, splitFields, storeChanges, type StoredState } from '../state/stored-state.js';
+import { cloneState, digestOf, Draft, splitFields, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import { recordTasks } from './entry.js';
 import type { MigrationLine } from './migration-log.js';
+import { checkedRowFunction, checkFunctionResult, type FunctionRun, type Warn } from './migration-results.js';
 import { missingFields, migrationsText } from './plan.js';
 import { encodeState } from './state-codec.js';
 import { buildOfTask } from './waiting-tasks.js';
 import { encodeRow } from '../state/row-codec.js';
+
+/**
+ * Is called before each migration, and its result after it. The next migration changes the trees of both states, so
+ * the observer clones what it keeps.
+ */
+export type MigrationObserver = (
+  name: string,
+  before: StoredState,
+) => (after: StoredState, warnings: readonly string[]) => void;
 
 class Recorder {
   readonly lines: string[] = [];
@@ -53,13 +63,18 @@ export function* recordMigrations(
   code: Version,
   { meta, state, tasks }: Contents,
   pending: readonly NamedMigration[],
+  observe?: MigrationObserver,
 ): Stepwise<string[]> {
   const { app, manifest } = code;
   const recorder = new Recorder(state);
   const draft = new TaskDraft(new Tasks(tasks));
   if (meta.manifest === undefined) yield* recorder.store(Draft.of(app.state()).changesInSteps());
   else if (pending.length > 0) {
-    for (const migration of pending) yield* run(migration, recorder, draft.context(), manifest);
+    for (const migration of pending) {
+      const end = observe?.(migration.name, recorder.state);
+      const warnings = yield* run(migration, recorder, draft.context(), code);
+      end?.(recorder.state, warnings);
+    }
     const missing = missingFields(manifest, meta.manifest, recorder.state);
     if (missing.length > 0)
       throw invalidValue(
@@ -77,19 +92,27 @@ export function* recordMigrations(
   return recorder.lines;
 }
 
+/** Returns the warnings. */
 function* run(
   { name, change, rows = {} }: NamedMigration,
   recorder: Recorder,
   context: MigrationContext,
-  manifest: Manifest,
-): Stepwise<void> {
+  { app, manifest }: Version,
+): Stepwise<string[]> {
+  const warnings = new Set<string>();
+  const warn: Warn = (warning) => void warnings.add(warning);
   try {
     for (const [table, changeRow] of Object.entries(rows)) {
       const tree = recorder.state.tables.get(table);
       if (tree === undefined) throw invalidValue(`the state has no Table ${table}`);
-      yield* recorder.store(mapRows('its function', table, tree, changeRow, encodeRow));
+      const checked = checkedRowFunction(changeRow, table, tree, warn);
+      yield* recorder.store(mapRows('its function', table, tree, checked, encodeRow));
     }
-    if (change !== undefined) yield* runFunction(name, (state) => change(state, context), recorder);
+    if (change !== undefined) {
+      const { result, ...rest } = yield* runFunction(name, (state) => change(state, context), recorder);
+      checkFunctionResult(result, { ...rest, initial: () => app.state() }, warn);
+    }
+    return [...warnings];
   } catch (cause) {
     // The development mode creates such fields by itself, so the migration may have worked there.
     const missing = missingFields(manifest, undefined, recorder.state).join(', ');
@@ -99,19 +122,30 @@ function* run(
   }
 }
 
-function* runFunction(name: string, change: (state: unknown) => unknown, recorder: Recorder): Stepwise<void> {
-  const { names } = recorder.state.fields;
+function* runFunction(
+  name: string,
+  change: (state: unknown) => unknown,
+  recorder: Recorder,
+): Stepwise<Omit<FunctionRun, 'initial'> & { readonly result: unknown }> {
+  const oldNames = recorder.state.fields.names;
+  const oldDigest = digestOf(recorder.state);
   const transaction = new Transaction(recorder.state, 'evaluate');
   const { state } = transaction;
+  const owners: Owners = new Map();
   try {
-    const result = synchronous(change(state), 'the migration', name);
-    if (types.isGeneratorObject(result)) while (synchronous(result.next(), 'the migration', name).done !== true) yield;
-    // `migrate` of a log of calls returns a copy, whose changes would be lost here.
-    const isCopy = isPlainObject(result) && names.length > 0 && names.every((each) => each in result);
-    if (isCopy && result !== state && !Object.values(state).includes(result))
-      throw invalidValue('it returned a copy of the state: change the state in place');
-    yield* recorder.store(transaction.changesInSteps(state));
+    const returned = synchronous(change(state), 'the migration', name);
+    const result = types.isGeneratorObject(returned) ? yield* runGenerator(name, returned) : returned;
+    yield* recorder.store(transaction.changesInSteps(state, owners));
+    return { result, state, owners, oldNames, hasChanged: digestOf(recorder.state) !== oldDigest };
   } finally {
     transaction.end();
+  }
+}
+
+function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {
+  for (;;) {
+    const step = synchronous(generator.next(), 'the migration', name);
+    if (step.done === true) return step.value as unknown;
+    yield;
   }
 }

@@ -105,11 +105,13 @@ export class Draft {
   /**
    * @param base the fields that the state was decoded from.
    * @param lazy for a property that lol has added: its part if that is unused, or else true.
+   * @param owners gets the objects of the state that the app has used, as they are encoded.
    */
   static of(
     state: unknown,
     base = NO_STATE.fields,
     lazy?: (name: string | symbol, property: PropertyDescriptor) => Part | boolean,
+    owners: Owners = new Map(),
   ): Draft {
     if (!isPlainObject(state)) throw invalidValue('the state must be a plain object, such as { count: 0 }');
     const tables = new Map<Table<Key>, string>();
@@ -133,7 +135,6 @@ export class Draft {
         if (!base.isSplit) values[name] = null;
       } else values[name] = value;
     }
-    const owners: Owners = new Map();
     const fields = base.with([...replaced], values, owners, Object.keys(state));
     return new Draft(
       state,

@@ -143,20 +143,21 @@ export class Transaction {
     return storeInSteps(this.#stored, this.changesInSteps(state));
   }
 
-  /** What `commitInSteps` would store. */
-  changesInSteps(state: unknown): Iterable<StateChanges> {
-    return this.#draft(state).changesInSteps();
+  /** What `commitInSteps` would store. @param owners see `Draft.of`. */
+  changesInSteps(state: unknown, owners?: Owners): Iterable<StateChanges> {
+    return this.#draft(state, owners).changesInSteps();
   }
 
-  #draft(state: unknown): Draft {
+  #draft(state: unknown, owners?: Owners): Draft {
     const { fields } = this.#stored;
     // eslint-disable-next-line @typescript-eslint/unbound-method -- The getter is only compared.
-    return Draft.of(state, fields, (name, { get, value, enumerable }) => {
+    const lazy = (name: string | symbol, { get, value, enumerable }: PropertyDescriptor): Part | boolean => {
       if (enumerable !== true || this.#getters?.has(get) !== true) return value === showLazyState;
       const part = this.#getters.get(get);
       const isAlone = fields.isSplit && part?.names.length === 1 && part.names[0] === name;
       return isAlone && !this.#values.has(part) ? part : true;
-    });
+    };
+    return Draft.of(state, fields, lazy, owners);
   }
 
   /** Changes that are not committed are dropped. */

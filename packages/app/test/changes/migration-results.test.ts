@@ -1,0 +1,141 @@
+import { complete } from '@lolraft/raft-core/internal';
+import { expect } from 'chai';
+import { recordMigrations } from '../../src/changes/record-migrations.js';
+import { versionOf } from '../../src/define-app.js';
+import { defineApp, type Migration, Table } from '../../src/index.js';
+import { thrown } from '../support/log.js';
+import { TestLeader } from './support.js';
+
+const newRow = () => ({ name: 'anna', at: new Date(NaN), tags: ['b', 'a'], inner: { x: 0 }, byId: new Map([[1, {}]]) });
+const declared = () => ({
+  price: 1,
+  cfg: { a: {} },
+  items: [{ x: 0 }],
+  users: new Table<string, Row>([['anna', newRow()]]),
+  counts: new Table([['anna', 1]]),
+  lists: new Table([['anna', [2, 1]]]),
+});
+const stored = () => ({ ...declared(), legacy: 'old' });
+type Loose<T> = T & Record<string, unknown>;
+type State = Loose<ReturnType<typeof declared>>;
+type Row = Loose<ReturnType<typeof newRow>>;
+
+/** The build has dropped the field `legacy`. Returns the warnings. */
+function migrate(migration: Migration<never>, old: () => object = stored, state: () => object = declared): string[] {
+  const parts = { name: 'shop', replicate: 'changes', commands: { nothing: () => undefined } } as const;
+  const { machine } = TestLeader.start(defineApp({ ...parts, state: old }));
+  const code = versionOf(defineApp({ ...parts, state, migrations: { migration: migration as () => void } }));
+  const all: string[] = [];
+  const observe = () => (_: unknown, warnings: readonly string[]) => void all.push(...warnings);
+  complete(recordMigrations(code, machine, code.migrations!, observe));
+  return all;
+}
+
+function check<F extends (value: never) => unknown>(
+  migrationOf: (change: F) => Migration<never>,
+  cases: { readonly fails: F[]; readonly warns: F[]; readonly runs: F[] },
+  advice: string,
+): void {
+  const titleOf = (change: F): string => String(change).replaceAll(/\s+/g, ' ');
+  for (const change of cases.fails)
+    it(`fails: ${titleOf(change)}`, () => {
+      const error = thrown(() => migrate(migrationOf(change)));
+      expect(error.appCode).to.equal('MIGRATION_FAILED');
+      expect(error.message).to.include(advice);
+    });
+  for (const change of cases.warns)
+    it(`warns: ${titleOf(change)}`, () => void expect(migrate(migrationOf(change))).to.have.length(1));
+  for (const change of cases.runs)
+    it(`runs: ${titleOf(change)}`, () => void expect(migrate(migrationOf(change))).to.deep.equal([]));
+}
+
+describe('the result of a migration function', () => {
+  check<(state: State) => unknown>(
+    (change) => change,
+    {
+      fails: [
+        (s) => ({ ...s, price: 100 }),
+        ({ legacy: _, ...rest }) => rest,
+        ({ legacy: _, ...rest }) => ((rest.cfg.a = 1), { ...rest, price: 100 }),
+        (s) => ((s.price = 2), { ...s, more: 1 }),
+        (s) => ({ items: s.items.map(({ x }) => ({ x: x + 1 })) }),
+        () => ({ users: new Table() }),
+        function* (s) {
+          yield;
+          return { ...s, price: 100 };
+        },
+      ],
+      warns: [
+        () => ({ migrated: 0 }),
+        () => ({ users: 12 }),
+        () => ({ price: 0 }),
+        (s) => ((s.price = 2), { items: ['a summary'] }),
+        (s) => (delete s['legacy'], { ...s }),
+        (s) => s.items.pop(),
+        (s) => s.items.map((item) => (item.x = 1)),
+        (s) => new Table(s.counts),
+      ],
+      runs: [
+        (s) => s,
+        (s) => (s['fees'] = 0),
+        (s) => (s.cfg = { a: {} }),
+        (s) => (s.cfg.a = { items: [], price: 1 }),
+        (s) => s.users.set('bert', newRow()),
+        (s) => (s['more'] = new Table()),
+        (s) => (s.users.get('anna')!['own'] = { items: [] }),
+        (s) => s.users.get('anna'),
+        function* (s) {
+          yield s.price++;
+        },
+      ],
+    },
+    'change the state in place',
+  );
+
+  it('may be a summary with the name of the only table, but no new state of numbers', () => {
+    const tables = () => ({ users: new Table() });
+    expect(migrate(() => ({ users: 0 }), tables, tables)).to.have.length(1);
+    const [old, state] = [() => ({ price: 1, fee: 1 }), () => ({ price: 1 })];
+    expect(() => migrate(() => ({ price: 100 }), old, state)).to.throw('change the state in place');
+  });
+});
+
+describe('the result of a row function', () => {
+  check<(row: Row) => unknown>(
+    (users) => ({ rows: { users } }),
+    {
+      fails: [
+        (row) => (row['deletedAt'] = null),
+        (row) => (row['n'] = 1),
+        (row) => (row['labels'] ??= []),
+        (row) => (row.at = new Date(0)),
+        (row) => (row['address'] = { city: '' }),
+        (row) => (row.inner = { ...row.inner }),
+        (row) => (row.byId.set(2, {}), row.byId.get(2)),
+        (row) => row.tags.sort(),
+        (row) => row.byId.set(2, {}),
+        (row) => void (row.name = ''),
+      ],
+      warns: [
+        (row) => row.inner,
+        (row) => ((row.inner.x = 1), row.inner),
+        (row) => row.tags,
+        (row) => row.name,
+        () => null,
+      ],
+      runs: [
+        (row) => row,
+        (row) => Object.assign(row, { x: 1 }),
+        (row) => ((row['x'] = 1), { ...row }),
+        (row) => ({ ...row.inner }),
+        (row) => ((row['x'] = 1), [row]),
+      ],
+    },
+    'return the new row',
+  );
+
+  it('may have another kind than a primitive row, or wrap the row', () => {
+    const rows = { counts: (count: number) => ({ count }), lists: (list: number[]) => ({ list: list.sort() }) };
+    expect(migrate({ rows })).to.deep.equal([]);
+  });
+});
