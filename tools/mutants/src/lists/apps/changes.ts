@@ -77,6 +77,21 @@ export const CHANGES: readonly Mutant[] = [
     'cloneState(state);',
     '{ ...cloneState(state), ...state };',
   ),
+  app(
+    'returned-state-is-dropped',
+    FITS,
+    'changes/migration-results',
+    'hasAll(Object.keys(declared))) return true',
+    'hasAll(Object.keys(declared))) return false',
+  ),
+  app('assigned-part-replaces-its-row', FITS, 'changes/migration-results', 'if (isAssigned || (', 'if (('),
+  app(
+    'assigned-null-replaces-its-row',
+    FITS,
+    'changes/migration-results',
+    '&& !isUnchanged(row, key)',
+    '&& wasPart && !isUnchanged(row, key)',
+  ),
   app('failed-build-keeps-the-lead', FITS, 'changes/deploy', 'isBlocked(this.#host.clock) ?', 'isStuck ?'),
   app('priority-outranks-migrations', FITS, 'changes/deploy', 'compareBuilds(voter, own) <= 0 && ', ''),
   app(
