@@ -4,7 +4,7 @@ import { invalidValue } from '../errors.js';
 import { type EntryWriter, type Leader, writeEntry } from '../group/leader.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import { missingFields, recordsOf } from './plan.js';
-import { recordMigrations } from './record-migrations.js';
+import { type MigrationObserver, recordMigrations } from './record-migrations.js';
 
 /** Characters of a fragment. */
 const FRAGMENT_LENGTH = 64 * 1024;
@@ -15,16 +15,22 @@ const MAX_QUEUE_DELAY = 250;
 /**
  * Runs all pending migrations or none. No command may be evaluated meanwhile. It returns early if the term ends.
  * @param build see `Meta.attempts`.
+ * @param observe only for a state in memory.
  * @throws whatever made a migration fail.
  */
-export async function migrate(leader: EntryWriter, pending: readonly NamedMigration[], build: string): Promise<void> {
+export async function migrate(
+  leader: EntryWriter,
+  pending: readonly NamedMigration[],
+  build: string,
+  observe?: MigrationObserver,
+): Promise<void> {
   const { machine, host } = leader;
   // If a migration crashes the process, this entry is the only record of the attempt.
   if (!(await writeEntry(leader, { type: 'beginMigration', build }))) return;
   const base = machine.meta.base as string;
   let texts: string[] | undefined;
   try {
-    texts = await record(leader, pending);
+    texts = await record(leader, pending, observe);
   } catch (error) {
     await writeEntry(leader, { type: 'abortMigration', names: pending.map(({ name }) => name) });
     throw error;
@@ -59,10 +65,15 @@ export async function sendFragments(leader: EntryWriter, base: string, texts: It
 }
 
 /** Undefined if the term has ended. */
-async function record(leader: EntryWriter, pending: readonly NamedMigration[]): Promise<string[] | undefined> {
+async function record(
+  leader: EntryWriter,
+  pending: readonly NamedMigration[],
+  observe: MigrationObserver | undefined,
+): Promise<string[] | undefined> {
   const { machine, entries, signal } = leader;
   const { engine, meta } = machine;
-  if (engine === undefined) return inSlices(leader, recordMigrations(machine.latest, machine, pending));
+  if (engine === undefined)
+    return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe));
   const environment = { now: meta.now, seed: `${entries.seed} ${meta.base as string}` };
   try {
     return [
