@@ -20,7 +20,7 @@ type LostTriggers = Map<string, { readonly table: string; readonly migration: st
 export function runDeclared(
   connection: Connection,
   { form }: Pick<SqliteDeclaration, 'form'>,
-  steps: readonly SqlStep[],
+  steps: Iterable<SqlStep>,
   run: (sql: string) => void,
 ): void {
   const lost: LostTriggers = new Map();
