@@ -3,6 +3,7 @@ import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Database } from './database.js';
 import type { Migrations } from './migrations.js';
 import { importFile } from './plain/import-file.js';
+import { reportMigrations } from './report/report-migrations.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { fingerprintsOf } from './steps/fingerprint.js';
 import { readSteps, runnableSteps } from './steps/read-steps.js';
@@ -62,6 +63,7 @@ export function sqlite(schema: unknown, wrap?: unknown): SqliteState<object> {
     importFile,
     createEngine: (machine, options) => new SqliteEngine(machine, options),
     openCopy,
+    reportMigrations: (options) => reportMigrations(database, options),
   };
   const state = (): never => {
     throw new AppError(

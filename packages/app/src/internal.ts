@@ -9,6 +9,9 @@ export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-
 // For lolraft/testing.
 export { decodeChanges } from './changes/entry.js';
 export { migrate } from './changes/migrate.js';
+export type { MigrationObserver } from './changes/record-migrations.js';
+export { compareStates } from './state/compare-states.js';
+export type { MigrationReport, ReportedChange } from './state/migration-report.js';
 export { migrationsText } from './changes/plan.js';
 export { hasChanges, UNCHECKED } from './machine/messages.js';
 export { checkInput } from './schema.js';
@@ -34,7 +37,7 @@ export { queueOf } from './machine/tasks.js';
 export { fieldsOf, hasSchema, isSameVersion, missingFrom } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
-export { digestOf } from './state/stored-state.js';
+export { cloneState, digestOf } from './state/stored-state.js';
 export { Transaction } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
 // For @lolraft/app-sqlite.
@@ -49,6 +52,7 @@ export type {
   Environment,
   MigrationStep,
   RecordedTransaction,
+  ReportOptions,
   RunningQuery,
   StateTransaction,
   StoredCopy,

@@ -11,6 +11,7 @@ import type {
 import type { DeclaredApp } from '../declaration.js';
 import type { ThreadLimit } from '../guard/call-limits.js';
 import type { DatabaseSchema, SqlStep } from '../state/database.js';
+import type { MigrationReport } from '../state/migration-report.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
 import type { Meta } from './snapshot.js';
@@ -171,6 +172,14 @@ export interface DatabaseDeclaration extends DatabaseSchema {
   importFile(app: DeclaredApp, options: CopyOptions): Promise<string>;
   /** For the development mode: copies the closed database of a node. @throws {CorruptionError} */
   openCopy(options: CopyOptions): StoredCopy;
+  /** For tests: runs migrations that have passed their trial on a temporary copy. @throws {AppError} */
+  reportMigrations(options: ReportOptions): Promise<MigrationReport[]>;
+}
+
+export interface ReportOptions extends Pick<EngineOptions, 'sqlite'> {
+  /** The state before the migrations. */
+  readonly snapshot: AsyncIterable<Uint8Array>;
+  readonly names: readonly string[];
 }
 
 export interface CopyOptions extends Pick<EngineOptions, 'sqlite'> {

@@ -1,0 +1,82 @@
+// Counts what differs between two states in memory. It decodes one pair of rows at a time, and only changed ones.
+import { isDeepStrictEqual } from 'node:util';
+import { isPlainObject } from './check-value.js';
+import type { FieldValues } from './fields.js';
+import { compareStrings } from './keys.js';
+import type { ReportedChange } from './migration-report.js';
+import { decodeRow } from './row-codec.js';
+import type { StoredState } from './stored-state.js';
+import { newRowTree, type RowTree } from './tree.js';
+
+type Change = ReportedChange['change'];
+type Counts = Record<Change, number>;
+
+/** An object may be a dictionary with any number of names. Those beyond this many count as one, `OTHERS`. */
+const MAX_NAMES = 100;
+const OTHERS = '*';
+
+const noCounts = (): Counts => ({ added: 0, changed: 0, removed: 0 });
+
+export function compareStates(before: StoredState, after: StoredState): ReportedChange[] {
+  const fields = new Map<string, Counts>();
+  countProperties(fieldValuesOf(before), fieldValuesOf(after), fields);
+  const tables = new Set([...before.tables.keys(), ...after.tables.keys()]);
+  return [
+    ...byName(fields).map(([name, counts]): ReportedChange => ({ kind: 'field', name, change: changeOf(counts) })),
+    ...[...tables].flatMap((name) => compareTables(name, before.tables.get(name), after.tables.get(name))),
+  ];
+}
+
+function fieldValuesOf({ fields, tables }: StoredState): FieldValues {
+  return Object.fromEntries(Object.entries(fields.decode()).filter(([name]) => !tables.has(name)));
+}
+
+function compareTables(name: string, before: RowTree | undefined, after: RowTree | undefined): ReportedChange[] {
+  const rows = noCounts();
+  const properties = new Map<string, Counts>();
+  (after ?? newRowTree()).diff(before ?? newRowTree(), (_, old, text) => {
+    if (old === undefined) rows.added++;
+    else if (text === undefined) rows.removed++;
+    else if (countRow(decodeRow(old), decodeRow(text), properties)) rows.changed++;
+    return true;
+  });
+  const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
+  if (change === 'changed' && rows.added + rows.changed + rows.removed === 0) return [];
+  const changes: ReportedChange[] = [{ kind: 'table', name, change, rows }];
+  for (const [property, counts] of byName(properties))
+    changes.push({ kind: 'property', name: `${name}.${property}`, change: changeOf(counts), rows: counts });
+  return changes;
+}
+
+/** Returns whether the rows differ. Their texts may differ only in the encoding, or in the order of keys. */
+function countRow(old: unknown, row: unknown, properties: Map<string, Counts>): boolean {
+  const differs = countProperties(isPlainObject(old) ? old : {}, isPlainObject(row) ? row : {}, properties);
+  return differs || !isDeepStrictEqual(old, row);
+}
+
+/** Returns whether any property differs. */
+function countProperties(before: FieldValues, after: FieldValues, counts: Map<string, Counts>): boolean {
+  let differs = false;
+  const count = (name: string, change: Change): void => {
+    const key = counts.size < MAX_NAMES || counts.has(name) ? name : OTHERS;
+    const own = counts.get(key) ?? noCounts();
+    own[change]++;
+    counts.set(key, own);
+    differs = true;
+  };
+  for (const name of Object.keys(before)) {
+    if (!Object.hasOwn(after, name)) count(name, 'removed');
+    else if (!isDeepStrictEqual(before[name], after[name])) count(name, 'changed');
+  }
+  for (const name of Object.keys(after)) if (!Object.hasOwn(before, name)) count(name, 'added');
+  return differs;
+}
+
+function byName(counts: Map<string, Counts>): [string, Counts][] {
+  return [...counts].sort(([a], [b]) => compareStrings(a, b));
+}
+
+function changeOf({ added, changed, removed }: Counts): Change {
+  if (changed + removed === 0) return 'added';
+  return added + changed === 0 ? 'removed' : 'changed';
+}
