@@ -188,7 +188,9 @@ describe('replay', () => {
     const dropping = migrating((state) => Reflect.deleteProperty(state, 'balance'));
     for (const source of [to, folder()]) {
       expect(await replay(app, source)).to.deep.equal({ commands: 0, compared: 0, migrated: false });
-      expect(await replay(dropping, source)).to.include({ migrated: true });
+      const { migrated, migrations } = await replay(dropping, source);
+      expect(migrated).to.equal(true);
+      expect(migrations?.[0]?.changes).to.deep.equal([{ kind: 'field', name: 'balance', change: 'removed' }]);
       expect((await failure(replay(failing, source), AppTestError)).message).to.include('no fee for 55');
     }
     expect((await failure(replay(dropping, to, { against }), AppTestError)).message).to.include('reads state.balance');

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import type { AppClock } from '@lolraft/app/internal';
 import type { Clock, Timer } from '@lolraft/raft-core';
@@ -7,6 +8,7 @@ export const realTimers = {
   setImmediate: timers.setImmediate,
   setTimeout: timers.setTimeout,
   clearTimeout: timers.clearTimeout,
+  now: performance.now.bind(performance),
 };
 
 /** The callbacks that a cluster has deferred to the end of a turn of the event loop. */

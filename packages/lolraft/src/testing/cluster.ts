@@ -1,12 +1,20 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
-import { decodeMessage, isMessage, isSameVersion, type Request, WatchCheck, Workers } from '@lolraft/app/internal';
+import {
+  decodeMessage,
+  isMessage,
+  isSameVersion,
+  type MigrationReport,
+  type Request,
+  WatchCheck,
+  Workers,
+} from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
 import { AppTestClock, EventLoop, realTimers } from './clocks.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { type Code, describeStep, Instance } from './instance.js';
 import { Nodes } from './nodes.js';
-import { DeployTrial } from './deploys/deploy-trial.js';
+import { type DeploySettings, DeployTrial } from './deploys/deploy-trial.js';
 
 export interface ClusterSettings {
   /** Milliseconds since 1970. */
@@ -130,18 +138,25 @@ export class Cluster {
   }
 
   /** Restarts the nodes with new code, and waits until it is in force. If that fails, goes back to the old code. */
-  async deploy(app: DeclaredApp, rolling: boolean): Promise<void> {
+  async deploy(app: DeclaredApp, settings: DeploySettings): Promise<MigrationReport[]> {
     const workers = new Workers(app);
     const create = this.#factory(app, workers);
     let failure: Error | undefined;
+    let reports: MigrationReport[] = [];
     await this.#exclusive('deploy', async (untimed) => {
       await this.#settle();
       const { replica, replicatesChanges } = this.nodes.leader as Instance;
       if (replica !== undefined && replicatesChanges) {
-        const options = { rolling, history: this.nodes.history, sqlite: this.#settings.sqlite, now: this.clock.date() };
+        const options = {
+          ...settings,
+          history: this.nodes.history,
+          sqlite: this.#settings.sqlite,
+          now: this.clock.date(),
+        };
         // An invalid schema must not close the cluster either.
         const [trial] = await untimed(() => Promise.allSettled([this.#trial.check(replica, app, options)]));
         if (trial.status === 'rejected') return void (failure = trial.reason as Error);
+        reports = trial.value;
       }
       for (const [queue, handler] of this.workers.handlers) workers.handlers.set(queue, handler);
       workers.leads.push(...this.workers.leads);
@@ -160,6 +175,7 @@ export class Cluster {
       if (!replicatesChanges) await this.nodes.history.restartAt(this.nodes.leader as Instance);
     });
     if (failure !== undefined) throw failure;
+    return reports;
   }
 
   /** Wraps a handler or a cron job, so that calls wait for it. */

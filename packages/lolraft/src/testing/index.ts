@@ -11,5 +11,8 @@ export {
 // Replays the commands of an app.
 export { replay, type ReplayOptions, type ReplayResult } from './replay.js';
 
+// The report of `deploy` and `replay`.
+export type { MigrationReport } from '@lolraft/app/internal';
+
 // Errors.
 export { AppTestError, type ReplayDifference } from './errors.js';

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { findMigrationError, Workers } from '@lolraft/app/internal';
+import { findMigrationError, type MigrationReport, Workers } from '@lolraft/app/internal';
 import {
   AppError,
   AppFailedError,
@@ -20,6 +20,7 @@ import { differenceAt, isCommand, RecordedResults, resultDiffers } from './recor
 import { openData, type SnapshotData, type StoredData } from './stored-data.js';
 import { checkWaitingTasks, migrateAndCheck } from './deploys/check-build.js';
 import { checkOldCode, impliedCalls, REMOVE_LATER } from './deploys/old-code.js';
+import { readPrint, showReports } from './deploys/reports.js';
 import { StateCopy } from './deploys/state-copy.js';
 import { UsedCalls } from './deploys/used-calls.js';
 
@@ -33,6 +34,8 @@ export interface ReplayOptions {
   readonly cluster?: string | undefined;
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
+  /** With a log of changes: prints what each migration has done. Warnings are always printed. Default: false. */
+  readonly print?: boolean | undefined;
 }
 
 export interface ReplayResult {
@@ -42,6 +45,8 @@ export interface ReplayResult {
   readonly compared: number;
   /** Whether the data had pending migrations or an older version, and was migrated. */
   readonly migrated: boolean;
+  /** What each migration has done. Only a log of changes with pending migrations has it. */
+  readonly migrations?: readonly MigrationReport[];
 }
 
 /**
@@ -57,9 +62,10 @@ export async function replay(
   source: string,
   options: ReplayOptions = {},
 ): Promise<ReplayResult> {
-  checkOptionNames('replay', options, { against: true, cluster: true, sqlite: true }, { only: true });
+  checkOptionNames('replay', options, { against: true, cluster: true, sqlite: true, print: true }, { only: true });
   const { against, cluster } = options;
   if (cluster !== undefined && typeof cluster !== 'string') throw new InvalidArgumentError('cluster must be a string');
+  const print = readPrint(options.print);
   checkCode('replay', app);
   if (against !== undefined) checkCode('the option against', against);
   if (typeof source !== 'string')
@@ -68,12 +74,10 @@ export async function replay(
   try {
     const run = await replayAll(data, app, options);
     const state = run.stateOfChanges();
-    if (state !== undefined)
-      return {
-        commands: run.commands,
-        compared: run.compared,
-        migrated: await tryBuild(app as DeclaredApp, state, run.calls, options),
-      };
+    if (state !== undefined) {
+      const { commands, compared, calls } = run;
+      return { commands, compared, ...(await tryBuild(app as DeclaredApp, state, calls, { ...options, print })) };
+    }
     await checkStates(run);
     const result = { commands: run.commands, compared: run.compared, migrated: run.migrate() };
     if (result.compared > 0 || (result.commands === 0 && result.migrated)) return result;
@@ -89,26 +93,27 @@ export async function replay(
   }
 }
 
-/** Checks a deploy onto a log of changes. Returns whether it has pending migrations. */
+/** Checks a deploy onto a log of changes. */
 async function tryBuild(
   app: DeclaredApp,
   state: SnapshotSource,
   calls: UsedCalls,
-  { against, sqlite }: ReplayOptions,
-): Promise<boolean> {
+  { against, sqlite, print }: ReplayOptions & { readonly print: boolean },
+): Promise<Pick<ReplayResult, 'migrated' | 'migrations'>> {
   const old = typeof against === 'function' ? undefined : against;
   const options = { sqlite, now: Date.now() };
   await using next = new StateCopy(app, options);
   await next.load(state);
   const { pending, isBehind } = next.plan;
-  await migrateAndCheck(next);
+  const migrations = await migrateAndCheck(next, state);
+  showReports(migrations, print);
   if (!isBehind) checkWaitingTasks(next, old);
   if (old !== undefined && pending.length > 0) {
     await using before = new StateCopy(old, options);
     await before.load(state);
     await checkOldCode(before, next, [...calls.list(), ...impliedCalls(before)], REMOVE_LATER);
   }
-  return pending.length > 0;
+  return pending.length > 0 ? { migrated: true, migrations } : { migrated: false };
 }
 
 /** Begins before the snapshot if the log still has all entries, and the code still has the rules for them. */

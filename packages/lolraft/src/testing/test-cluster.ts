@@ -1,5 +1,5 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
-import { isDeclaredApp, type KeyFunctions, queueOf, refuseLead } from '@lolraft/app/internal';
+import { isDeclaredApp, type KeyFunctions, type MigrationReport, queueOf, refuseLead } from '@lolraft/app/internal';
 import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
 import { aLog, readLog, toMilliseconds } from '@lolraft/raft-core/internal';
 import { parseDate } from '@lolraft/node/internal';
@@ -8,6 +8,7 @@ import type { App } from '../legacy/class-app/types.js';
 import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
+import { readPrint } from './deploys/reports.js';
 import { checkCode, type Code } from './instance.js';
 import { warnOnConsole } from '../open-client.js';
 
@@ -30,6 +31,8 @@ export interface DeployOptions {
    * not work on the migrated data. Default: true.
    */
   readonly rolling?: boolean | undefined;
+  /** Prints what each migration has done. Warnings are always printed. Default: false. */
+  readonly print?: boolean | undefined;
 }
 
 type ClusterFor<A> = unknown extends A
@@ -111,9 +114,10 @@ async function deploy<B extends DeclaredApp>(
   code: B | AppWithKeys<B>,
   options: DeployOptions = {},
 ): Promise<TestCluster<B>> {
-  checkOptionNames('deploy', options, { rolling: true }, { only: true });
+  checkOptionNames('deploy', options, { rolling: true, print: true }, { only: true });
   const { rolling = true } = options;
   if (typeof rolling !== 'boolean') throw new InvalidArgumentError('rolling must be true or false');
+  const print = readPrint(options.print);
   if (isShardedApp(code) !== cluster.isSharded)
     throw new InvalidArgumentError(
       cluster.isSharded
@@ -122,8 +126,7 @@ async function deploy<B extends DeclaredApp>(
     );
   const { app, keys } = isShardedApp(code) ? code : { app: code, keys: undefined };
   if (!isDeclaredApp(app)) throw new InvalidArgumentError('deploy needs the result of defineApp');
-  await cluster.deploy(app, rolling);
-  return new TestCluster(app, cluster, keys);
+  return new TestCluster(app, cluster, keys, await cluster.deploy(app, { rolling, print }));
 }
 
 /**
@@ -131,6 +134,8 @@ async function deploy<B extends DeclaredApp>(
  * A second `handle` or `cron` with the same name replaces the first.
  */
 export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implements Background<A> {
+  /** With `replicate: 'changes'`: what each migration has done in the `deploy` that has returned this object. */
+  readonly migrations: readonly MigrationReport[];
   readonly #cluster: Cluster;
 
   readonly handle: Background<A>['handle'] = (name, handler, options) => {
@@ -151,8 +156,9 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
   };
 
   /** @internal Use `testCluster`. */
-  constructor(app: A, cluster: Cluster, keys?: KeyFunctions) {
+  constructor(app: A, cluster: Cluster, keys?: KeyFunctions, migrations: readonly MigrationReport[] = []) {
     super(app, new ClusterClient(cluster, keys), { cluster: cluster.name });
+    this.migrations = migrations;
     this.#cluster = cluster;
     cluster.clients.add({ close: () => super.close() });
   }
@@ -192,7 +198,8 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
 }
 
 /** A sharded app on three nodes in memory. */
-export interface ShardedTestCluster<A extends DeclaredApp> extends Omit<TestCluster<A>, 'lead' | 'deploy' | 'client'> {
+export interface ShardedTestCluster<A extends DeclaredApp>
+  extends Omit<TestCluster<A>, 'lead' | 'deploy' | 'client' | 'migrations'> {
   /** As `TestCluster.deploy`, for the result of `shardApp`. */
   deploy<B extends DeclaredApp>(app: AppWithKeys<B>): Promise<ShardedTestCluster<B>>;
 }

@@ -1,28 +1,63 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { fieldsOf, hasDatabase, isPlainObject, missingFrom, taskError } from '@lolraft/app/internal';
+import {
+  cloneState,
+  compareStates,
+  type DatabaseDeclaration,
+  fieldsOf,
+  hasDatabase,
+  isPlainObject,
+  type MigrationReport,
+  missingFrom,
+  taskError,
+} from '@lolraft/app/internal';
+import type { SnapshotSource } from '@lolraft/raft-core';
+import { realTimers } from '../clocks.js';
 import { AppTestError } from '../errors.js';
-import type { StateCopy } from './state-copy.js';
+import { piecesOf, type StateCopy } from './state-copy.js';
 
 /**
  * Runs the pending migrations of a copy, and checks that its build has all fields of its `state()` then. A node checks
  * only those at the top.
+ * @param loaded the state that the copy has loaded.
  * @throws {AppTestError} `MIGRATION_FAILED`
  */
-export async function migrateAndCheck(copy: StateCopy): Promise<void> {
+export async function migrateAndCheck(
+  copy: StateCopy,
+  loaded: Pick<SnapshotSource, 'read'>,
+): Promise<MigrationReport[]> {
   const { meta, latest, usesEngine } = copy.machine;
   // Keys that differ between two calls of `state()` are data.
   const declared = usesEngine || copy.plan.isBehind || meta.manifest === undefined ? [] : fieldsOf(copy.app.state());
   const paths = latest.manifest.fields.filter((path) => declared.includes(path));
   const missing = (): string[] => copy.read((state) => paths.filter((path) => lacks(state, path)));
   const deletedByCommands = missing().filter((path) => meta.manifest?.fields.includes(path));
-  const failure = await copy.migrate();
-  if (failure !== undefined) throw failure;
+  const reports = await migrateAndReport(copy, loaded);
   const lacking = missingFrom(deletedByCommands, missing());
   if (lacking.length > 0)
     throw new AppTestError(
       'MIGRATION_FAILED',
       `state() has ${lacking.join(', ')}, and the migrated state has not: add a migration that creates it`,
     );
+  return reports;
+}
+
+/** A new cluster runs no migration, and so has no reports. */
+async function migrateAndReport(copy: StateCopy, loaded: Pick<SnapshotSource, 'read'>): Promise<MigrationReport[]> {
+  const { app, machine, plan, sqlite } = copy;
+  const names = machine.meta.manifest === undefined ? [] : plan.pending.map(({ name }) => name);
+  const reports: MigrationReport[] = [];
+  const failure = await copy.migrate((name, state) => {
+    const before = cloneState(state);
+    const startedAt = realTimers.now();
+    return (after, warnings) => {
+      const milliseconds = realTimers.now() - startedAt;
+      reports.push({ name, milliseconds, warnings, changes: compareStates(before, after) });
+    };
+  });
+  if (failure !== undefined) throw failure;
+  if (!hasDatabase(app) || names.length === 0) return reports;
+  // A leader runs all SQL at once, so a second run shows each migration alone.
+  return (app.state.database as DatabaseDeclaration).reportMigrations({ snapshot: piecesOf(loaded), names, sqlite });
 }
 
 /** A parent that is absent or null needs no fields. A key may have dots itself. */

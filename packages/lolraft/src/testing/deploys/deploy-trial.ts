@@ -1,9 +1,10 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { Replica } from '@lolraft/app/internal';
+import type { MigrationReport, Replica } from '@lolraft/app/internal';
 import { bytesOf } from '../difference.js';
 import type { History } from '../history.js';
 import { checkWaitingTasks, migrateAndCheck } from './check-build.js';
 import { checkOldCode, impliedCalls, REMOVE_LATER } from './old-code.js';
+import { showReports } from './reports.js';
 import { type CopyOptions, StateCopy } from './state-copy.js';
 import { type Call, UsedCalls } from './used-calls.js';
 import type { Loss } from './memory-probe.js';
@@ -15,8 +16,13 @@ const MAX_BYTES = 2 * 1024 * 1024;
 const ADVICE = `${REMOVE_LATER}. If all nodes stop for this deploy, pass { rolling: false }`;
 const ROLLBACK_ADVICE = 'Migrations stay, so roll back to a later build';
 
-interface TrialOptions extends CopyOptions {
+/** See `DeployOptions`. */
+export interface DeploySettings {
   readonly rolling: boolean;
+  readonly print: boolean;
+}
+
+interface TrialOptions extends CopyOptions, DeploySettings {
   readonly history: History;
 }
 
@@ -29,20 +35,23 @@ export class DeployTrial {
   #newest: DeclaredApp | undefined;
 
   /** @throws {AppTestError} */
-  async check({ machine, modes }: Replica, app: DeclaredApp, options: TrialOptions): Promise<void> {
+  async check({ machine, modes }: Replica, app: DeclaredApp, options: TrialOptions): Promise<MigrationReport[]> {
     const old = machine.latest.app;
     const index = options.history.lastIndex;
     this.#builds.push({ app: old, index });
     if (!modes.changes.build.plan.isBehind) this.#newest = old;
     const state = await bytesOf(machine.snapshot());
     await using next = new StateCopy(app, options);
-    await next.load({ read: () => [state] });
+    const loaded = { read: () => [state] };
+    await next.load(loaded);
     const { pending, isBehind } = next.plan;
-    await migrateAndCheck(next);
+    const reports = await migrateAndCheck(next, loaded);
+    // The reports may explain why a later check fails.
+    showReports(reports, options.print);
     // After a rollback, the tasks of the newer build wait for its return.
     if (!isBehind && this.#builds.every((each) => each.app !== app)) checkWaitingTasks(next, old);
-    if (!isBehind && (pending.length === 0 || !options.rolling)) return;
-    await this.#checkOlderBuild(next, old, state, options);
+    if (isBehind || (pending.length > 0 && options.rolling)) await this.#checkOlderBuild(next, old, state, options);
+    return reports;
   }
 
   /** @param next has `state` after its migrations. In a rollback, it is the older build. */

@@ -1,5 +1,13 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { errorMessage, migrate, Replica, Runner, Transaction, Workers } from '@lolraft/app/internal';
+import {
+  errorMessage,
+  migrate,
+  type MigrationObserver,
+  Replica,
+  Runner,
+  Transaction,
+  Workers,
+} from '@lolraft/app/internal';
 import { AppError, type AppliedCommand, type SnapshotSource } from '@lolraft/raft-core';
 import { EventLoop, ManualClock } from '../clocks.js';
 import { AppTestError, cannotRun } from '../errors.js';
@@ -11,9 +19,14 @@ export interface CopyOptions {
   readonly now: number;
 }
 
+export async function* piecesOf(state: Pick<SnapshotSource, 'read'>): AsyncGenerator<Uint8Array> {
+  yield* state.read();
+}
+
 /** A state that has a log of changes, with one build and outside of any cluster. */
 export class StateCopy implements AsyncDisposable {
   readonly app: DeclaredApp;
+  readonly sqlite: string | undefined;
   readonly machine: Replica['machine'];
   readonly #replica: Replica;
   readonly #runner = new Runner(() => undefined);
@@ -22,6 +35,7 @@ export class StateCopy implements AsyncDisposable {
 
   constructor(app: DeclaredApp, { sqlite, now }: CopyOptions) {
     this.app = app;
+    this.sqlite = sqlite;
     this.#clock = new ManualClock(new EventLoop(), now);
     this.#replica = new Replica(app, { workers: new Workers(app), log: this.#runner.log, clock: this.#clock, sqlite });
     this.machine = this.#replica.machine;
@@ -33,10 +47,7 @@ export class StateCopy implements AsyncDisposable {
 
   /** Replaces the state. Without a folder, no view needs a release. @throws {AppTestError} `NODE_FAILED` */
   async load(state: Pick<SnapshotSource, 'read'> | undefined): Promise<void> {
-    async function* read(): AsyncGenerator<Uint8Array> {
-      yield* state?.read() ?? [];
-    }
-    await this.machine.install(state && { index: 0, term: 0, time: 0, read }).catch(cannotRun);
+    await this.machine.install(state && { index: 0, term: 0, time: 0, read: () => piecesOf(state) }).catch(cannotRun);
   }
 
   async apply(command: AppliedCommand): Promise<Uint8Array> {
@@ -44,7 +55,7 @@ export class StateCopy implements AsyncDisposable {
   }
 
   /** Runs the pending migrations as a leader does. Returns `MIGRATION_FAILED` if the build does not fit then. */
-  async migrate(): Promise<AppTestError | undefined> {
+  async migrate(observe?: MigrationObserver): Promise<AppTestError | undefined> {
     const { machine, entries, modes } = this.#replica;
     const { pending, conflict } = this.plan;
     if (conflict !== undefined) return new AppTestError('MIGRATION_FAILED', conflict);
@@ -53,7 +64,8 @@ export class StateCopy implements AsyncDisposable {
       this.apply({ index: ++this.#index, term: 0, time: 0, payload });
     const { signal } = new AbortController();
     try {
-      await migrate({ machine, entries, host: { clock: this.#clock, write }, signal }, pending, '');
+      const leader = { machine, entries, host: { clock: this.#clock, write }, signal };
+      await migrate(leader, pending, '', observe);
       return undefined;
     } catch (error) {
       const cause = error instanceof Error ? (error.cause ?? error) : error;
