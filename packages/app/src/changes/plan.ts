@@ -4,12 +4,15 @@ import { hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { NamedMigration } from '../declared-migrations.js';
+import { withOwnNames } from './renames.js';
 import { hashText } from '../state/digest.js';
 
 /** How a build relates to a state that has a log of changes. */
 export interface Plan {
   /** The build's migrations that the state has not had, in the build's order. */
   readonly pending: readonly NamedMigration[];
+  /** The applied migrations that have other names in the build, as the state records them. */
+  readonly renamed: readonly MigrationRecord[];
   /** Whether the state has had migrations that the build lacks, as during a deploy and after a rollback. */
   readonly isBehind: boolean;
   /** Why the build can neither serve nor migrate this state. */
@@ -53,7 +56,10 @@ export function recordsOf(
 }
 
 export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 'state'>): Plan {
-  const applied = new Map(meta.migrations?.map((each) => [each.name, each]));
+  const stored = meta.migrations ?? [];
+  const named = withOwnNames(stored, code.migrations ?? []);
+  const renamed = stored.filter(({ name }, position) => name !== named[position]?.name);
+  const applied = new Map(named.map((each) => [each.name, each]));
   const own = new Map(code.migrations?.map((each) => [each.name, each]));
   const pending = [...own.values()].filter(({ name }) => !applied.has(name));
   const unknown = [...applied.values()].filter(({ name }) => !own.has(name));
@@ -72,7 +78,7 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
     if (pending.length > 0 && unknown.length > 0)
       return (
         `this build adds ${migrationsText(pending)}, but lacks the applied ${namesOf(unknown)}: ` +
-        'deploy a build that has both. A deployed migration is never renamed or deleted'
+        'deploy a build that has both. A deployed migration is never deleted, and renamed only with unchanged SQL'
       );
     if (meta.manifest === undefined || pending.length > 0) return undefined;
     const removed = unknown.flatMap((each) => each.removed ?? []);
@@ -80,7 +86,7 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
     if (missing.length === 0) return undefined;
     return `state() has ${missing.join(', ')}, and the stored state has not: add a migration that creates it`;
   };
-  return { pending, isBehind: unknown.length > 0, conflict: conflict() };
+  return { pending, renamed, isBehind: unknown.length > 0, conflict: conflict() };
 }
 
 /** A function gets the hash of its source text. A cluster has none for it, because a build tool may change that. */

@@ -17,6 +17,7 @@ import { type Drift, fitState } from './fit-state.js';
 import { readStateFile, type Rename, StateFile } from './state-file.js';
 import { AppError, type AppliedCommand } from '@lolraft/raft-core';
 import { migrationsText } from '../changes/plan.js';
+import { withOwnNames } from '../changes/renames.js';
 import type { Meta } from '../machine/snapshot.js';
 import { type Edits, editsOf, runMigrations } from './named-migrations.js';
 import { readEntry } from '../inspect/logged-command.js';
@@ -168,7 +169,8 @@ function openStored(latest: DeclaredApp, { folder, scratch, sqlite }: Source): S
     const declaration = latest.state.database as DatabaseDeclaration;
     const copy = declaration.openCopy({ file, sqlite, folder: mkdtempSync(path.join(scratch, 'copy-')) });
     // A log of calls records no names.
-    return { ...copy, edits: editsOf(code, copy.meta.migrations ?? code.migrations) };
+    const { migrations = [] } = code;
+    return { ...copy, edits: editsOf(code, withOwnNames(copy.meta.migrations ?? migrations, migrations)) };
   }
   const contents = readStateFile(path.join(folder, STATE_FILE));
   const { meta, state, tasks, shape, declared = [] } = contents;
