@@ -1,8 +1,9 @@
 import type { Clock } from '@lolraft/raft-core';
 import type { VersionRaise } from '../group/cluster-version.js';
-import { CHANGES_SINCE } from '../machine/messages.js';
+import { CHANGES_SINCE, type Request } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Meta } from '../machine/snapshot.js';
+import { CallerMigrations } from './caller-migrations.js';
 import { migrationsText, type Plan, planFor } from './plan.js';
 
 /** A migration that has failed on this node. */
@@ -18,6 +19,7 @@ export class Build {
   readonly #raise: VersionRaise;
   #failure: Failure | undefined;
   #cached: { readonly manifest: Meta['manifest']; readonly plan: Plan } | undefined;
+  #callers: { readonly plan: Plan; readonly migrations: CallerMigrations } | undefined;
 
   constructor(machine: ReplicatedState, raise: VersionRaise) {
     this.#machine = machine;
@@ -39,6 +41,14 @@ export class Build {
     if (this.#cached === undefined || this.#cached.manifest !== manifest)
       this.#cached = { manifest, plan: planFor(this.#machine.latest, this.#machine) };
     return this.#cached.plan;
+  }
+
+  /** Rule 30: whether this build has all migrations of a caller. */
+  hasMigrationsOf(request: Request): boolean {
+    const { plan } = this;
+    if (this.#callers?.plan !== plan)
+      this.#callers = { plan, migrations: new CallerMigrations(this.#machine.latest.migrations ?? [], plan.renamed) };
+    return this.#callers.migrations.hasAll(request);
   }
 
   /** Rule 29: whether the code may read the state. New code never meets an old schema. */

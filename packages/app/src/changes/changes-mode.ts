@@ -70,7 +70,7 @@ export class ChangesMode implements Mode {
   }
 
   prepare(request: Request, input: string): Uint8Array {
-    const { machine, entries, callers } = this.#deps;
+    const { machine, entries } = this.#deps;
     const notNow = this.build.writeRefusal;
     // The Raft client retries a write within its session, and so learns the result of an earlier attempt.
     if (notNow !== undefined) throw versionPending(notNow, { retryable: this.#deploy?.stage !== 'stuck' });
@@ -78,7 +78,7 @@ export class ChangesMode implements Mode {
     const { app } = machine.latest;
     const { name } = request;
     return entries.ofCall(request, input, app, () => {
-      const lacking = callers.lacks(request, 'command');
+      const lacking = this.#lacks(request, 'command');
       if (lacking !== undefined) throw versionPending(lacking);
       if (!Object.hasOwn(app.commands, name)) throw unknownFunction('command', name, `a newer build of ${app.name}`);
       return entries.checkedInput(app, request, input);
@@ -89,7 +89,7 @@ export class ChangesMode implements Mode {
     const { build } = this;
     const { machine, callers, queries } = this.#deps;
     const { app } = machine.latest;
-    const reason = build.queryRefusal ?? callers.lacks(request, 'query') ?? callers.queryLacks(request, input);
+    const reason = build.queryRefusal ?? this.#lacks(request, 'query') ?? callers.queryLacks(request, input);
     if (reason !== undefined) {
       // Another node may have fitting code, so only the leader makes a query wait.
       const stage = this.#deploy?.stage ?? 'following';
@@ -99,6 +99,12 @@ export class ChangesMode implements Mode {
     if (!Object.hasOwn(app.queries, request.name))
       throw unknownFunction('query', request.name, `a newer build of ${app.name}`);
     return queries.run(app, request, input, options);
+  }
+
+  /** Rule 30: a migration or the function of a newer caller. */
+  #lacks(request: Request, kind: 'command' | 'query'): string | undefined {
+    if (this.build.hasMigrationsOf(request)) return this.#deps.callers.lacks(request, kind);
+    return "the caller's build has a migration that this node lacks: finish its deploy, or roll the caller back";
   }
 
   isStale({ appCode }: AppError): boolean {

@@ -1,6 +1,6 @@
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
-import { idsOf, splitIds } from '../declared-migrations.js';
+import { idsOf } from '../declared-migrations.js';
 import { droppedBySchema, fieldOf, missingPaths } from '../dropped-fields.js';
 import type { Request } from '../machine/messages.js';
 import { missingFrom } from '../manifest.js';
@@ -10,24 +10,18 @@ export class Callers {
   readonly #code: Version;
   readonly #onNewer: (missing: string) => void;
   readonly #ids: string;
-  readonly #known: ReadonlySet<string>;
 
   /** @param onNewer is called if a caller needs a command, a query or a field that this build lacks. */
   constructor(code: Version, onNewer: (missing: string) => void) {
     this.#code = code;
     this.#onNewer = onNewer;
     this.#ids = idsOf(code.migrations ?? []);
-    this.#known = new Set(splitIds(this.#ids));
   }
 
-  /** A migration or the function. An older caller's unknown function is an error instead. */
+  /** The command or query. An older caller's unknown function is an error instead. */
   lacks(request: Request, kind: 'command' | 'query'): string | undefined {
     const { app } = this.#code;
-    const { migrations = '', name } = request;
-    const advice = 'finish its deploy, or roll the caller back';
-    if (migrations !== this.#ids)
-      for (const id of splitIds(migrations))
-        if (!this.#known.has(id)) return `the caller's build has a migration that this node lacks: ${advice}`;
+    const { name } = request;
     if (Object.hasOwn(kind === 'command' ? app.commands : app.queries, name) || this.#isOlder(request))
       return undefined;
     this.#onNewer(name.slice(0, 128));

@@ -71,6 +71,8 @@ export interface Request {
   readonly trace?: Trace | undefined;
   /** Only from an app that replicates changes: the caller's migrations, as `idsOf` gives them. */
   readonly migrations?: string | undefined;
+  /** With migrations in SQL: the last of their `contentHashesOf`. Older builds ignore it, and do not send it. */
+  readonly sqlHash?: string | undefined;
   /** The paths of the input that the caller's own schema drops too: see `droppedBySchema`. */
   readonly drops?: readonly string[] | undefined;
   /** Whether no version before `version` may run the call. On the wire, `name` then ends with `WAIT_SUFFIX`. */
