@@ -10,6 +10,7 @@ import {
   SCHEMA_FIELD,
   type SqlStep,
   type StoredCopy,
+  withOwnNames,
 } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from '../sql/binding.js';
@@ -60,8 +61,9 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
 }
 
 /** New statements may rename or compute data. Undefined if statements that have run are edited or gone. */
-function pendingSteps(app: DeclaredApp, { manifest, migrations: applied }: Meta): readonly SqlStep[] | undefined {
+function pendingSteps(app: DeclaredApp, { manifest, migrations }: Meta): readonly SqlStep[] | undefined {
   const declaration = declarationOf(app);
+  const applied = migrations && withOwnNames(migrations, declaration.migrations);
   const checksums = new Map(declaration.migrations.map(({ name, checksum }) => [name, checksum]));
   // After a merge of branches, a new migration need not be the last.
   if (applied?.every(({ name, checksum }) => checksums.get(name) === checksum) === true)
