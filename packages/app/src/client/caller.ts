@@ -10,6 +10,7 @@ import {
 } from '@lolraft/raft-core/client/internal';
 import { idsOf } from '../declared-migrations.js';
 import { droppedBySchema } from '../dropped-fields.js';
+import { contentHashesOf } from '../changes/renames.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
@@ -67,7 +68,7 @@ export class Caller<K extends string | undefined> {
   readonly queries: unknown;
   readonly watch: unknown;
   readonly #route: Route<K>;
-  readonly #names: Pick<Request, 'app' | 'cluster' | 'version' | 'migrations'>;
+  readonly #names: Pick<Request, 'app' | 'cluster' | 'version' | 'migrations' | 'sqlHash'>;
   readonly #schemas: DeclaredApp['input'];
   /** The commands whose calls have had to wait. From then on they have `Request.drops`, which costs a validation. */
   readonly #withDrops = new Set<string>();
@@ -82,7 +83,13 @@ export class Caller<K extends string | undefined> {
     this.#schemas = migrations === undefined ? {} : app.input;
     this.#route = route;
     this.#waits = waitsForVersion;
-    this.#names = { app: name, cluster: options.cluster ?? name, version, migrations: migrations && idsOf(migrations) };
+    this.#names = {
+      app: name,
+      cluster: options.cluster ?? name,
+      version,
+      migrations: migrations && idsOf(migrations),
+      sqlHash: migrations && contentHashesOf(migrations).at(-1),
+    };
     this.#timeout = options.timeout ?? 10_000;
     this.commands = methods(
       app.commands,
@@ -112,13 +119,13 @@ export class Caller<K extends string | undefined> {
     idempotencyKey?: string,
     trace?: Trace,
   ): Uint8Array {
-    const { app, cluster, version, migrations } = this.#names;
+    const { app, cluster, version, migrations, sqlHash } = this.#names;
     const text = encode(input, () => `the input of ${name}`);
     // Any node may serve a query or a watch, so no response of the leader can ask for them.
     const drops =
       type === 'query' && Object.hasOwn(this.#schemas, name) ? droppedBySchema(this.#schemas, name, text) : undefined;
     const data = type === 'call' || undefined;
-    const header = { type, app, cluster, version, name, key, data, idempotencyKey, drops, migrations, trace };
+    const header = { type, app, cluster, version, name, key, data, idempotencyKey, drops, migrations, sqlHash, trace };
     const waits = this.#waits && (type === 'call' || type === 'query');
     return encodeMessage(
       waits ? { ...header, name: name + WAIT_SUFFIX, waits } : header,
