@@ -18,6 +18,8 @@ export interface MigrationsOptions {
 export interface Migrations extends MigrationsOptions {
   /** The oldest first. */
   readonly files: readonly { readonly name: string; readonly sql: string }[];
+  /** @internal Set if the folder has SQL that never runs. */
+  readonly warnings?: readonly string[];
 }
 
 /**
@@ -36,7 +38,9 @@ export function migrations(folder: string | URL, options: MigrationsOptions = {}
     const names = files.map(([name]) => name);
     if (names.length === 0) throw new Error('there are none');
     const count = last === undefined ? names.length : positionOf(last, names) + 1;
-    return { last, files: files.slice(0, count).map(([name, file]) => ({ name, sql: readText(file) })) };
+    const read = files.slice(0, count).map(([name, file]) => ({ name, sql: readText(file) }));
+    const warnings = unlistedFiles(root, files).map((file) => unlistedWarning(root, file));
+    return { last, files: read, ...(warnings.length > 0 && { warnings }) };
   } catch (error) {
     throw new InvalidArgumentError(
       `cannot read the migrations in ${String(folder)} (${errorMessage(error)}): ` +
@@ -47,12 +51,33 @@ export function migrations(folder: string | URL, options: MigrationsOptions = {}
 
 /** drizzle-kit 0.31 lists its files in a journal. Version 1.0 has a folder for each, whose name begins with a time. */
 function listFiles(root: string): [name: string, file: string][] {
-  const journal = path.join(root, 'meta', '_journal.json');
+  const journal = journalOf(root);
   if (existsSync(journal)) return tagsOf(journal).map((tag) => [tag, path.join(root, `${tag}.sql`)]);
   return readdirSync(root)
     .sort()
     .map((name): [string, string] => [name, path.join(root, name, 'migration.sql')])
     .filter(([, file]) => existsSync(file) || existsSync(path.join(file, '..', 'snapshot.json')));
+}
+
+function journalOf(root: string): string {
+  return path.join(root, 'meta', '_journal.json');
+}
+
+/** The files of either layout that are no migrations. A merge may lose an entry, or bring in the other layout. */
+function unlistedFiles(root: string, listed: ReturnType<typeof listFiles>): string[] {
+  const known = new Set(listed.map(([, file]) => file));
+  return readdirSync(root)
+    .sort()
+    .map((name) => (name.endsWith('.sql') ? path.join(root, name) : path.join(root, name, 'migration.sql')))
+    .filter((file) => !known.has(file) && existsSync(file));
+}
+
+function unlistedWarning(root: string, file: string): string {
+  const reason = existsSync(journalOf(root)) ? 'meta/_journal.json does not list it' : 'it has no folder of its own';
+  return (
+    `${file} never runs, because ${reason}: move its SQL into a new migration from ` +
+    '"drizzle-kit generate --custom", or delete it'
+  );
 }
 
 /** In the written order, as for Drizzle's migrator. After a merge, their numbers and times may be in any order. */

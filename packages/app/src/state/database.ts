@@ -22,6 +22,8 @@ export interface DatabaseSchema {
   readonly fingerprint: string;
   /** The parts of the schema, in the order in which a new cluster runs them. */
   readonly migrations: readonly MigrationRecord[];
+  /** Likely mistakes in the declaration. Each says what to do. */
+  readonly warnings: readonly string[];
   /**
    * The statements that lead from the schema of `previous` to this one, or undefined if only `migrate` does.
    * @throws {InvalidArgumentError} if this version cannot follow that one.
@@ -36,6 +38,11 @@ export function hasDatabase<A extends { readonly state: object }>(
   app: A,
 ): app is A & { readonly state: { readonly database: DatabaseSchema } } {
   return 'database' in app.state;
+}
+
+/** See `DatabaseSchema.warnings`. */
+export function schemaWarnings(app: { readonly state: object }): readonly string[] {
+  return hasDatabase(app) ? app.state.database.warnings : [];
 }
 
 /** The errors of statements that violate NOT NULL or the type of a column. Their code is that of any constraint. */
