@@ -18,6 +18,7 @@ import { MemberWatch, type Sample } from '../group/member-watch.js';
 import { newDescription, runSameCode } from '../group/members.js';
 import type { Mode } from '../group/mode.js';
 import { Queries } from '../group/queries.js';
+import { schemaWarnings } from '../state/database.js';
 import { BugReports } from '../guard/bug-reports.js';
 import { CallLimits } from '../guard/call-limits.js';
 import type { ErrorHook } from '../guard/error-hook.js';
@@ -299,7 +300,8 @@ export class Replica {
   #attach(host: AppHost): void {
     const { machine, entries } = this;
     const { log, workers } = this.#options;
-    if (!warned.has(workers)) for (const line of sourceWarnings(machine.latest)) log(line);
+    if (!warned.has(workers))
+      for (const line of [...schemaWarnings(machine.latest.app), ...sourceWarnings(machine.latest)]) log(line);
     warned.add(workers);
     this.#host = host;
     entries.attach(host);

@@ -6,10 +6,12 @@ import {
   isSameVersion,
   type MigrationReport,
   type Request,
+  schemaWarnings,
   WatchCheck,
   Workers,
 } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
+import { warnOnce } from '@lolraft/raft-core/internal';
 import { AppTestClock, EventLoop, realTimers } from './clocks.js';
 import { AppTestError, migrationFailed } from './errors.js';
 import { type Code, describeStep, Instance } from './instance.js';
@@ -228,6 +230,8 @@ export class Cluster {
   #factory(code: Code, workers: Workers): () => Instance {
     const { seed, log, sqlite } = this.#settings;
     const { calls } = this.#trial;
+    // By default, the lines of `log` are dropped.
+    if (typeof code !== 'function') for (const warning of schemaWarnings(code)) warnOnce(warning);
     const report = (error: AppTestError, index?: number): void => {
       // A node that replays the entry must not fail a later call.
       if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
