@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -49,6 +49,31 @@ describe('a folder of migrations', () => {
     defineApp({ ...first(folder, last), version: previous.version + 1, previous, ...(migrate && { migrate }) });
   const fingerprintOf = (...input: Parameters<typeof migrations>): unknown =>
     Reflect.get(sqlite(migrations(...input)).database, 'fingerprint');
+
+  for (const [layout, name, reason] of [
+    ['0.31', '0001_lost.sql', 'meta/_journal.json does not list it'],
+    ['0.31', '20300101000000_lost/migration.sql', 'meta/_journal.json does not list it'],
+    ['1.0', '0001_lost.sql', 'it has no folder of its own'],
+  ] as const)
+    it(`warns of ${name} in the layout of ${layout}, in the log and on the console of a test`, async () => {
+      const folder = writeMigrations(path.join(root, 'drizzle'), FILES, layout);
+      const [lines, printed]: [string[], string[]] = [[], []];
+      const { warn } = console;
+      console.warn = (line: string) => printed.push(line);
+      try {
+        await using cluster = await testCluster(first(folder, '0000'), { ...OPTIONS, log: (line) => lines.push(line) });
+        expect([...lines, ...printed].join()).not.to.include('never runs');
+        mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+        writeFileSync(path.join(folder, name), 'DROP TABLE seats');
+        await cluster.deploy(next(first(folder, '0000'), folder));
+      } finally {
+        console.warn = warn;
+      }
+      const warning = `${path.join(folder, name)} never runs, because ${reason}: move its SQL`;
+      expect(lines.join()).to.include(warning);
+      expect(printed).to.have.length(1);
+      expect(printed[0]).to.include(warning);
+    });
 
   it('runs its new files once in a deploy, before migrate, and keeps child rows and used ids', async () => {
     const folder = folderOf(FILES);
