@@ -499,10 +499,22 @@ export interface NodeStatus {
   readonly date?: number;
   /** Only in the response to a status request, if the node has continuous backup. */
   readonly backup?: BackupStatus;
+  /** Whether the node passes `/readyz`. Only in the response to a status request, not with shards, and not before 0.4. */
+  readonly ready?: boolean;
+  /** Only in the response to a status request, if the node's app replicates changes, and not before 0.4. */
+  readonly lastMigration?: LastMigration;
 }
 
 /** The part of a status that all groups of a host have in common. */
-export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup'>;
+export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup' | 'ready' | 'lastMigration'>;
+
+/** The last migration that a node's build declares. It tells the builds of a deploy apart. */
+export interface LastMigration {
+  /** Empty if the build has none. */
+  readonly name: string;
+  /** Of the build's migrations together: `applied`, `pending`, `failed`, or `conflict` if they do not fit the state. */
+  readonly state: string;
+}
 
 /** See `ProblemCheck`. Builds before 0.3 send only the name and the text. */
 export interface FailedCheck {

@@ -7346,6 +7346,12 @@ export namespace lol {
             /** Absent without continuous backup. */
             backup?: (lol.v1.BackupStatus.$Properties|null);
 
+            /** Whether the node passes its readiness checks. Absent if it does not report that. */
+            ready?: (boolean|null);
+
+            /** Only for an app that replicates changes. */
+            lastMigration?: (lol.v1.LastMigration.$Properties|null);
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7463,6 +7469,12 @@ export namespace lol {
                 /** Absent without continuous backup. */
                 backup?: (lol.v1.BackupStatus.$Properties|null);
 
+                /** Whether the node passes its readiness checks. Absent if it does not report that. */
+                ready?: (boolean|null);
+
+                /** Only for an app that replicates changes. */
+                lastMigration?: (lol.v1.LastMigration.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7500,8 +7512,73 @@ export namespace lol {
               problems?: lol.v1.HostProblem.$Shape[]|null;
               date?: number|null;
               backup?: lol.v1.BackupStatus.$Shape|null;
+              ready?: boolean|null;
+              lastMigration?: lol.v1.LastMigration.$Shape|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of a LastMigration.
+         * @deprecated Use lol.v1.LastMigration.$Properties instead.
+         */
+        interface ILastMigration extends lol.v1.LastMigration.$Properties {
+        }
+
+        /** The last migration that the node's build declares. */
+        class LastMigration {
+
+            /**
+             * Constructs a new LastMigration.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.LastMigration.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Empty if the build has none. */
+            name: string;
+
+            /** Of the build's migrations together: applied, pending, failed or conflict. Later builds may add others. */
+            state: string;
+
+            /**
+             * Encodes the specified LastMigration message. Does not implicitly {@link lol.v1.LastMigration.verify|verify} messages.
+             * @param message LastMigration message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.LastMigration.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a LastMigration message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.LastMigration & lol.v1.LastMigration.$Shape} LastMigration
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.LastMigration & lol.v1.LastMigration.$Shape;
+        }
+
+        namespace LastMigration {
+
+            /** Properties of a LastMigration. */
+            interface $Properties {
+
+                /** Empty if the build has none. */
+                name?: (string|null);
+
+                /** Of the build's migrations together: applied, pending, failed or conflict. Later builds may add others. */
+                state?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a LastMigration. */
+            type $Shape = lol.v1.LastMigration.$Properties;
         }
 
         /**

@@ -3176,6 +3176,8 @@ class lol_v1_NodeStatus {
     this.problems = [];
     this.date = null;
     this.backup = null;
+    this.ready = null;
+    this.lastMigration = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3212,6 +3214,8 @@ class lol_v1_NodeStatus {
     if ((v = m.problems) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_HostProblem.encode(v[i], w.uint32(234).fork(), depth + 1).ldelim();
     if ((v = m.date) != null) w.uint32(241).double(v);
     if ((v = m.backup) != null) lol_v1_BackupStatus.encode(v, w.uint32(250).fork(), depth + 1).ldelim();
+    if ((v = m.ready) != null) w.uint32(256).bool(v);
+    if ((v = m.lastMigration) != null) lol_v1_LastMigration.encode(v, w.uint32(266).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3251,6 +3255,37 @@ class lol_v1_NodeStatus {
         case 234: m.problems.push(lol_v1_HostProblem.decode(r, r.size(), depth + 1)); break;
         case 241: m.date = r.double(); break;
         case 250: m.backup = lol_v1_BackupStatus.decode(r, r.size(), depth + 1, m.backup); break;
+        case 256: m.ready = r.bool(); break;
+        case 266: m.lastMigration = lol_v1_LastMigration.decode(r, r.size(), depth + 1, m.lastMigration); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_LastMigration {
+  constructor(properties) {
+    this.name = "";
+    this.state = "";
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.name) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.state) != null && v !== "") w.uint32(18).string(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_LastMigration();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.name = r.stringVerify(); break;
+        case 18: m.state = r.stringVerify(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3857,6 +3892,7 @@ const lol_v1 = {
   SnapshotStatus: lol_v1_SnapshotStatus,
   NodeRole: lol_v1_NodeRole,
   NodeStatus: lol_v1_NodeStatus,
+  LastMigration: lol_v1_LastMigration,
   HostProblem: lol_v1_HostProblem,
   BackupStatus: lol_v1_BackupStatus,
   AppVersions: lol_v1_AppVersions,

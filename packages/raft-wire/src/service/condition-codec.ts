@@ -1,18 +1,22 @@
 import { scalars } from '@lolraft/proto-kit';
-import type { FailedCheck, HostCondition } from '@lolraft/raft-core/internal';
+import type { FailedCheck, HostCondition, LastMigration } from '@lolraft/raft-core/internal';
 import { measured } from '../protobuf/check.js';
 import type { proto } from '../protobuf/generated.js';
 import { cutText } from '../protobuf/text.js';
 import { MAX_FAILURE_BYTES, MAX_PEERS, MAX_PROBLEMS } from './limits.js';
 
-type Fields = Pick<proto.NodeStatus.$Properties, 'problems' | 'date' | 'backup'>;
+type Fields = Pick<proto.NodeStatus.$Properties, 'problems' | 'date' | 'backup' | 'ready' | 'lastMigration'>;
 
 /** @limit Bytes of the text of a failed check. */
 const MAX_PROBLEM_BYTES = 8_192;
 
 const cutName = (name: string): string => cutText(name, MAX_FAILURE_BYTES);
 
-export function conditionToProto({ problems = [], date, backup }: HostCondition): Fields {
+function cutMigration({ name, state }: LastMigration): LastMigration {
+  return { name: cutName(name), state: cutName(state) };
+}
+
+export function conditionToProto({ problems = [], date, backup, ready, lastMigration }: HostCondition): Fields {
   return {
     problems: problems.slice(0, MAX_PROBLEMS).map(({ name, text, kind = '', severity, peers = [] }) => ({
       name: cutName(name),
@@ -23,17 +27,21 @@ export function conditionToProto({ problems = [], date, backup }: HostCondition)
     })),
     date: date ?? null,
     backup: backup ?? null,
+    ready: ready ?? null,
+    lastMigration: lastMigration ? cutMigration(lastMigration) : null,
   };
 }
 
 /** @throws {ProtocolError} */
-export function conditionFromProto({ problems: sent, date, backup }: Fields): HostCondition {
+export function conditionFromProto({ problems: sent, date, backup, ready, lastMigration }: Fields): HostCondition {
   const problems = (sent ?? []).slice(0, MAX_PROBLEMS).map(checkFromProto);
   const age = backup?.age;
   return {
     ...(problems.length > 0 && { problems }),
     ...(typeof date === 'number' && Number.isFinite(date) && { date }),
     ...(backup && { backup: typeof age === 'number' ? { age: measured('the age of the backup', age) } : {} }),
+    ...(typeof ready === 'boolean' && { ready }),
+    ...(lastMigration && { lastMigration: cutMigration(scalars(lastMigration)) }),
   };
 }
 

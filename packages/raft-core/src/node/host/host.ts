@@ -110,6 +110,8 @@ export class RaftHost {
   readonly condition: () => HostCondition;
   /** @internal Set by the continuous backup, which runs outside the core. */
   backupStatus: (() => BackupStatus) | undefined;
+  /** @internal Set by the monitoring, which also runs outside the core. */
+  deployStatus: (() => Pick<HostCondition, 'ready' | 'lastMigration'>) | undefined;
   #mounts = new Mounts([]);
   readonly #build: VersionRange;
   #limits: HostLimits;
@@ -178,7 +180,12 @@ export class RaftHost {
     this.failedChecks = () => failedChecks(options.problems);
     this.condition = () => {
       const [problems, backup] = [this.failedChecks(), this.backupStatus?.()];
-      return { date: dateOf(options.clock), ...(problems.length > 0 && { problems }), ...(backup && { backup }) };
+      return {
+        date: dateOf(options.clock),
+        ...(problems.length > 0 && { problems }),
+        ...(backup && { backup }),
+        ...this.deployStatus?.(),
+      };
     };
     this.#service = new Service(
       (group) => this.group(group),
