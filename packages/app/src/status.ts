@@ -1,3 +1,4 @@
+import type { LastMigration } from '@lolraft/raft-core/internal';
 import { decode } from './state/codec.js';
 
 /** The replicated status of a declared app. */
@@ -46,6 +47,13 @@ export interface MemoryUse {
   readonly isFull: boolean;
 }
 
+/** How the migrations of a node's build relate to the state. */
+export interface BuildReport {
+  readonly lastMigration: LastMigration;
+  /** The number of those that have not run, under any name. */
+  readonly pending: number;
+}
+
 /** What a node knows of its app, for operators. */
 export interface AppReport extends AppStatus {
   readonly tasks: readonly TaskCount[];
@@ -59,6 +67,8 @@ export interface AppReport extends AppStatus {
   readonly clockProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
+  /** Only if this node's code replicates changes. Older builds do not report it. */
+  readonly build?: BuildReport | undefined;
   /** Set if that problem needs no correction: a migration or the initial state is pending. */
   readonly isMigrating?: true;
   /** By member that could lead: the number of applied migrations that its build lacks, if any. */

@@ -4,6 +4,7 @@ import { hasSchema, type Manifest, missingFrom } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { NamedMigration } from '../declared-migrations.js';
+import type { BuildReport } from '../status.js';
 import { withOwnNames } from './renames.js';
 import { hashText } from '../state/digest.js';
 
@@ -87,6 +88,18 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
     return `state() has ${missing.join(', ')}, and the stored state has not: add a migration that creates it`;
   };
   return { pending, renamed, isBehind: unknown.length > 0, conflict: conflict() };
+}
+
+/** Undefined for code that logs calls. @param hasFailed whether the last attempt of this node to migrate has failed. */
+export function buildReport(
+  { migrations }: Version,
+  { pending, conflict }: Plan,
+  hasFailed: boolean,
+): BuildReport | undefined {
+  if (migrations === undefined) return undefined;
+  const progress = pending.length === 0 ? 'applied' : hasFailed ? 'failed' : 'pending';
+  const state = conflict === undefined ? progress : 'conflict';
+  return { lastMigration: { name: migrations.at(-1)?.name ?? '', state }, pending: pending.length };
 }
 
 /** A function gets the hash of its source text. A cluster has none for it, because a build tool may change that. */
