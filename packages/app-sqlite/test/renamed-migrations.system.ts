@@ -49,7 +49,9 @@ describe('renamed migrations', function () {
       [later, 11],
     ] as const)
       await expectValue(await cluster.start('n1', {}, app), value);
-    const { migrations } = await (await cluster.start('n1', {}, later)).status();
+    const node = await cluster.start('n1', {}, later);
+    const { migrations } = await node.status();
+    expect(node.metrics()).to.match(/^lol_app_migrations_pending 0$/m);
     expect(migrations).to.deep.equal(Object.keys({ ...OLD, ...AGAIN, ...LATER }));
     expect(await replay(later, cluster.path('n1'), { sqlite: BINDING, against: old })).to.include({ migrated: false });
   });

@@ -3,6 +3,7 @@ export { addAdvice, withAdvice } from './diagnosis/advice.js';
 export { formatDialNote, refusalRemedy, reissueRemedy, UNUSABLE_FILES } from './diagnosis/certificates.js';
 export * from './diagnosis/merge.js';
 export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
+export { hasUnfitBuild, lastMigrationText, readinessText } from './diagnosis/deploy.js';
 export { diagnose } from './diagnosis/diagnose.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';

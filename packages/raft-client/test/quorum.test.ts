@@ -1,7 +1,14 @@
 import type { MemberRole } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { connectionProblems, type Findings, followBacklogs, mayFail, stopObstacle } from '../src/internal.js';
+import {
+  checkProblem,
+  connectionProblems,
+  type Findings,
+  followBacklogs,
+  mayFail,
+  stopObstacle,
+} from '../src/internal.js';
 
 const ROLES: Readonly<Record<string, MemberRole>> = { v: 'voter', l: 'learner', i: 'incoming', o: 'outgoing' };
 
@@ -37,6 +44,17 @@ describe('the nodes that may fail', () => {
     it(`are ${count} of ${groups}`, () => {
       expect([mayFail(findingsOf(groups)), stoppable(findingsOf(groups))]).to.deep.equal([count, ids]);
     });
+
+  it('are none while the build of a node cannot serve, and only that node can stop', () => {
+    for (const [kind, severity, count, ids] of [
+      ['migrating', 'error', 0, '1'],
+      ['migration', 'error', 0, '1'],
+      ['migration', 'warning', 1, '012'],
+    ] as const) {
+      const found = { ...findingsOf('VVV'), problems: [checkProblem('1', { name: 'app', text: '', kind, severity })] };
+      expect([mayFail(found), stoppable(found)]).to.deep.equal([count, ids]);
+    }
+  });
 
   it('leave a majority whose voters are connected to each other', () => {
     const results = ['VVV', 'VVVVV', 'VVLV'].map((group) => {

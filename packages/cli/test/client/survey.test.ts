@@ -7,6 +7,7 @@ import {
   UnauthenticatedError,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { printable } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
@@ -194,6 +195,22 @@ describe('a status survey', () => {
       'n3    ws://n3:1  learner  store of  follower     3     n1      9       8        10    4',
       'membership of entry 7: voters n1, n2; learners n3',
     ]);
+  });
+
+  it('shows readiness and the last migration as text, and nothing for a node that does not report them', async () => {
+    const failed = { name: 'app', text: 'it has failed', kind: 'migration', severity: 'error' } as const;
+    const cellsOf = async (n3: Partial<NodeStatus>): Promise<string[]> => {
+      const nodes = client({
+        'ws://n1:1': status('n1', { ready: true, lastMigration: { name: '', state: 'applied' } }),
+        'ws://n2:1': status('n2', { ready: false, lastMigration: { name: 'a\u001b[2J', state: 'pending' } }),
+        'ws://n3:1': status('n3', n3),
+      });
+      const lines = statusTable(await survey(nodes, ['ws://n1:1'])).split('\n');
+      return lines.slice(0, 4).map((line) => line.slice(lines[0]?.indexOf('READY')).replaceAll(/ +/g, ' '));
+    };
+    const cells = await cellsOf({});
+    expect(cells).to.deep.equal(['READY MIGRATION NOTE', 'yes none', `no ${printable('a\u001b[2J')} (pending)`, '- -']);
+    expect((await cellsOf({ problems: [failed] }))[3]).to.equal('no - it has failed');
   });
 
   it('shows a diverged replica, and reports the cluster as unhealthy', async () => {

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { type LocalReport, versionOf } from '@lolraft/app/internal';
+import type { LocalReport } from '@lolraft/app/internal';
 import type { MetricSource, ValueDescription, ValueSeries } from '@lolraft/raft-metrics';
 import type { LocalApp } from './local-app.js';
 
@@ -38,10 +38,7 @@ const METRICS: readonly AppMetric[] = [
   {
     name: 'lol_app_migrations_pending',
     help: "Named migrations of this node's code that are not applied. A failed one stays pending.",
-    read: ({ app, report }) => {
-      const applied = new Set(report.migrations);
-      return versionOf(app).migrations?.filter(({ name }) => !applied.has(name)).length ?? 0;
-    },
+    read: ({ report }) => report.build?.pending ?? 0,
   },
   {
     name: 'lol_app_upgrade_failed',

@@ -126,6 +126,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0 && development === undefined,
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
+    lastMigration: () => app.localReport().build?.lastMigration,
     notes: appNotes(app),
     readiness: [buildCheck(app)],
   }).finally(removeImport);

@@ -44,6 +44,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   readonly readiness?: readonly Check[];
   /** What the status page shows of the app. */
   readonly overview?: AppParts['overview'];
+  readonly lastMigration?: AppParts['lastMigration'];
   readonly replicatesChanges?: AppParts['replicatesChanges'];
 }
 
@@ -92,6 +93,7 @@ export async function startNode<C, R, Q, A>(
         notes: lifecycle.notes ?? [],
         readiness: lifecycle.readiness ?? [],
         overview: lifecycle.overview,
+        lastMigration: lifecycle.lastMigration,
         replicatesChanges: lifecycle.replicatesChanges,
         metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),
         services: (host) => [

@@ -11,7 +11,7 @@ import {
 import { warnOfUnknownOptions, type FailedCheck, failedChecks } from '@lolraft/raft-core/internal';
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
-import type { Check, CheckResult } from './check.js';
+import { type Check, type CheckResult, isPassed } from './check.js';
 import { type CheckedGroup, type Placement, placementResults } from './placement.js';
 
 export interface HealthOptions {
@@ -96,12 +96,6 @@ export class Health implements Disposable {
 
   /** The readiness checks: this node knows a leader for each of its groups, and has caught up with that leader. */
   ready(): CheckResult[] {
-    const checks = [this.#shutdownResult(), { name: 'started', problem: this.#startProblem() }];
-    const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
-    const groupResults =
-      this.#placement === undefined
-        ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
-        : placementResults(this.#placement, groups);
     const warnings = this.#notes().map((note) => ({
       name: note.name,
       problem: failedChecks([note])[0]?.text,
@@ -113,7 +107,23 @@ export class Health implements Disposable {
     const notes = warnings.filter(
       ({ name, problem }) => problem !== undefined || failed.every(({ kind }) => kind !== name),
     );
-    return [...checks, ...groupResults, ...ready, ...notes];
+    return [...this.#hostResults(), ...ready, ...notes];
+  }
+
+  /** @internal Whether `ready` passes. It runs no note, and a check that throws has failed. */
+  isReady(): boolean {
+    return isPassed(this.#hostResults()) && failedChecks(this.#options.ready ?? []).length === 0;
+  }
+
+  /** The readiness checks apart from the app's. */
+  #hostResults(): CheckResult[] {
+    const checks = [this.#shutdownResult(), { name: 'started', problem: this.#startProblem() }];
+    const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
+    const groupResults =
+      this.#placement === undefined
+        ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
+        : placementResults(this.#placement, groups);
+    return [...checks, ...groupResults];
   }
 
   /** @internal The failed checks that are about no group. A survey covers the others. */

@@ -10,6 +10,7 @@ import type {
   StoredState,
 } from '@lolraft/raft-core';
 import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
+import type { LastMigration } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';
@@ -46,6 +47,8 @@ export interface AppParts {
   readonly replicatesChanges?: (() => boolean) | undefined;
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
+  /** @internal For the status of the node. */
+  readonly lastMigration?: (() => LastMigration | undefined) | undefined;
   /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */
   readonly saveShards?:
     | ((

@@ -106,6 +106,12 @@ export class Monitoring {
     this.#delays = new DelayMonitor(host);
     this.notes.push(...this.#delays.checks);
     this.health.attach(host, app.barrier, app.placement?.());
+    // With shards, each status request of a group would check all groups of the host.
+    if (app.placedGroup === undefined)
+      host.deployStatus = () => {
+        const lastMigration = app.lastMigration?.();
+        return { ready: this.health.isReady(), ...(lastMigration && { lastMigration }) };
+      };
     this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
     this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;

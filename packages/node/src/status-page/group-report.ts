@@ -1,11 +1,14 @@
 import {
   type ClusterReport,
   diagnose,
+  hasUnfitBuild,
   isRefusal,
   isWaitingError,
   lagOf,
+  lastMigrationText,
   type Member,
   type MemberRow,
+  readinessText,
   stateOf,
   type Survey,
   withoutNote,
@@ -52,10 +55,18 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
   return {
     id,
     address,
-    state: isWaitingError(member.error) ? 'waiting' : stateOf(member),
+    state: shownState(member),
     role: role === 'voter' || current === 'leader' ? current : role,
     lag: lagOf(member, best),
     applied: status?.appliedIndex,
     version: status?.build?.version,
+    ready: status && readinessText(status),
+    lastMigration: status && lastMigrationText(status),
   };
+}
+
+function shownState(member: Member): MemberRow['state'] {
+  if (isWaitingError(member.error)) return 'waiting';
+  const state = stateOf(member);
+  return state === 'up' && member.status !== undefined && hasUnfitBuild(member.status) ? 'not serving' : state;
 }

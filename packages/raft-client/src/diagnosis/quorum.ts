@@ -1,6 +1,7 @@
 // How many nodes may fail, and whether a certain one may. All commands and the page use this, with and without shards.
 import type { MemberRole } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/client/internal';
+import { isUnfitBuild } from './deploy.js';
 import type { Problem } from './problem.js';
 import type { BackupSummary } from './backup.js';
 
@@ -87,6 +88,8 @@ function spareConnected(
 
 /** How many more nodes may fail, whichever they are, so that every group still commits. */
 export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): number {
+  // `stopObstacle` then lets no other node stop.
+  if (problems.some(isUnfitBuild)) return 0;
   const works = worksDespite(problems);
   const spare = quorums.map(({ members }) => spareConnected(members, members.filter(works), problems));
   return spare.length === 0 ? 0 : Math.max(0, Math.min(...spare));
@@ -117,9 +120,7 @@ export function stopObstacle({ quorums, problems }: Findings, node: string): Sto
   const files = problems.find((problem) => problem.kind === 'files' && problem.subject === node);
   if (files !== undefined) return { reason: `it would not start again (${files.text})`, isPermanent: false };
   // Such a node still votes. But a rollout that went on would replace all builds that can serve.
-  const unfit = problems.filter(
-    ({ kind, severity }) => kind === 'migrating' || (kind === 'migration' && severity === 'error'),
-  );
+  const unfit = problems.filter(isUnfitBuild);
   if (unfit[0] !== undefined && unfit.every(({ subject }) => subject !== node))
     return { reason: `the build of another node cannot serve (${unfit[0].text})`, isPermanent: false };
   const works = worksDespite(problems);

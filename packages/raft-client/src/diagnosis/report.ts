@@ -8,7 +8,7 @@ import type { Findings } from './quorum.js';
 export interface MemberRow {
   readonly id: string;
   readonly address: string;
-  readonly state: MemberState;
+  readonly state: MemberState | 'not serving';
   /** Set only if the node has several groups without shards. */
   readonly group?: string | undefined;
   readonly role?: string | undefined;
@@ -18,6 +18,10 @@ export interface MemberRow {
   readonly zone?: string | undefined;
   readonly quota?: string | undefined;
   readonly version?: string | undefined;
+  /** See `readinessText`. */
+  readonly ready?: string | undefined;
+  /** See `lastMigrationText`. */
+  readonly lastMigration?: string | undefined;
 }
 
 /** What one node knows of a declared app. */

@@ -18,6 +18,7 @@ import { describe, it } from 'mocha';
 import ts from 'typescript';
 import { blocksOf } from '../support/pages/pages.js';
 import { linkPrograms, ROOT, runShell } from '../support/shell.js';
+import { BAD, startBuild } from './deploy.js';
 import { Nodes } from './nodes.js';
 
 const ON = ['--status-page', 'true'];
@@ -167,6 +168,20 @@ describe('the status page in a browser', function () {
     await shows(page, /replicas differ on n3/);
     nodes.node('n2').process?.kill('SIGUSR2');
     expect(await shows(page, /the disk of n2 is full/)).not.to.contain('secret');
+    await page.close();
+  });
+
+  it('shows the node whose migration has failed, with its name as text', async () => {
+    await using nodes = await Nodes.plan(3);
+    await Promise.all(nodes.ids.map((id) => startBuild(nodes, id, '20300101120000_first_tables')));
+    const page = await browser.open(nodes.url('n2'));
+    await shows(page, /Healthy/, /n1\s+up.*yes\s+20300101120000_first_tables/);
+    await nodes.kill('n1');
+    await startBuild(nodes, 'n1', '20300101120000_first_tables', BAD);
+    const text = await shows(page, /n1\s+not serving.*no\s+<img src=x>bad \(failed\)/, /no more nodes may fail/);
+    expect(text).not.to.contain('secret');
+    expect(await page.locator('#members .badge.error').count()).to.equal(1);
+    expect(await page.locator('img').count()).to.equal(0);
     await page.close();
   });
 });

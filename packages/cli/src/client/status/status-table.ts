@@ -3,8 +3,11 @@ import {
   failsStatus,
   isRefusal,
   isWaitingError,
+  lastMigrationText,
   type NodeResponse,
   type Problem,
+  readinessText,
+  statusesOf,
   type Survey,
   withAdvice,
   waitingNodeId,
@@ -17,8 +20,13 @@ import { table } from '../table.js';
 
 const HEADER = [
   ...['NODE', 'ADDRESS', 'MEMBER', 'STORE', 'ROLE', 'TERM', 'LEADER'],
-  ...['COMMIT', 'APPLIED', 'LAST', 'SNAPSHOT', 'NOTE'],
+  ...['COMMIT', 'APPLIED', 'LAST', 'SNAPSHOT'],
 ];
+/** Each is shown if a node reports it. */
+const DEPLOY_COLUMNS = [
+  ['READY', readinessText],
+  ['MIGRATION', lastMigrationText],
+] as const;
 /** Enough of a store's id to tell two apart. */
 const STORE_DIGITS = 8;
 
@@ -26,9 +34,15 @@ const STORE_DIGITS = 8;
 export function statusTable({ answers, best }: Survey): string {
   const membership = best?.membership;
   const { problems } = diagnose(answers);
-  const rows = answers.map((each) => [...row(each, membership), notesAt(each.endpoint, problems).join('; ')]);
+  const statuses = statusesOf(answers);
+  const columns = DEPLOY_COLUMNS.filter(([, textOf]) => statuses.some((status) => textOf(status) !== undefined));
+  const rows = answers.map((each) => [
+    ...row(each, membership),
+    ...columns.map(([, textOf]) => ('status' in each ? (textOf(each.status) ?? '-') : '')),
+    notesAt(each.endpoint, problems).join('; '),
+  ]);
   return [
-    table([HEADER, ...rows]),
+    table([[...HEADER, ...columns.map(([title]) => title), 'NOTE'], ...rows]),
     ...notesAt(undefined, problems).map(printable),
     ...(membership === undefined ? [] : membershipLines(membership)),
     ...appVersionLines(answers),

@@ -50,7 +50,8 @@ dl:has(> :nth-child(6):last-child) { grid-template-columns: repeat(auto-fit, min
 dd { font-size: 20px; font-weight: 600; }
 
 table { width: 100%; border-spacing: 0; font-variant-numeric: tabular-nums; }
-th, td { padding: 8px 16px; text-align: left; }
+th, td { padding: 8px 10px; text-align: left; }
+td[data-label="Role"] { overflow-wrap: normal; }
 th, .number { white-space: nowrap; }
 .number { text-align: right; }
 td .failed { color: var(--tone); }

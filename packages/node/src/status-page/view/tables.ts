@@ -26,6 +26,7 @@ const TONES: Readonly<Record<State, string>> = {
   refused: 'error',
   disconnected: 'error',
   differs: 'error',
+  'not serving': 'error',
   'disk full': 'error',
 };
 
@@ -57,6 +58,8 @@ export function memberTable(rows: readonly MemberRow[], self: string, app?: AppO
     ['Role', ({ role }) => (role === 'leader' ? html`<b>leader</b>` : role)],
     ['Lag (entries)', ({ lag }) => lag?.toLocaleString('en-US') ?? 'unknown', 'number'],
     ['Applied', ({ applied }) => applied?.toLocaleString('en-US'), 'number'],
+    ['Ready', ({ ready }) => (ready === 'no' ? html`<b class="failed">no</b>` : ready)],
+    ['Last migration', ({ lastMigration }) => code(lastMigration), 'wide'],
     ['Quota', ({ quota }) => quota],
     ['Zone', ({ zone }) => zone],
     ['Address', ({ address }) => code(address), 'wide'],
