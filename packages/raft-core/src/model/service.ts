@@ -499,7 +499,7 @@ export interface NodeStatus {
   readonly date?: number;
   /** Only in the response to a status request, if the node has continuous backup. */
   readonly backup?: BackupStatus;
-  /** Whether the node passes `/readyz`. Only in the response to a status request, not with shards, and not before 0.4. */
+  /** Whether the node passes `/readyz`. Only in the response to a status request, without shards, and from 0.4. */
   readonly ready?: boolean;
   /** Only in the response to a status request, if the node's app replicates changes, and not before 0.4. */
   readonly lastMigration?: LastMigration;
