@@ -66,7 +66,7 @@ export const innerLayers = {
     ['errors', 'deadline', 'handler-errors', 'watch-protocol', 'parts'],
     ['dropped-promises', 'tracing'],
     ['state'],
-    ['declaration', 'status', 'key-functions'],
+    ['declaration', 'status', 'key-functions', 'renames'],
     ['schema', 'manifest', 'time-limits', 'declared-migrations'],
     ['define-app', 'dropped-fields', 'guard'],
     ['machine'],

@@ -13,7 +13,7 @@ export type { MigrationObserver } from './changes/record-migrations.js';
 export { compareStates } from './state/compare-states.js';
 export type { MigrationReport, ReportedChange } from './state/migration-report.js';
 export { migrationsText } from './changes/plan.js';
-export { withOwnNames } from './changes/renames.js';
+export { withOwnNames } from './renames.js';
 export { hasChanges, UNCHECKED } from './machine/messages.js';
 export { checkInput } from './schema.js';
 export { Runner } from './machine/runner.js';

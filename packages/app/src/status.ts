@@ -67,7 +67,7 @@ export interface AppReport extends AppStatus {
   readonly clockProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
-  /** Only if this node's code replicates changes. Older builds do not report it. */
+  /** Only if the state and this node's code replicate changes. Older builds do not report it. */
   readonly build?: BuildReport | undefined;
   /** Set if that problem needs no correction: a migration or the initial state is pending. */
   readonly isMigrating?: true;

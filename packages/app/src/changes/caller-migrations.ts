@@ -1,7 +1,7 @@
 // Rule 30 for migrations: a node serves a caller only if its build has all of the caller's, under any of their names.
 import type { MigrationRecord } from '../state/database.js';
 import { idsOf, splitIds } from '../declared-migrations.js';
-import { contentHashesOf, isEmpty } from './renames.js';
+import { contentHashesOf, isEmpty } from '../renames.js';
 
 /** See `Request`. */
 interface CallerBuild {

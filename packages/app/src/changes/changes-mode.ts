@@ -13,6 +13,7 @@ import type { Callers } from '../group/callers.js';
 import type { ChangesMachine } from './change-log.js';
 import { Deploy } from './deploy.js';
 import { LeaderEvaluator } from './evaluator.js';
+import { buildReport } from './plan.js';
 import { WaitingTasks } from './waiting-tasks.js';
 
 interface ChangesDeps extends ModeDeps<ChangesMachine> {
@@ -127,7 +128,7 @@ export class ChangesMode implements Mode {
   /** Each node holds the whole state, so the memory limit is that of the smallest heap. */
   report(): Partial<AppReport> {
     const { machine, entries } = this.#deps;
-    const { problem, error } = this.build;
+    const { problem, error, plan, hasFailed } = this.build;
     const applied = machine.meta.migrations?.length ?? 0;
     const lacked = [...entries.members.descriptions].flatMap(([id, { build }]) =>
       build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
@@ -135,6 +136,7 @@ export class ChangesMode implements Mode {
     const [used, limit] = [memoryUsedBy(machine), machine.memoryLimit];
     const waitingTasks = [...this.#waiting.found];
     return {
+      build: buildReport(machine.latest, plan, hasFailed),
       memory: { used, limit, isFull: used >= limit },
       ...(problem !== undefined && { buildProblem: problem }),
       ...(problem !== undefined && error === undefined && { isMigrating: true }),

@@ -72,8 +72,7 @@ async function record(
 ): Promise<string[] | undefined> {
   const { machine, entries, signal } = leader;
   const { engine, meta } = machine;
-  if (engine === undefined)
-    return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe));
+  if (engine === undefined) return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe));
   const environment = { now: meta.now, seed: `${entries.seed} ${meta.base as string}` };
   try {
     return [

@@ -5,7 +5,7 @@ import type { MigrationRecord } from '../state/database.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import type { BuildReport } from '../status.js';
-import { withOwnNames } from './renames.js';
+import { withOwnNames } from '../renames.js';
 import { hashText } from '../state/digest.js';
 
 /** How a build relates to a state that has a log of changes. */

@@ -10,7 +10,7 @@ import {
 } from '@lolraft/raft-core/client/internal';
 import { idsOf } from '../declared-migrations.js';
 import { droppedBySchema } from '../dropped-fields.js';
-import { contentHashesOf } from '../changes/renames.js';
+import { contentHashesOf } from '../renames.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';

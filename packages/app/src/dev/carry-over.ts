@@ -17,7 +17,7 @@ import { type Drift, fitState } from './fit-state.js';
 import { readStateFile, type Rename, StateFile } from './state-file.js';
 import { AppError, type AppliedCommand } from '@lolraft/raft-core';
 import { migrationsText } from '../changes/plan.js';
-import { withOwnNames } from '../changes/renames.js';
+import { withOwnNames } from '../renames.js';
 import type { Meta } from '../machine/snapshot.js';
 import { type Edits, editsOf, runMigrations } from './named-migrations.js';
 import { readEntry } from '../inspect/logged-command.js';

@@ -7,7 +7,6 @@ import { ClassMode } from '../calls/class-mode.js';
 import { versionsInUse } from '../calls/needed-versions.js';
 import { sourceWarnings } from '../calls/source-warnings.js';
 import { ChangesMode } from '../changes/changes-mode.js';
-import { buildReport } from '../changes/plan.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
@@ -147,7 +146,6 @@ export class Replica {
       // A node warns only of its own heap, because the hosts of shards hold different data.
       memory: { used: memoryUsedBy(this.machine), limit: memoryLimitOf(this.#heapBytes), isFull: false },
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
-      build: buildReport(this.machine.latest, this.requests.build.plan, this.requests.build.failure !== undefined),
       ...(problem !== undefined && { clockProblem: problem }),
       ...this.mode.report?.(),
     };

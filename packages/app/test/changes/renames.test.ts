@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { CallerMigrations } from '../../src/changes/caller-migrations.js';
 import { idsOf } from '../../src/declared-migrations.js';
-import { contentHashesOf, withOwnNames } from '../../src/changes/renames.js';
+import { contentHashesOf, withOwnNames } from '../../src/renames.js';
 import type { MigrationRecord } from '../../src/state/database.js';
 
 /** `a:X` is a migration with the SQL X, `a:` an empty one, and `a` a function. */

@@ -7,7 +7,7 @@
 //    to one of another length: the index of 0001_x becomes the time of 20300101120000_x, or the reverse.
 // 3. The state keeps the names under which its migrations ran.
 import { createHash } from 'node:crypto';
-import type { MigrationRecord } from '../state/database.js';
+import type { MigrationRecord } from './state/database.js';
 
 /** The checksum of SQL without statements. Checksums are stored, so it never changes. */
 const EMPTY_CHECKSUM = '4f53cda18c2b';
