@@ -34,6 +34,7 @@ describe('node:sqlite', function () {
         'rewrite.test',
         'statements.test',
         'time-functions.test',
+        'touched-tables.test',
         'wal.test',
         'worker-queries.system',
       ].map((name) => fileURLToPath(new URL(`${name}.js`, import.meta.url)));

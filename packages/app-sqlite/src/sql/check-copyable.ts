@@ -7,6 +7,7 @@ import { ROW_SIZE_ERROR, selectLargeRow } from './row-limits.js';
 import { createObject, hasTable, indexedFunctions, objectsOf, tablesOf } from './schema.js';
 import { shadowTablesOf } from './shadow-tables.js';
 import { quoteName, tokenize } from './tokens.js';
+import type { TableFilter } from './touched-tables.js';
 
 /**
  * These functions treat the result of `json()` differently from the same text. SQLite keeps that subtype while it
@@ -18,7 +19,11 @@ const READS_SUBTYPE = /^(subtype|jsonb?_(array|array_insert|insert|object|quote|
  * A snapshot creates each object and inserts each row again. SQLite accepts changes of the schema after which that
  * fails, so no follower could catch up and no backup could be restored.
  */
-export function* checkCopyable(module: string, connection: Connection): Generator<AppError, void> {
+export function* checkCopyable(
+  module: string,
+  connection: Connection,
+  filter: TableFilter = () => true,
+): Generator<AppError, void> {
   const objects = objectsOf(connection);
   for (const [type, name, sql] of objects) {
     const tokens = tokenize(sql);
@@ -48,6 +53,7 @@ export function* checkCopyable(module: string, connection: Connection): Generato
     const { name, columns } = table;
     const select = (what: string): unknown => connection.prepare(`SELECT ${what} FROM ${quoteName(name)}`).get();
     yield* check(`table ${name}`, 'split it', () => select(columns.map(() => 'NULL').join()));
+    if (!filter(name)) continue;
     if (connection.all(selectLargeRow(table)).length > 0)
       yield new AppError('SQLITE_CONSTRAINT', `a snapshot could not copy the table ${name}: ${ROW_SIZE_ERROR}`);
     // An insert computes virtual columns, but ADD COLUMN does not.

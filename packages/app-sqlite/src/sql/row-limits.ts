@@ -47,13 +47,19 @@ export function hasVirtualValues({ name, isShadow }: TableInfo): boolean {
 
 /**
  * A virtual table cannot have a trigger, so each command ends with `selectLargeRow`. These indexes stay empty, and
- * save that statement a scan. Snapshots do not contain them.
+ * save that statement a scan. Snapshots do not contain them. Their names follow from the schema, so recorded
+ * statements fit every replica. A new index reads its table, so a correct one stays.
  */
 export function indexLargeRows(connection: Connection): void {
-  for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_schema WHERE name GLOB '_lol_large_*'"))
-    connection.exec(`DROP INDEX IF EXISTS ${name}`);
-  for (const [position, table] of tablesOf(connection).filter(hasVirtualValues).entries())
-    connection.exec(`CREATE INDEX _lol_large_${position} ON ${quoteName(table.name)} (0) WHERE ${isTooLarge(table)}`);
+  const missing = new Set(
+    tablesOf(connection)
+      .filter(hasVirtualValues)
+      .map((table, i) => `CREATE INDEX _lol_large_${i} ON ${quoteName(table.name)} (0) WHERE ${isTooLarge(table)}`),
+  );
+  const present = "SELECT name, sql FROM sqlite_schema WHERE name GLOB '_lol_large_*'";
+  for (const [name, sql] of connection.all<[string, string]>(present))
+    if (!missing.delete(sql)) connection.exec(`DROP INDEX IF EXISTS ${name}`);
+  for (const sql of missing) connection.exec(sql);
 }
 
 export function selectLargeRow(table: TableInfo): string {

@@ -1,7 +1,7 @@
 // A virtual table keeps its data in shadow tables, which the app cannot change. SQLite recognizes them by their names.
 import type { Connection } from './binding.js';
 import { refused } from './errors.js';
-import { foldCase, tableAt, type Token } from './tokens.js';
+import { foldCase, type Token, writtenTables } from './tokens.js';
 
 const R_TREE = ['node', 'parent', 'rowid'];
 /** By module: the ends of the names of its shadow tables. */
@@ -19,12 +19,9 @@ export function shadowTablesOf(connection: Connection): string[] {
 
 /** SQLite refuses this in its defensive mode, which the node:sqlite of Node 22 lacks. @throws {AppError} */
 export function refuseShadowWrites(connection: Connection, tokens: readonly Token[]): void {
-  for (const [position, { text }] of tokens.entries()) {
-    if (text !== 'into' && text !== 'update' && (text !== 'from' || tokens[position - 1]?.text !== 'delete')) continue;
-    const table = foldCase(tableAt(tokens, position + (tokens[position + 1]?.text === 'or' ? 3 : 1)));
+  for (const table of writtenTables(tokens))
     if (SHADOW_SUFFIX.test(table) && shadowTablesOf(connection).map(foldCase).includes(table))
       throw refused(`a write to ${table}`, 'it belongs to a virtual table, and may not be modified');
-  }
 }
 
 /**

@@ -48,6 +48,16 @@ export function tableAt(tokens: readonly Token[], position: number): string {
   return token === undefined ? '' : unquote(token);
 }
 
+/** The targets of each INSERT, REPLACE, UPDATE and DELETE. The update of an upsert has none of its own. */
+export function writtenTables(tokens: readonly Token[]): string[] {
+  return tokens.flatMap(({ text }, position) => {
+    const [previous, next] = [tokens[position - 1]?.text, tokens[position + 1]?.text];
+    const isWrite =
+      text === 'into' || (text === 'update' && next !== 'set') || (text === 'from' && previous === 'delete');
+    return isWrite ? tableAt(tokens, position + (next === 'or' ? 3 : 1)) : [];
+  });
+}
+
 export function quoteName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }

@@ -20,6 +20,7 @@ import {
 import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
+import { type TableFilter, TouchedTables } from './touched-tables.js';
 import { Recording } from './recording.js';
 import { type RecordedCommand, type RecordedMigrations, Replay, replayMigrations, type Step } from './replay.js';
 
@@ -230,20 +231,28 @@ export class Writer {
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app, environment);
       }
-      // These checks read whole tables.
       if (call.hasWritten !== true) return;
+      // Every node and every replay must get the outcome that older builds get, so these checks read all tables.
       this.#check();
       indexLargeRows(connection);
     });
   }
 
-  /** Like `migrate`, for named migrations. @param work passes each of their statements to `run`. */
+  /**
+   * Like `migrate`, for named migrations. It checks the rows only of the tables that they touch.
+   * @param work passes each of their statements to `run`.
+   */
   recordMigrations(environment: Environment, work: (run: (sql: string) => void) => void): readonly Step[] {
     const { connection } = this;
     const recording = new Recording(this.#functions);
+    const touched = new TouchedTables(connection);
+    const run = (sql: string): void => {
+      touched.add(sql);
+      this.#database.exec(sql);
+    };
     this.#migrate(environment, recording, () => {
-      recording.include(connection, () => work((sql) => this.#database.exec(sql)));
-      this.#check();
+      recording.include(connection, () => work(run));
+      this.#check(touched.filter());
       recording.include(connection, () => indexLargeRows(connection));
     });
     return recording.steps;
@@ -254,9 +263,9 @@ export class Writer {
     this.#migrate(recorded, undefined, () => replayMigrations(this.connection, this.#functions, recorded));
   }
 
-  #check(): void {
+  #check(filter?: TableFilter): void {
     this.#flush();
-    for (const check of checksOf(this.#module, this.connection)) for (const problem of check) throw problem;
+    for (const check of checksOf(this.#module, this.connection, filter)) for (const problem of check) throw problem;
   }
 
   /** Foreign keys are off in the transaction, or the rebuild of a table would cascade. */
