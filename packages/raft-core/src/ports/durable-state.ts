@@ -58,6 +58,8 @@ export interface ErasureContext {
   readonly checkpoint: () => Promise<unknown>;
   /** See `RaftStorage.checkSpace`. */
   readonly checkSpace: (bytes: number) => Promise<void>;
+  /** Reports deleted data that the app cannot remove. The erasure removes all else, and then fails with this reason. */
+  readonly reportRemains: (reason: string) => void;
 }
 
 /** `read` yields what `open` needs beside the files, such as an index of them. It may yield nothing. */

@@ -56,14 +56,17 @@ export class Erasure {
     const dropLog = (): Promise<boolean> => group.compact().then(() => group.log.baseIndex >= index);
     await this.#until('a follower or a backup still needs the log', CATCH_UP_TIMEOUT, dropLog, SNAPSHOT_RETRY);
     await this.#until('the disk has not written the compaction', CATCH_UP_TIMEOUT, () => !snapshots.isRemovingEntries);
+    const remains: string[] = [];
     await app.durableState?.eraseDeleted?.({
       index,
       signal: this.#signal,
       checkpoint: () => group.checkpoint(),
       checkSpace: (bytes) => host.checkSpace(bytes),
+      reportRemains: (reason) => void remains.push(reason),
     });
     // Last, because an export may have copied remains from the app's files.
     await snapshots.deleteOlder(index);
+    if (remains.length > 0) throw new UnavailableError(remains.join('; '), 'not_applied');
     return app.durableState === undefined || app.durableState.eraseDeleted !== undefined;
   }
 
