@@ -9,6 +9,7 @@ import { loadBinding } from '../src/sql/load-binding.js';
 import { dump } from '../src/store/dump.js';
 import { createRecords } from '../src/store/records.js';
 import { rewrite } from '../src/store/rewrite.js';
+import { numbers } from './support/app.js';
 import { BINDING } from './support/binding.js';
 
 const TEXT = 'zprivatetext';
@@ -83,5 +84,53 @@ describe('the rewrite of a database', function () {
         await erase();
         expect(db.all("SELECT rowid FROM f('kept')")).to.have.length(round);
       }
+    });
+
+  for (const [definition, writeCoordinate] of [
+    ['rtree(id, a, b)', 'writeFloatBE'],
+    ['rtree_i32(id, a, b, c, d, e, f)', 'writeInt32BE'],
+    ['rtree(id, a, b, c, d, +note, +more)', 'writeFloatBE'],
+  ] as const)
+    describe(`with ${definition}`, () => {
+      /** A float holds it exactly. It is larger than all others, so the boxes of inner nodes have it too. */
+      const COORDINATE = 12_345_677;
+      const ID = 0x7a_7072_6976n;
+      const [coordinate, id] = [Buffer.alloc(4), Buffer.alloc(8)];
+      coordinate[writeCoordinate](COORDINATE);
+      id.writeBigInt64BE(ID);
+      const SECRET = `INSERT INTO r (id, a, b) VALUES (${ID}, ${COORDINATE}, ${COORDINATE});`;
+      const REMOVE = `DELETE FROM r WHERE id = ${ID};`;
+      const fill = (count: number): string => `${numbers(count)} INSERT INTO r (id, a, b) SELECT i, i, i FROM n;`;
+
+      /** The R-trees that the rewrite reports, and what a search of the files finds. */
+      async function remainsAfter(sql: string): Promise<{ reported: string[]; found: boolean }> {
+        db.exec(sql);
+        const contents = (): Buffer => Buffer.concat([...dump(db, 'comparison'), ...dump(db, 'snapshot')]);
+        const before = contents();
+        const reported = await rewrite(module, file, { checkpoint: 5 }, () => undefined);
+        db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+        expect(contents().equals(before), 'replicas stay equal').to.equal(true);
+        const bytes = Buffer.concat(readdirSync(folder).map((name) => readFileSync(path.join(folder, name))));
+        return { reported, found: [coordinate, id, TEXT].some((each) => bytes.includes(each)) };
+      }
+
+      beforeEach(() =>
+        db.exec(`CREATE VIRTUAL TABLE r USING ${definition}; CREATE VIRTUAL TABLE s USING ${definition}`),
+      );
+
+      for (const count of [2, 3_000])
+        it(`reports a deleted row that stays among ${count}, until the table is created again`, async () => {
+          expect(await remainsAfter(fill(count) + SECRET + REMOVE)).to.deep.equal({ reported: ['r'], found: true });
+          const again = `CREATE TABLE copy AS SELECT * FROM r; DROP TABLE r; CREATE VIRTUAL TABLE r USING ${definition};
+            INSERT INTO r SELECT * FROM copy; DROP TABLE copy`;
+          expect(await remainsAfter(again)).to.deep.equal({ reported: [], found: false });
+        });
+
+      it('reports nothing if a later cell has overwritten the row, which then is in no box either', async () => {
+        const note = definition.includes('+note') ? `UPDATE r SET note = '${TEXT}' WHERE id = ${ID};` : '';
+        const later = 'INSERT INTO r (id, a, b) VALUES (3001, 3001, 3001);';
+        expect(await remainsAfter(fill(3_000) + SECRET + note + later)).to.deep.equal({ reported: [], found: true });
+        expect(await remainsAfter(REMOVE)).to.deep.equal({ reported: [], found: false });
+      });
     });
 });

@@ -16,7 +16,8 @@ interface EraseDeps {
 }
 
 /** See `DurableState.eraseDeleted`. Commands wait while the thread works. */
-export async function eraseDeleted(deps: EraseDeps, { index, signal, checkSpace }: ErasureContext): Promise<void> {
+export async function eraseDeleted(deps: EraseDeps, context: ErasureContext): Promise<void> {
+  const { index, signal, checkSpace, reportRemains } = context;
   const { machine, store, migrator } = deps;
   const { file } = store;
   if (!machine.usesEngine) return;
@@ -35,7 +36,12 @@ export async function eraseDeleted(deps: EraseDeps, { index, signal, checkSpace 
   // A view that ends early takes space too.
   await file?.endReads();
   await checkSpace(bytes);
-  await run({ rewrite: { checkpoint: index } });
+  const rTrees = (await run({ rewrite: { checkpoint: index } })).flat();
+  if (rTrees.length > 0)
+    reportRemains(
+      `ids and coordinates of deleted rows stay in the R-tree ${rTrees.join(', ')}: ` +
+        'create it again in a migration, as docs/reference/erasure.md shows',
+    );
   for (let attempt = 0; attempt < WAL_ATTEMPTS; attempt++) {
     const [[isBusy] = []] = await run(EMPTY_WAL);
     if (isBusy === 0n) return;

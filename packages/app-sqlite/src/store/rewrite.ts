@@ -3,6 +3,7 @@
 import { UnavailableError } from '@lolraft/raft-core';
 import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { mergeFullText } from '../sql/merge-full-text.js';
+import { rTreesWithRemains } from '../sql/r-tree-remains.js';
 import { type TableInfo, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
 import { WITHOUT_JOURNAL } from './dump.js';
@@ -10,13 +11,16 @@ import { copyOf, deleteCopy } from './folder.js';
 import { deleteResponses } from './records.js';
 import type { Rewrite } from './thread.js';
 
-/** Replaces all pages by new ones, without free pages and cells. The old ones stay until the WAL is emptied. */
+/**
+ * Replaces all pages by new ones, without free pages and cells. The old ones stay until the WAL is emptied.
+ * @returns the R-trees that still have deleted data.
+ */
 export async function rewrite(
   module: string,
   file: string,
   request: Rewrite,
   throwIfAborted: () => void,
-): Promise<void> {
+): Promise<string[]> {
   const original = new Connection(module, file, 'load');
   let copy: Connection | undefined;
   try {
@@ -38,6 +42,7 @@ export async function rewrite(
     // better-sqlite3 reports success if it did not get the lock.
     if (schemaVersion(original) === version)
       throw new UnavailableError(`another program holds the write lock of ${file}: close it`, 'not_applied');
+    return rTreesWithRemains(original);
   } finally {
     copy?.close();
     original.close();

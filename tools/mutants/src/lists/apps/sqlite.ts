@@ -247,6 +247,13 @@ export const SQLITE: readonly Mutant[] = [
     'removed.length > 0',
     'removed.length < 0',
   ),
+  one(
+    'sqlite-an-erasure-overlooks-r-trees',
+    'an erasure that succeeds leaves no deleted data',
+    'sql/r-tree-remains',
+    'cells.some((cell)',
+    'cells.every((cell)',
+  ),
   one('sqlite-an-import-skips-the-wal', 'an import keeps each row', 'plain/import-file', "'-wal', ", ''),
   one(
     'sqlite-an-import-reads-a-changing-file',
