@@ -1,8 +1,9 @@
+import { sqlite } from '@lolraft/app-sqlite';
 import { shardApp } from '@lolraft/sharding/declared';
 import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { filesWith } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { start } from 'lolraft';
+import { defineApp, start } from 'lolraft';
 import { describe, it } from 'mocha';
 import { compact, newFolder, NOTES, ON_SQLITE, QUIET, SHORT_SESSIONS, TEXT } from './support/erasure.js';
 
@@ -32,6 +33,42 @@ describe('raftctl compact', function () {
     expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
     expect(filesWith(folder.path, TEXT)).to.deep.equal([]);
     expect(await node.commands.add(['b', 'public'])).to.equal('public');
+  });
+
+  it('erases all else, but does not say so, until an R-tree with deleted rows is created again', async () => {
+    await prepareSqlite();
+    using folder = newFolder();
+    const n1 = `ws://127.0.0.1:${await freePort()}`;
+    const schema = 'CREATE VIRTUAL TABLE places USING rtree(id, west, east, +name);';
+    const open = (more: Record<string, string>) => {
+      const app = defineApp({
+        name: 'places',
+        replicate: 'changes',
+        state: sqlite({ schema, ...more }),
+        commands: { exec: (db, sql: string) => db.exec(sql) },
+      });
+      return start({ id: 'n1', members: { n1 }, app, folder: folder.path, sqlite: SQLITE_BINDING, ...QUIET });
+    };
+    // These bytes are the id in the node of the tree.
+    const ID = 'zprivate';
+    {
+      await using node = await open({});
+      await until(
+        async () => (await Promise.allSettled([node.raft.tune(SHORT_SESSIONS)]))[0].status === 'fulfilled',
+        'short sessions',
+      );
+      await node.commands.exec(`INSERT INTO places VALUES (0x${Buffer.from(ID).toString('hex')}, 1, 2, '${TEXT}')`);
+      await node.raft.takeSnapshot();
+      await node.commands.exec('DELETE FROM places');
+      const { ok, stdout } = await compact(n1);
+      expect(stdout).to.match(/n1: compacted, but NOT ERASED: .* R-tree places/);
+      expect([ok, filesWith(folder.path, TEXT)]).to.deep.equal([false, []]);
+      expect(filesWith(folder.path, ID).join()).to.include('app.db');
+    }
+    await using node = await open({ again: `DROP TABLE places; ${schema}` });
+    await node.commands.exec('DELETE FROM places');
+    expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
+    expect(filesWith(folder.path, ID)).to.deep.equal([]);
   });
 
   it('erases it from shards, also from the group that its key has left', async () => {

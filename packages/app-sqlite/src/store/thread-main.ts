@@ -88,8 +88,7 @@ function throwIfAborted(): void {
 async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
   if ('rewrite' in request) {
     const { rewrite } = await import('./rewrite.js');
-    await rewrite(module, file, request.rewrite, throwIfAborted);
-    return [];
+    return [await rewrite(module, file, request.rewrite, throwIfAborted)];
   }
   const [connection, functions] = open();
   if ('finish' in request) {
