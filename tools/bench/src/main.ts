@@ -12,6 +12,7 @@ import { goals } from './modes/goals.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
 import { links } from './modes/links.js';
+import { migrations } from './modes/migrations.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
 import { print, logProgress } from './modes/output.js';
@@ -48,6 +49,7 @@ async function main(): Promise<void> {
     if (warning !== undefined) logProgress(`warning: ${warning}`);
     if (options.groups !== undefined) await groups(options, options.groups);
     else if (options.appRows !== undefined) await appRows(options, options.appRows);
+    else if (options.migrations !== undefined) await migrations(options, options.migrations);
     else if (options.archiveDays !== undefined) await archiveDays(options, options.archiveDays);
     else if (options.start !== undefined) await start(options, options.start);
     else if (options.handover !== undefined) await handover(options, options.handover);

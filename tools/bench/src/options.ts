@@ -42,6 +42,7 @@ const LINK_SIDES = ['ws', 'grpc', 'etcd'] as const;
 export type LinkSide = (typeof LINK_SIDES)[number];
 
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
+const MIGRATION_ROWS = 200_000;
 const MAX_FLAME_FILES = 32;
 
 export interface BenchOptions {
@@ -96,6 +97,8 @@ export interface BenchOptions {
   readonly state: number | undefined;
   /** If set, measures a declared app in this process, with this many rows. */
   readonly appRows: number | undefined;
+  /** If set, measures the pauses of migrations, with this many rows in SQLite. */
+  readonly migrations: number | undefined;
   /** If set, measures the cost of this many kvs watchers. */
   readonly watchers: number | undefined;
   /** If set, compares a cluster of this many groups with one of a single group. */
@@ -161,6 +164,7 @@ export const USAGE = `npm run bench -- [options]
   --groups N                 raft-core with N groups on three nodes: start, memory, idle load, writes, a killed node
   --repair SHARDS            five nodes of kvs with SHARDS shards: time from a node's death to full replication
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
+  --migrations [ROWS]        how long migrations pause commands and queries, with ROWS in SQLite (${MIGRATION_ROWS})
   --archive-days DAYS        continuous backup after DAYS of steady writes: objects, requests, blocks, write rate
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
@@ -209,6 +213,7 @@ const OPTIONS = {
   repair: { type: 'string' },
   split: { type: 'string' },
   'archive-days': { type: 'string' },
+  migrations: { type: 'string' },
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
   goals: { type: 'string' },
@@ -241,6 +246,7 @@ const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   flame: ['profile'],
   'archive-days': ['snapshots', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   goals: ['snapshots', 'against', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  migrations: ['rounds', 'data', 'json'],
   links: ['sides', 'rounds', 'data', 'json'],
   writes: ['snapshots', 'sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
@@ -253,7 +259,11 @@ function checkCombination(names: readonly string[]): void {
 }
 
 /** The values of options that may be given without one. */
-const IMPLIED: Readonly<Record<string, string>> = { '--profile': '', '--links': 'all' };
+const IMPLIED: Readonly<Record<string, string>> = {
+  '--profile': '',
+  '--links': 'all',
+  '--migrations': String(MIGRATION_ROWS),
+};
 
 /** Rewrites what `parseArgs` cannot express: optional values, and the list after `--flame`. */
 function normalize(args: readonly string[]): string[] {
@@ -346,6 +356,10 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values['app-rows'] === undefined
         ? undefined
         : numberIn('--app-rows', values['app-rows'], { min: 1_000, max: 100_000_000, whole: true }),
+    migrations:
+      values.migrations === undefined
+        ? undefined
+        : numberIn('--migrations', values.migrations, { min: 1_000, max: 100_000_000, whole: true }),
     watchers:
       values.watchers === undefined
         ? undefined

@@ -60,6 +60,13 @@ describe('options', () => {
     expect(parse('--repair', '64', '--split', '200')).to.include({ repair: 64, split: 200 });
   });
 
+  it('set the rows of the migrations, which have a default', () => {
+    expect(parse().migrations).to.equal(undefined);
+    expect(parse('--migrations', '--json')).to.include({ migrations: 200_000, json: true });
+    expect(parse('--migrations', '5000').migrations).to.equal(5_000);
+    expect(() => parse('--migrations', '--duration', '1')).to.throw(UsageError, 'does not work with --migrations');
+  });
+
   it('set the number of command runs', () => {
     expect(parse().start).to.equal(undefined);
     expect(parse('--start', '20').start).to.equal(20);

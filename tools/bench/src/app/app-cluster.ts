@@ -16,6 +16,8 @@ export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
   /** The path of a user's module. Undefined means the benchmark's own app. */
   readonly module?: string | undefined;
   readonly sqliteBundle?: boolean;
+  /** Runs instead of the target's program, with the same arguments. */
+  readonly program?: URL;
   /** More options of `start`. Each start of a node reads them. */
   readonly startOptions?: object;
 }
@@ -25,7 +27,7 @@ const prepared = new Map<string, string>();
 
 /** Three processes of an app under `start`, or of the baseline. */
 export async function startApp(
-  { data, profile, module, sqliteBundle, startOptions = {} }: AppClusterOptions,
+  { data, profile, module, sqliteBundle, program: ownProgram, startOptions = {} }: AppClusterOptions,
   target: keyof typeof PROGRAMS = 'app',
 ): Promise<Cluster> {
   if (target === 'sqlite') await prepareSqlite();
@@ -34,7 +36,7 @@ export async function startApp(
   const folder = makeDataFolder(data, 'app');
   const members = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
   const addresses = JSON.stringify(Object.fromEntries(members.map(({ id, address }) => [id, address])));
-  const source = fileURLToPath(new URL(PROGRAMS[target], import.meta.url));
+  const source = fileURLToPath(ownProgram ?? new URL(PROGRAMS[target], import.meta.url));
   const isBundled = target === 'sqlite' && sqliteBundle === true;
   const program = isBundled ? await bundleSqliteNode(source, path.join(folder.path, 'bundle')) : source;
   const launch = (id: string): Promise<ServerProcess> => {
