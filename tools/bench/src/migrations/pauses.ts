@@ -79,10 +79,13 @@ async function columnPauses(
   await small.fill(fewRows);
   for (const each of [small, large]) await each.untilIdle();
   const [beside, besideFew]: [Pause[], Pause[]] = [[], []];
+  const sides = [[small, fewRows, besideFew] as const, [large, rows, beside] as const];
   for (let round = 0; round < rounds; round++) {
     applied.push(`ALTER TABLE settings ADD value${round} TEXT`);
-    besideFew.push(logged(`new column beside ${fewRows} rows`, await small.deploy(applied)));
-    beside.push(logged(`new column beside ${rows} rows`, await large.deploy(applied)));
+    for (const [deployment, count, pauses] of sides)
+      pauses.push(logged(`new column beside ${count} rows`, await deployment.deploy(applied)));
+    // Neither side is always the second.
+    sides.reverse();
   }
   const titles = ['ms', `beside ${significant(rows)} rows`, `beside ${significant(fewRows)} rows`] as const;
   return (['queries', 'commands'] as const).map((calls) =>
