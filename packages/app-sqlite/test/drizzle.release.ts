@@ -6,9 +6,10 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
 import { testCluster } from 'lolraft/testing';
-import { migrations, sqlite } from '../src/index.js';
-import { type SqlApp, sqlApp } from './support/app.js';
+import { type Migrations, migrations, sqlite } from '../src/index.js';
+import { changesApp, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING, ROOT } from './support/binding.js';
+import { ChangesReplica } from './support/changes-replica.js';
 import { Cluster, failure, run } from './support/cluster.js';
 import { OUTPUT_OF_USE, writeProgram, writePrograms } from './support/pages.js';
 import { createFile, schemaOf as schemaOfFile } from './support/plain.js';
@@ -30,6 +31,8 @@ function schemaOf({ name, columns, keys, child, onDelete, view }: Shape): string
     ${view && `export const ids = sqliteView('ids').as((q) => q.select({ ${view} }).from(shows));`}`;
 }
 
+const FIRST_ROWS = `INSERT INTO shows (name) VALUES ('a'), ('b'); DELETE FROM shows WHERE id = 2;
+  INSERT INTO seats VALUES (1, 1)`;
 const TRIGGER = 'CREATE TRIGGER touch AFTER INSERT ON seats BEGIN UPDATE shows SET up = id WHERE id = new.show; END;';
 
 /** A change of the shape, or the text of a custom migration. */
@@ -49,6 +52,24 @@ const CHANGES: Readonly<Record<string, Partial<Shape> | string>> = {
   drop_column: { columns: 'price: integer()' },
   other_view: { view: 'id: shows.id, title: shows.title' },
 };
+
+/** A log of changes needs this for the rebuilds that lose a later column or index. */
+const DROPS = '-- drops by_price, cheap, shows_name_unique, shows.loud';
+
+/** Deploys one migration after the other. A leader commits its trial, and a follower replays that. */
+async function compareTrialsWithReplays(files: Migrations['files']): Promise<void> {
+  let log: ChangesReplica['log'] = [];
+  for (let count = 1; count <= files.length; count++) {
+    const build = Object.fromEntries(files.slice(0, count).map(({ name, sql }) => [name, `${DROPS}\n${sql}`]));
+    await using leader = new ChangesReplica(changesApp(build));
+    if (count > 1) await leader.apply(log);
+    await leader.migrate();
+    if (count === 1) await leader.batch(['exec', FIRST_ROWS]);
+    await using follower = await leader.follower();
+    expect(await follower.state()).to.equal(await leader.state());
+    ({ log } = leader);
+  }
+}
 
 /** Lets drizzle-kit prompt without a terminal, and chooses its second option: the rename. */
 const TERMINAL = `
@@ -235,14 +256,14 @@ for (const [orm, kit, relations] of [
       let app = version(await change('first', {}));
       let cluster = await testCluster(app, OPTIONS);
       try {
-        await cluster.commands.exec("INSERT INTO shows (name) VALUES ('a'), ('b'); DELETE FROM shows WHERE id = 2");
-        await cluster.commands.exec('INSERT INTO seats VALUES (1, 1)');
+        await cluster.commands.exec(FIRST_ROWS);
         for (const [name, edit] of Object.entries(CHANGES)) {
           app = version(await change(name, edit), app);
           await (await testCluster(app, OPTIONS)).close();
           cluster = await cluster.deploy(app);
           expect(await cluster.queries.read('SELECT show FROM seats JOIN ids ON ids.id = show')).to.deep.equal([[1]]);
         }
+        await compareTrialsWithReplays(migrations(folder).files);
         await cluster.commands.exec("INSERT INTO shows (title) VALUES ('c'); INSERT INTO seats (show) VALUES (3)");
         expect(await cluster.queries.read('SELECT id, up, title, price FROM shows')).to.deep.equal([
           [1, null, 'a', 4],

@@ -42,7 +42,16 @@ export function withEmptyDatabase<T>(module: string, work: (writer: Writer) => T
  * @returns the JSON of `RecordedMigrations`.
  * @throws {AppError} that names the migration, or a failure of this node.
  */
-export function tryMigrations(module: string, writer: Writer, trial: Trial, throwIfAborted?: () => void): string {
+export function tryMigrations(module: string, writer: Writer, trial: Trial): string {
+  try {
+    return runTrial(module, writer, trial);
+  } finally {
+    writer.rollBack();
+  }
+}
+
+/** Like `tryMigrations`, but leaves the transaction open, also after an error. */
+export function runTrial(module: string, writer: Writer, trial: Trial, throwIfAborted?: () => void): string {
   const { connection } = writer;
   const { pending, environment } = trial;
   const isNew = pending.length === trial.steps.length;
@@ -66,8 +75,6 @@ export function tryMigrations(module: string, writer: Writer, trial: Trial, thro
   } catch (thrown) {
     const error = asAppError(thrown);
     throw error === undefined ? thrown : new AppError(error.appCode, location + error.message);
-  } finally {
-    writer.rollBack();
   }
   return JSON.stringify({ ...environment, steps } satisfies RecordedMigrations);
 }

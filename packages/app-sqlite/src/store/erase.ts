@@ -28,7 +28,7 @@ export async function eraseDeleted(deps: EraseDeps, context: ErasureContext): Pr
     // In a log of calls, the trial of a migration would block the main thread until it gets the lock.
     if (file === undefined || store.file !== file || file.hasFailed || machine.meta.pausedFor !== undefined)
       throw new UnavailableError('the database is being migrated or replaced', 'not_applied');
-    return migrator.inThread(request, (rows) => rows, signal);
+    return migrator.inThread(request, (rows) => rows, { signal });
   };
   // For the copy, and for the WAL with the merged full-text indexes and then all pages.
   const bytes = 3 * (file?.size ?? 0);

@@ -5,11 +5,12 @@ import { retryOpen } from '@lolraft/storage-kit';
 import type { SqlValue } from '../database.js';
 import { asAppError, differsFromLeader, isBusy, isDamage, isDiskError, isOpenError } from '../sql/errors.js';
 import type { RecordedMigrations } from '../sql/replay.js';
-import { newTrial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
+import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import type { Writer } from '../sql/writer.js';
 import type { InitialSchema } from './initial-schema.js';
 import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
+import { type Commit, OpenTrial } from './open-trial.js';
 import type { RecordWriter } from './records.js';
 import type { Store } from './store.js';
 import { type BoundStatement, type MigrationRequest, Thread, type ThreadRequest } from './thread.js';
@@ -21,6 +22,11 @@ interface MigratorDeps {
   readonly store: Store;
   readonly lockWait: LockWait;
   readonly initialSchema: InitialSchema;
+}
+
+interface ThreadOptions {
+  readonly signal?: AbortSignal | undefined;
+  readonly trial?: OpenTrial | undefined;
 }
 
 /** Changes the schema. Named migrations of a file run in a thread, so that the node keeps sending heartbeats. */
@@ -72,9 +78,32 @@ export class Migrator {
     if (store.files === undefined || (!machine.usesEngine && initialSchema.isQuick))
       return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
     try {
-      return await this.inThread({ trial }, (rows) => rows[0]?.[0] as string, signal);
+      // Without a database, the thread has only an empty one in memory.
+      if (machine.usesEngine) return await this.#tryAndKeep(trial, signal);
+      return await this.inThread({ trial }, recordedIn, { signal });
     } catch (error) {
       throw isDamage(error) ? store.fail(error) : withDiskAdvice(error, true);
+    }
+  }
+
+  /** Resolves when the trial has succeeded, and leaves its thread waiting. A later error fails the store. */
+  #tryAndKeep(request: Trial, signal: AbortSignal): Promise<string> {
+    const trial = new OpenTrial();
+    return new Promise((resolve, reject) => {
+      const keep = (rows: SqlValue[][], thread: Thread, stop: AbortSignal): Promise<void> => {
+        resolve(recordedIn(rows));
+        return trial.keep(recordedIn(rows), thread, stop, (...args) => this.#rollBack(...args));
+      };
+      this.inThread({ trial: request }, keep, { signal, trial }).catch(reject);
+    });
+  }
+
+  async #rollBack(thread: Thread, deferred: readonly BoundStatement[]): Promise<void> {
+    const records: BoundStatement[] = deferred.length === 0 ? [] : [['BEGIN IMMEDIATE'], ...deferred, ['COMMIT']];
+    try {
+      await thread.run({ finish: [['ROLLBACK'], ...records] });
+    } catch (error) {
+      throw this.#deps.store.fail(error);
     }
   }
 
@@ -95,16 +124,19 @@ export class Migrator {
     return this.#deps.store.files !== undefined && parse(text).steps.length > 0;
   }
 
-  /** @param applyEntry runs after the statements. What it writes is committed together with them. */
+  /**
+   * Commits the open trial if it has run these statements, and otherwise replays them.
+   * @param applyEntry runs after the statements. What it writes is committed together with them.
+   */
   async applyInThread(text: string, applyEntry: (records: RecordWriter) => void): Promise<void> {
     const { machine, store } = this.#deps;
     if (!machine.usesEngine) store.create(machine.tasks, (writer) => writer.open(), false);
-    const { writer } = store;
+    const { writer, migration } = store;
     store.file?.reads.abortAll('the schema of the app changes');
     writer.releaseSchema();
     let hasRun = false;
-    const commit = async (_: unknown, thread: Thread): Promise<void> => {
-      const records: BoundStatement[] = [];
+    const commit: Commit = async (thread, deferred) => {
+      const records = [...deferred];
       this.#isReplayed = hasRun = true;
       try {
         applyEntry({ run: (...statement) => void records.push(statement) });
@@ -115,7 +147,12 @@ export class Migrator {
       writer.reloadSchema();
       store.needsCheckpoint = true;
     };
-    await this.inThread({ replay: parse(text) }, commit).catch((error: unknown) => {
+    if (migration?.trial?.matches(text) === true) {
+      migration.trial.commit(commit);
+      await migration.result;
+      return;
+    }
+    await this.inThread({ replay: parse(text) }, (_, thread) => commit(thread, [])).catch((error: unknown) => {
       throw hasRun ? error : replayError(error);
     });
   }
@@ -123,8 +160,8 @@ export class Migrator {
   /** Runs a request and then `finish` as the store's `migration`. The end of the thread undoes an open transaction. */
   async inThread<T>(
     request: MigrationRequest | ThreadRequest,
-    finish: (rows: SqlValue[][], thread: Thread) => T | Promise<T>,
-    signal?: AbortSignal,
+    finish: (rows: SqlValue[][], thread: Thread, stop: AbortSignal) => T | Promise<T>,
+    { signal, trial }: ThreadOptions = {},
   ): Promise<T> {
     const { module, store, lockWait } = this.#deps;
     while (store.migration !== undefined) await store.migrationEnded();
@@ -143,6 +180,7 @@ export class Migrator {
         return await finish(
           await retryOpen(attempt, (error) => !stop.aborted && isTemporary(error), OPEN_RETRY_INTERVAL),
           thread,
+          stop,
         );
       } finally {
         unsubscribe();
@@ -150,9 +188,13 @@ export class Migrator {
       }
     };
     const result = (store.file?.lend(work) ?? work(':memory:')).finally(() => (store.migration = undefined));
-    store.migration = { ended: Promise.allSettled([result]), closing };
+    store.migration = { result, ended: Promise.allSettled([result]), closing, trial };
     return result;
   }
+}
+
+function recordedIn(rows: readonly SqlValue[][]): string {
+  return rows[0]?.[0] as string;
 }
 
 function parse(text: string): RecordedMigrations {

@@ -117,12 +117,9 @@ export class SqliteEngine implements Engine {
         machine.resume(meta, tasks);
       },
       checkpoint: () => {
-        const { file } = store;
         store.needsCheckpoint = false;
         this.#bytesSinceCheckpoint = 0;
-        const sync = (): Promise<void> | undefined =>
-          file?.sync().catch((error: unknown) => Promise.reject(store.fail(error)));
-        return { sync, read: () => [], files: store.files };
+        return { sync: store.prepareSync(), read: () => [], files: store.files };
       },
       size: () => store.file?.size ?? 0,
       eraseDeleted: (context) => eraseDeleted({ machine, store, migrator: this.#migrator }, context),
@@ -169,6 +166,8 @@ export class SqliteEngine implements Engine {
   }
 
   #backpressure(): Promise<void> | undefined {
+    // The trial has filled the WAL, and no wait can empty that before it ends. Queries would wait too.
+    if (this.#store.migration?.trial?.isWaiting === true) return undefined;
     try {
       return this.#store.file?.backpressure();
     } catch (error) {
@@ -181,8 +180,16 @@ export class SqliteEngine implements Engine {
     const deadline = this.durableState === undefined ? Infinity : performance.now() + SLICE;
     while (responses.length < commands.length) {
       if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
+      const command = commands[responses.length] as AppliedCommand;
+      const migration = this.#machine.migrationIn(command);
+      const trial = this.#store.migration?.trial;
+      if (trial?.defers(command) === true) {
+        trial.defer((records) => responses.push(this.#applyWith(records, command)));
+        continue;
+      }
+      if (migration !== undefined && trial?.matches(migration) === true) return this.#migrate(batch, migration);
+      trial?.discard();
       if (this.#store.migration !== undefined) return this.#store.migrationEnded().then(() => this.#continue(batch));
-      const migration = this.#machine.migrationIn(commands[responses.length] as AppliedCommand);
       if (migration !== undefined && this.#migrator.needsThread(migration)) return this.#migrate(batch, migration);
       if (!this.#tryLock()) return this.#lockWait.failed().then(() => this.#continue(batch));
       if (!this.#transact(batch, deadline)) return setTimeout(OPEN_RETRY_INTERVAL).then(() => this.#continue(batch));
@@ -193,23 +200,30 @@ export class SqliteEngine implements Engine {
   /** The machine is ahead of the file until the thread has committed. Nothing reads them while a batch is applied. */
   async #migrate(batch: Batch, recorded: string): Promise<Uint8Array[]> {
     const command = batch.commands[batch.responses.length] as AppliedCommand;
-    const { tasks } = this.#machine;
-    const journal = (tasks.journal = new Map<string, TaskRecord | undefined>());
     const responses: Uint8Array[] = [];
-    this.#changes.set(command.index, 0);
     try {
-      await this.#migrator.applyInThread(recorded, (records) => {
-        responses.push(this.#machine.apply(command));
-        this.#store.position = this.#save(records, [command], responses, journal.keys());
-      });
+      await this.#migrator.applyInThread(recorded, (records) => responses.push(this.#applyWith(records, command)));
     } catch (error) {
       if (error instanceof ClosedError) throw error;
       throw new AppFailedError(command.index, this.#store.fail(error instanceof AppFailedError ? error.cause : error));
-    } finally {
-      tasks.journal = undefined;
     }
     batch.responses.push(...responses);
     return batch.responses.length < batch.commands.length ? this.#continue(batch) : batch.responses;
+  }
+
+  /** Applies an entry that runs no statement on this thread. Another thread commits its records. */
+  #applyWith(records: RecordWriter, command: AppliedCommand): Uint8Array {
+    const { tasks } = this.#machine;
+    const journal = (tasks.journal = new Map<string, TaskRecord | undefined>());
+    this.#changes.set(command.index, 0);
+    try {
+      const response = this.#machine.apply(command);
+      this.#store.position = this.#save(records, [command], [response], journal.keys());
+      this.#count([command], [response]);
+      return response;
+    } finally {
+      tasks.journal = undefined;
+    }
   }
 
   /** Takes the write lock before any command runs, so that a wait has nothing to undo. */

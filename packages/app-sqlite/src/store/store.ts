@@ -12,7 +12,18 @@ import { dump, DumpReader, WITHOUT_JOURNAL } from './dump.js';
 import { deleteCopy, Folder } from './folder.js';
 import { ALLOW_SHRINKING } from './free-pages.js';
 import { OpenFile } from './open-file.js';
+import type { OpenTrial } from './open-trial.js';
 import { checkInternalTables, createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
+
+/** The work of a thread that writes the database. */
+interface ThreadWork {
+  /** Rejects if the work has failed. */
+  readonly result: Promise<unknown>;
+  readonly ended: Promise<unknown>;
+  readonly closing: AbortController;
+  /** Set for a trial that keeps its transaction. */
+  readonly trial: OpenTrial | undefined;
+}
 
 /** Creates, opens, replaces and closes the database of a replica. */
 export class Store {
@@ -24,7 +35,7 @@ export class Store {
   /** Stops the group, also if no command follows a failure. */
   stop: ((error: Error) => void) | undefined;
   /** Set while a thread migrates or erases. Nothing else may write until it has `ended`, which never rejects. */
-  migration: { readonly ended: Promise<unknown>; readonly closing: AbortController } | undefined;
+  migration: ThreadWork | undefined;
   readonly #module: string;
   readonly #folder: Folder | undefined;
   readonly #log: (line: string) => void;
@@ -214,6 +225,20 @@ export class Store {
     const { migration } = this;
     await migration?.ended;
     migration?.closing.signal.throwIfAborted();
+  }
+
+  /** Returns the function that makes all entries up to the present `position` durable. */
+  prepareSync(): () => Promise<void> {
+    const { file, migration } = this;
+    const committed = migration?.trial?.hasDeferred === true ? migration.result : undefined;
+    return async () => {
+      try {
+        if (committed !== undefined) await committed;
+        await file?.sync();
+      } catch (error) {
+        throw this.fail(error);
+      }
+    };
   }
 
   async close(): Promise<void> {

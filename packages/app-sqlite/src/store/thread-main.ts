@@ -92,14 +92,16 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
   }
   const [connection, functions] = open();
   if ('finish' in request) {
+    // A new worker has replaced a failed one. It must not store the records of migrations that it has not run.
+    if (!connection.inTransaction) throw new Error('the transaction of the migration has ended with its thread');
     for (const statement of request.finish) connection.run(...statement);
     return [];
   }
   connection.exec(WRITER_SETTINGS);
   if ('trial' in request) {
-    const { tryMigrations } = await import('../sql/try-migrations.js');
+    const { runTrial } = await import('../sql/try-migrations.js');
     const { Writer } = await import('../sql/writer.js');
-    return [[tryMigrations(module, new Writer(module, connection), request.trial, throwIfAborted)]];
+    return [[runTrial(module, new Writer(module, connection), request.trial, throwIfAborted)]];
   }
   connection.exec(`PRAGMA foreign_keys = OFF; ${CREATE_RESET_TABLE}; BEGIN IMMEDIATE; ${RESET_COUNTERS}`);
   replayMigrations(connection, functions, request.replay, throwIfAborted);

@@ -38,7 +38,7 @@ export interface Rewrite {
   readonly checkpoint: number;
 }
 
-/** A trial gives one cell with its recorded text. A replay leaves its transaction open, and `finish` must end that. */
+/** A trial gives one cell with its recorded text. A trial and a replay leave their transaction open for `finish`. */
 export type MigrationRequest =
   | { readonly trial: Trial }
   | { readonly rewrite: Rewrite }

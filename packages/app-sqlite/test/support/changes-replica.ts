@@ -52,7 +52,7 @@ export class ChangesReplica extends TestReplica {
   }
 
   /** Tries the pending migrations, and returns the entries that apply them. */
-  async record(signal: AbortSignal = new AbortController().signal): Promise<AppliedCommand[]> {
+  async record(signal: AbortSignal = new AbortController().signal, fragments = 1): Promise<AppliedCommand[]> {
     const { machine, modes } = this.replica;
     await this.apply([this.#entry(1, { type: 'beginMigration', build: '', ...STAMP })]);
     const migrations = modes.changes.build.plan.pending;
@@ -62,9 +62,17 @@ export class ChangesReplica extends TestReplica {
       signal,
     );
     const header = { base: machine.meta.base!, ...STAMP };
+    const length = Math.ceil(text.length / fragments);
+    const target = machine.latest.manifest;
     return [
-      this.#entry(1, { type: 'fragment', position: 0, ...header }, text),
-      this.#entry(2, { type: 'commitMigration', fragments: 1, target: machine.latest.manifest, migrations, ...header }),
+      ...Array.from({ length: fragments }, (_, position) =>
+        this.#entry(
+          position + 1,
+          { type: 'fragment', position, ...header },
+          text.slice(position * length, (position + 1) * length),
+        ),
+      ),
+      this.#entry(fragments + 1, { type: 'commitMigration', fragments, target, migrations, ...header }),
     ];
   }
 

@@ -41,13 +41,13 @@ export class TestReplica implements AsyncDisposable {
   readonly lines: string[] = [];
   readonly responses: Uint8Array[] = [];
 
-  constructor(app: DeclaredApp, storage: 'file' | 'memory' = 'file') {
+  constructor(app: DeclaredApp, storage: 'file' | 'memory' = 'file', sqlite = BINDING) {
     try {
       this.replica = new Replica(app, {
         workers: new Workers(app),
         log: (line) => void this.lines.push(line),
         folder: storage === 'file' ? this.folder : undefined,
-        sqlite: BINDING,
+        sqlite,
       });
     } catch (error) {
       rmSync(this.folder, { recursive: true });
