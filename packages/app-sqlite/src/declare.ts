@@ -6,6 +6,7 @@ import { importFile } from './plain/import-file.js';
 import { reportMigrations } from './report/report-migrations.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { fingerprintsOf } from './steps/fingerprint.js';
+import { isIndexOnly } from './steps/index-only.js';
 import { readSteps, runnableSteps } from './steps/read-steps.js';
 import { changesSince, explainChange } from './steps/versions.js';
 import { openCopy } from './store/development-copy.js';
@@ -55,6 +56,7 @@ export function sqlite(schema: unknown, wrap?: unknown): SqliteState<object> {
     history: form === 'folder' ? (schema as Migrations) : undefined,
     migrations: written.map(({ name, statements }) => ({ name, checksum: fingerprintsOf(statements).at(-1) })),
     warnings: (form === 'folder' && (schema as Migrations).warnings) || [],
+    indexOnly: new Set(steps.filter(isIndexOnly).map(({ name }) => name)),
     wrap: wrap as SqliteDeclaration['wrap'],
     fingerprint: fingerprints.at(-1) as string,
     statementsAfter: (fingerprint) =>

@@ -24,6 +24,8 @@ export interface DatabaseSchema {
   readonly migrations: readonly MigrationRecord[];
   /** Likely mistakes in the declaration. Each says what to do. */
   readonly warnings: readonly string[];
+  /** The names of the migrations that do nothing but create or drop indexes. Queries need not wait for them. */
+  readonly indexOnly: ReadonlySet<string>;
   /**
    * The statements that lead from the schema of `previous` to this one, or undefined if only `migrate` does.
    * @throws {InvalidArgumentError} if this version cannot follow that one.
