@@ -4,6 +4,7 @@ import { CHANGES_SINCE, type Request } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Meta } from '../machine/snapshot.js';
 import { CallerMigrations } from './caller-migrations.js';
+import { hasDatabase } from '../state/database.js';
 import { migrationsText, type Plan, planFor } from './plan.js';
 
 /** A migration that has failed on this node. */
@@ -56,6 +57,15 @@ export class Build {
     if (this.#machine.mode !== 'changes') return true;
     const { pending, conflict } = this.plan;
     return this.#machine.meta.manifest !== undefined && pending.length === 0 && conflict === undefined;
+  }
+
+  /** The exception of rule 29: queries may read a database that differs from their schema only in its indexes. */
+  get #lacksOnlyIndexes(): boolean {
+    const { latest, usesEngine } = this.#machine;
+    const { app } = latest;
+    return (
+      usesEngine && hasDatabase(app) && this.plan.pending.every(({ name }) => app.state.database.indexOnly.has(name))
+    );
   }
 
   get needsMigration(): boolean {

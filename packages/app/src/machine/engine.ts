@@ -139,7 +139,8 @@ export interface Engine {
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;
   /**
    * Tries these migrations of the latest app, on an empty database if the machine has none. It changes nothing, and
-   * does not block this thread for long if the database is in a file.
+   * does not block this thread for long if the database is in a file. It may keep its transaction open for the entry
+   * that commits the result, until `signal` aborts.
    * @returns well-formed text for `applyMigrations`, which includes the environment.
    * @throws {RaftError} that names the migration.
    */

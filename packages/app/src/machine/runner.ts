@@ -1,4 +1,4 @@
-import { AppError, type MaybePromise } from '@lolraft/raft-core';
+import { AppError, type MaybePromise, UnavailableError } from '@lolraft/raft-core';
 import type { DeclaredApp, QueryContext } from '../declaration.js';
 import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { bugError, callerError, errorMessage, stackFrames, synchronous, versionPending } from '../errors.js';
@@ -54,6 +54,8 @@ interface QueryCall {
   readonly timeLeft?: (() => number) | undefined;
   readonly reads?: ReadSet | undefined;
   readonly engine?: Engine | undefined;
+  /** Whether migrations of indexes are pending. A statement that is invalid now may name one of those. */
+  readonly lacksIndexes?: boolean | undefined;
 }
 
 export interface CommandResult {
@@ -164,6 +166,8 @@ export class Runner {
       new Transaction(stored, 'read', key, reads, this.limits?.ofQueries);
     const fail = (thrown: unknown): never => {
       const error = engine === undefined ? thrown : statementError(thrown);
+      if (call.lacksIndexes === true && error instanceof AppError && error.appCode === 'SQLITE_ERROR')
+        throw new UnavailableError(`the query ${name} waits for a pending migration: ${error.message}`, 'not_applied');
       this.bugs?.ofCall('query', name, error);
       throw callerError(error, 'QUERY_FAILED');
     };
