@@ -29,6 +29,8 @@ describe('node:sqlite', function () {
         'free-pages.test',
         'migration.test',
         'migration-folder.test',
+        'migration-pause.system',
+        'open-trial.system',
         'query-state.test',
         'plain-files.test',
         'rewrite.test',

@@ -62,7 +62,15 @@ export const CHANGES: readonly Mutant[] = [
     'this.keep?.term === -term',
   ),
   app('migration-runs-again', FITS, 'changes/migration-log', '...(meta.migrations ?? []), ', ''),
-  app('new-query-meets-an-old-state', FITS, 'changes/build', 'return this.error ?? this.problem;', 'return undefined;'),
+  app(
+    'new-query-meets-an-old-state',
+    FITS,
+    'changes/build',
+    'unfit ?? this.lacks(',
+    '(unfit && undefined) ?? this.lacks(',
+  ),
+  app('failed-index-is-served', FITS, 'changes/build', 'unfit = this.error ?? ', 'unfit = '),
+  sqlite('one-index-makes-a-migration-index-only', FITS, 'steps/index-only', 'statements.every(', 'statements.some('),
   app(
     'branch-migrates-without-the-other',
     FITS,
