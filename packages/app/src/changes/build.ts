@@ -113,6 +113,6 @@ export class Build {
 
   /** Why this node runs no query now. */
   get queryRefusal(): string | undefined {
-    return this.error ?? this.problem;
+    return this.error ?? (this.#lacksOnlyIndexes ? undefined : this.problem);
   }
 }

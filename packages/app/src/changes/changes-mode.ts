@@ -99,7 +99,7 @@ export class ChangesMode implements Mode {
     }
     if (!Object.hasOwn(app.queries, request.name))
       throw unknownFunction('query', request.name, `a newer build of ${app.name}`);
-    return queries.run(app, request, input, options);
+    return queries.run(app, request, input, build.fits ? options : { ...options, lacksIndexes: true });
   }
 
   /** Rule 30: a migration or the function of a newer caller. */

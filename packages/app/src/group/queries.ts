@@ -11,6 +11,8 @@ export interface QueryOptions {
   readonly timeLeft?: (() => number) | undefined;
   /** For a watch: gets what the query reads. */
   readonly reads?: ReadSet | undefined;
+  /** See `QueryCall.lacksIndexes`. */
+  readonly lacksIndexes?: boolean;
 }
 
 /** Runs and counts the queries that a mode has admitted. */
@@ -28,14 +30,14 @@ export class Queries {
 
   /** Returns the encoded result. @throws {RaftError} */
   run(app: DeclaredApp, { name, key }: Request, input: string, options: QueryOptions): MaybePromise<string> {
-    const { timeLeft, reads } = options;
+    const { timeLeft, reads, lacksIndexes } = options;
     const { rules, state, meta, runner } = this.#machine;
     const engine = this.#machine.engineOf(app);
     const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
     const now = Math.max(this.#date(), meta.now);
     if (reads !== undefined && rules?.timedQueries.includes(name) === true) reads.now();
     const run = (): MaybePromise<string> =>
-      runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads });
+      runner.query(app, stored, { name, input, key, now, timeLeft, engine, reads, lacksIndexes });
     return this.#calls.query(name, run, now, reads !== undefined);
   }
 }

@@ -66,10 +66,10 @@ export const CHANGES: readonly Mutant[] = [
     'new-query-meets-an-old-state',
     FITS,
     'changes/build',
-    'unfit ?? this.lacks(',
-    '(unfit && undefined) ?? this.lacks(',
+    '? undefined : this.problem',
+    '? undefined : undefined',
   ),
-  app('failed-index-is-served', FITS, 'changes/build', 'unfit = this.error ?? ', 'unfit = '),
+  app('failed-index-is-served', FITS, 'changes/build', 'this.error ?? (this.#lacks', '(this.#lacks'),
   sqlite('one-index-makes-a-migration-index-only', FITS, 'steps/index-only', 'statements.every(', 'statements.some('),
   app(
     'branch-migrates-without-the-other',
