@@ -1,20 +1,23 @@
 import { expect } from 'chai';
 import { Table } from '../src/index.js';
-import { decodeCached, isUnchanged } from '../src/state/row-cache.js';
+import { decodeCached, isUnchanged, resetRowCache } from '../src/state/row-cache.js';
 import { storeState } from '../src/state/stored-state.js';
 import { Transaction } from '../src/state/transaction.js';
 import { newRow } from '../src/state/tree.js';
 
-/** Earlier tests may have filled the cache of this process. Enough misses empty it. */
-function makeRoom(): void {
-  const large = newRow('', JSON.stringify(['x'.repeat(1024 * 1024)]));
-  while (!isUnchanged(large, decodeCached(large)));
-  isUnchanged(large, undefined);
-}
-
 describe('the cache of decoded rows', () => {
+  beforeEach(() => resetRowCache());
+  after(() => resetRowCache());
+
+  it('holds only as many rows as fit into the size of its last reset', () => {
+    const rows = ['a', 'b'].map((key) => newRow(key, JSON.stringify(['x'.repeat(1_000)])));
+    const cached = (): boolean[] => rows.map((row) => isUnchanged(row, decodeCached(row)));
+    expect(cached()).to.deep.equal([true, true]);
+    resetRowCache(1_500);
+    expect(cached()).to.deep.equal([true, false]);
+  });
+
   it('drops a row that a command replaces without reading it', () => {
-    makeRoom();
     const state = storeState({ rows: new Table([['a', { n: 1 }]]) });
     const row = state.tables.get('rows')!.get('a')!;
     expect(isUnchanged(row, decodeCached(row))).to.equal(true);

@@ -13,7 +13,15 @@ const RESET_FACTOR = 16;
 
 /** The value is null if `copy` cannot copy it. */
 const cache = new Map<Row, object | null>();
+let maxLength = MAX_LENGTH;
 let missedLength = 0;
+
+/** Empties the cache, and sets its size in characters. A simulation varies that, because no result may depend on it. */
+export function resetRowCache(length = MAX_LENGTH): void {
+  cache.clear();
+  maxLength = length;
+  missedLength = 0;
+}
 
 /** Like `decodeRow` of the row's text. */
 export function decodeCached(row: Row): unknown {
@@ -22,11 +30,8 @@ export function decodeCached(row: Row): unknown {
   const value = decodeRow(row.text);
   if (cached === null || typeof value !== 'object' || value === null) return value;
   missedLength += row.text.length + ROW_LENGTH;
-  if (missedLength <= MAX_LENGTH) cache.set(row, isTree(value, new Set()) ? (copy(value) as object) : null);
-  else if (missedLength > RESET_FACTOR * MAX_LENGTH) {
-    cache.clear();
-    missedLength = 0;
-  }
+  if (missedLength <= maxLength) cache.set(row, isTree(value, new Set()) ? (copy(value) as object) : null);
+  else if (missedLength > RESET_FACTOR * maxLength) resetRowCache(maxLength);
   return value;
 }
 
