@@ -97,6 +97,7 @@ export { wrongClockText } from './group/clocks.js';
 export { MAX_PAGE } from './task-list.js';
 export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
+export { resetRowCache } from './state/row-cache.js';
 export { bugError } from './errors.js';
 export { errorHook } from './guard/error-hook.js';
 export type { ThreadLimit } from './guard/call-limits.js';
