@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { nodeId } from '@lolraft/raft-core';
-import { FAULTS } from '../operations/faults.js';
 import { insist } from '../world/raftctl.js';
 import { attempt, HOUR, Violation, WorldProcess } from '../world/world.js';
 import { type Build, upTo } from './app.js';
 import { blockingCalls } from './blocking-calls.js';
 import type { Fleet, Node } from './fleet.js';
+import { fault, rollWithFault } from './rollout.js';
 import type { User } from './user.js';
 
 const SESSION_TTL = 600;
@@ -35,28 +35,6 @@ function release({ world: { random }, newest, releases }: Fleet, names?: string[
   };
   releases.push(build);
   return build;
-}
-
-/** A fault that begins while commands are in flight. */
-async function fault(fleet: Fleet, id: string): Promise<void> {
-  const { world, cluster } = fleet;
-  const name = world.random.pick(['crash', 'crash', 'blackout', 'cut', 'cut', 'pause', 'hang', 'clock'] as const);
-  const node = cluster.nodes.get(id);
-  world.spawn(attempt(node?.process.run(() => node.user.burst(4))));
-  await world.sleep(world.random.between(0, 2 * world.latency));
-  world.log(`${name} ${id}`);
-  world.spawn(attempt(node?.process.run(() => node.group.takeSnapshot())));
-  if (name === 'clock') {
-    cluster.machine(id).skew = world.random.pick([-2 * HOUR, 10_000]);
-    await world.sleep(world.random.between(0, 6_000));
-    cluster.machine(id).skew = 0;
-  } else await FAULTS[name](fleet, id);
-  cluster.boot(fleet.members);
-}
-
-export async function rollWithFault(fleet: Fleet, build: Build, id: string): Promise<void> {
-  const { world } = fleet;
-  await Promise.all([fleet.roll(build), world.sleep(world.random.between(0, 1_500)).then(() => fault(fleet, id))]);
 }
 
 /** Gives one node a build that must stay unready, while the others serve. */

@@ -1,25 +1,21 @@
 import { decodeResult, encode, encodeMessage, type Replica } from '@lolraft/app/internal';
-import { DEFAULT_GROUP, type RaftGroup } from '@lolraft/raft-core';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect, start } from 'lolraft';
-import { Cluster, type Launch, type RunningNode } from '../world/cluster.js';
+import { Cluster, type Launch } from '../world/cluster.js';
 import { startOptions } from '../world/launch.js';
-import type { NodeProcess } from '../world/machine.js';
 import { probes } from '../world/probes.js';
-import { attempt, DAY, Violation, type World } from '../world/world.js';
+import { DAY, Violation, type World } from '../world/world.js';
 import { appOf, type Build, MAX_ENTRY_BYTES, type Row, upTo } from './app.js';
 import { Blocking } from './blocking.js';
 import { History } from './history.js';
+import { type Member, Rollout } from './rollout.js';
 import { type Calls, User } from './user.js';
 
-export interface Node extends RunningNode {
-  readonly id: string;
-  readonly process: NodeProcess;
-  readonly group: RaftGroup;
+export interface Node extends Member {
   readonly replica: Replica;
   readonly build: Build;
   readonly user: User;
-  isReady(): boolean;
 }
 
 const ALL_ROWS = encodeMessage(
@@ -36,40 +32,27 @@ const LOGGED = {
 };
 
 /** A cluster whose nodes each have their own build, and call the app as a web server would. */
-export class Fleet {
-  readonly world: World;
+export class Fleet extends Rollout<Build, Node> {
   readonly inSqlite: boolean;
   readonly blocking: Blocking;
   cluster: Cluster<Node>;
   history: History;
-  members: readonly string[];
-  /** The releases so far. Each has all that the earlier ones have. */
-  readonly releases: Build[];
-  /** By node: the build of its next start. Default: the newest release. */
-  readonly builds = new Map<string, Build>();
   hasLoad = true;
-  /** The first index whose restore needs no code that logs calls. */
-  changesFrom = 0;
 
   constructor(world: World) {
+    super(world);
     const { random } = world;
-    this.world = world;
     this.inSqlite = world.choose('service', ['memory', 'sqlite']) === 'sqlite';
     this.history = new History(world);
     this.blocking = new Blocking(world);
     const mode = random.chance(0.15) ? 'calls' : 'changes';
-    this.releases = [
-      { mode, commands: 0, fields: 0, migrations: mode === 'calls' ? [] : random.pick([[], ['field']]) },
-    ];
+    const migrations = mode === 'calls' ? [] : random.pick([[], ['field']]);
+    this.releases.push({ mode, commands: 0, fields: 0, migrations });
     world.latency = random.pick([1, 20]);
     const network = { delayMax: world.latency, loss: random.pick([0, 0, 0.01]), dialMin: 20, dialMax: 200 };
     const backup = random.chance(0.35) ? { every: DAY, keep: 100 } : undefined;
     this.cluster = new Cluster(world, { name: 'chain', size: 3, bootstrap: 'auto', network, backup }, this.launch);
     this.members = this.cluster.ids;
-  }
-
-  get newest(): Build {
-    return this.releases.at(-1) as Build;
   }
 
   get hasPriority(): boolean {
@@ -153,28 +136,6 @@ export class Fleet {
     const app = appOf(build, inSqlite, (message) => world.fail(message));
     const client = connect(app, cluster.endpoints, { log: (line: string) => world.log(line) });
     return new User(world, history, client as unknown as Calls, build);
-  }
-
-  async restart(id: string, build = this.builds.get(id) as Build): Promise<void> {
-    const { world, cluster } = this;
-    world.log(`${id} gets ${JSON.stringify(build)}`);
-    this.builds.set(id, build);
-    if (world.random.chance(0.8)) await attempt(cluster.stop(id));
-    cluster.crash(id);
-    await cluster.start(id);
-  }
-
-  async ready(ids = this.members): Promise<void> {
-    for (const id of ids)
-      await this.world.until(`${id} is ready`, () => this.cluster.nodes.get(id)?.isReady() === true);
-  }
-
-  /** Replaces one node at a time, and waits for its readiness. */
-  async roll(build: Build, ids = this.world.random.shuffled(this.members)): Promise<void> {
-    for (const id of ids) {
-      if (this.builds.get(id) !== build) await this.restart(id, build);
-      await this.ready([id]);
-    }
   }
 
   /** Waits until a call through this node is acknowledged. */

@@ -1,9 +1,9 @@
-import { ARCHIVE_URL } from '../world/bucket.js';
-import { insist, raftctl } from '../world/raftctl.js';
+import { insist } from '../world/raftctl.js';
 import { create, drill } from '../world/runbooks.js';
 import type { World } from '../world/world.js';
-import { ACTIONS, rollWithFault } from './actions.js';
+import { ACTIONS } from './actions.js';
 import { Fleet } from './fleet.js';
+import { rollWithFault, somePoint } from './rollout.js';
 
 const STEPS = 2;
 
@@ -39,7 +39,7 @@ async function moveOver(fleet: Fleet): Promise<void> {
     cluster.running.every(({ replica }) => replica.machine.mode === 'changes'),
   );
   await insist(cluster, 'compact', '--no-erase');
-  fleet.changesFrom = fleet.history.lastIndex;
+  fleet.restoresFrom = fleet.history.lastIndex;
   fleet.releases[0] = { ...newest, mode: 'changes' };
 }
 
@@ -60,19 +60,4 @@ async function restore(fleet: Fleet): Promise<void> {
   await fleet.checkLeadership('n1');
   await fleet.audit();
   world.count('restore');
-}
-
-/** The archive begins with its first backup, and has a gap if the log was compacted before its upload. */
-async function somePoint({ world, changesFrom }: Fleet): Promise<number> {
-  type Period = Record<'from' | 'to', { readonly index: number }>;
-  type Listing = { readonly clusters: readonly { readonly periods: readonly Period[] }[] };
-  let periods: Period[] = [];
-  await world.until('the archive has a point', async () => {
-    const { output } = await raftctl<Listing>({ world, endpoints: [] }, 'archive', 'ls', ARCHIVE_URL);
-    periods = output?.clusters[0]?.periods.filter(({ to }) => to.index >= changesFrom) ?? [];
-    return periods.length > 0;
-  });
-  const { from, to } = world.random.pick(periods);
-  const first = Math.max(from.index, changesFrom);
-  return 1 + first + world.random.int(to.index - first + 1);
 }
