@@ -1,3 +1,4 @@
+import { simulateApps } from './apps/simulate.js';
 import { simulateBootstrap } from './bootstrap/simulate.js';
 import { simulateChanges } from './changes/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
@@ -16,4 +17,6 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   moves: { share: 1, run: simulateMoves },
   bootstrap: { share: 4, run: simulateBootstrap },
   changes: { share: 20, run: simulateChanges },
+  // It runs only with `--scenario`, so that recorded seeds keep their choices.
+  apps: { share: 0, run: simulateApps },
 };

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { resetRowCache } from '@lolraft/app/internal';
 import { eventLoop } from '@lolraft/raft-testkit/internal';
 import { real } from './runtime/globals.js';
 import { SCENARIOS } from './scenarios.js';
@@ -23,6 +24,8 @@ export interface SeedResult {
 export async function simulate(options: SeedOptions): Promise<SeedResult> {
   const world = new World(options, mkdtempSync(path.join(tmpdir(), 'lol-sim-')));
   const { kernel } = world;
+  // All simulated processes share that cache, and a seed must not depend on the one before it.
+  resetRowCache();
   const escaped = (error: unknown): void => kernel.escaped(error);
   let isDone = false;
   const run = async (): Promise<void> => {
