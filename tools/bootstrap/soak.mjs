@@ -92,6 +92,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-apps',
+      what: 'apps and migrations that the seed draws, compared with plain objects or plain SQLite',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'apps', '--seeds', `1..${count(2_000)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),
