@@ -1,4 +1,5 @@
 // Runs the programs that follow the openings of the pages on apps.
+import { prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { blocksOf } from './support/pages/pages.js';
@@ -29,6 +30,25 @@ const next = await cluster.deploy(defineApp({ ...bank, queries: { ann: ({ accoun
 console.log(await next.commands.charge(), await next.queries.ann());
 `;
 
+const BACKFILL = `// backfill.mts
+import { sqlite } from '@lolraft/app-sqlite';
+import { defineApp } from 'lolraft';
+import { testCluster } from 'lolraft/testing';
+import { shop } from './shop.mts';
+
+const state = sqlite({ orders: 'CREATE TABLE orders (id INTEGER PRIMARY KEY, euros REAL)' });
+const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2500) SELECT 3 * i, 0.07 FROM n';
+const commands = { fill: (db) => db.exec('INSERT INTO orders ' + rows) };
+const old = defineApp({ name: 'shop', replicate: 'changes', state, commands });
+await using cluster = await testCluster(old, { sqlite: '${SQLITE_BINDING}' });
+await cluster.commands.fill();
+const queries = { cents: (db) => db.prepare('SELECT sum(cents) AS sum FROM orders').get().sum };
+const next = await cluster.deploy(defineApp({ ...shop, queries }));
+await next.commands.backfill(0);
+await next.advance(1);
+console.log('cents:', await next.queries.cents());
+`;
+
 const programsOf = (page: string): string[] =>
   blocksOf(page)
     .filter(({ language }) => language === 'ts')
@@ -54,6 +74,12 @@ describe('the tasks of a page on apps', function () {
   it('docs/deploying.md migrates a field and the rows of a table', async () => {
     await save([...programsOf('docs/deploying.md'), DEPLOY]);
     expect(await project.run('node --import tsx deploy.mts')).to.include("20 { cents: 5, note: '' }");
+  });
+
+  it('docs/deploying.md fills a new column in batches', async () => {
+    await prepareSqlite();
+    await save([...programsOf('docs/deploying.md'), BACKFILL]);
+    expect(await project.run('node --import tsx backfill.mts')).to.include('cents: 17500');
   });
 
   it('docs/reference/calls.md deploys a version, and moves to a log of changes', async () => {

@@ -62,13 +62,7 @@ export const CHANGES: readonly Mutant[] = [
     'this.keep?.term === -term',
   ),
   app('migration-runs-again', FITS, 'changes/migration-log', '...(meta.migrations ?? []), ', ''),
-  app(
-    'new-query-meets-an-old-state',
-    FITS,
-    'changes/build',
-    '? undefined : this.problem',
-    '? undefined : undefined',
-  ),
+  app('new-query-meets-an-old-state', FITS, 'changes/build', '? undefined : this.problem', '? undefined : undefined'),
   app('failed-index-is-served', FITS, 'changes/build', 'this.error ?? (this.#lacks', '(this.#lacks'),
   sqlite('one-index-makes-a-migration-index-only', FITS, 'steps/index-only', 'statements.every(', 'statements.some('),
   app(
