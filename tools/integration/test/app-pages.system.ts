@@ -38,7 +38,7 @@ import { shop } from './shop.mts';
 
 const state = sqlite({ orders: 'CREATE TABLE orders (id INTEGER PRIMARY KEY, euros REAL)' });
 const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2500) SELECT 3 * i, 0.07 FROM n';
-const commands = { fill: (db) => db.exec('INSERT INTO orders ' + rows) };
+const commands = { fill: (db) => db.exec('INSERT INTO orders (id, euros) ' + rows) };
 const old = defineApp({ name: 'shop', replicate: 'changes', state, commands });
 await using cluster = await testCluster(old, { sqlite: '${SQLITE_BINDING}' });
 await cluster.commands.fill();
