@@ -1,6 +1,7 @@
 import { simulateApps } from './apps/simulate.js';
 import { simulateBootstrap } from './bootstrap/simulate.js';
 import { simulateChanges } from './changes/simulate.js';
+import { simulateUnapplied } from './changes/unapplied.js';
 import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
 import { simulateOperations } from './operations/simulate.js';
@@ -17,6 +18,7 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   moves: { share: 1, run: simulateMoves },
   bootstrap: { share: 4, run: simulateBootstrap },
   changes: { share: 20, run: simulateChanges },
-  // It runs only with `--scenario`, so that recorded seeds keep their choices.
+  // These run only with `--scenario`, so that recorded seeds keep their choices.
   apps: { share: 0, run: simulateApps },
+  unapplied: { share: 0, run: simulateUnapplied },
 };

@@ -6,6 +6,10 @@ describe('an app that replicates changes in the simulation', () => {
     expectToPass('--scenario changes --actions expire --seeds 1..2', { 'moved over': 1, 'stale entry': 1 });
   }).timeout(300_000);
 
+  it('loses no write that followers could not apply, and serves nothing from those', () => {
+    expectToPass('--scenario unapplied --seeds 1..10', { 'failed at 1': 1, 'failed at 2': 1, 'leader crashed': 3 });
+  }).timeout(300_000);
+
   it('refuses only the calls that have blocked a node, and gives a committed one its result', () => {
     const situations = [
       ...['command', 'timer', 'query', 'watch', 'schema'].map((kind) => `blocking ${kind}`),
@@ -20,7 +24,7 @@ describe('an app that replicates changes in the simulation', () => {
       'retried commit, stale leader',
     ];
     const least = Object.fromEntries(situations.map((situation) => [situation, 1]));
-    expectToPass('--scenario changes --actions block --seeds 5,7,9', least);
+    expectToPass('--scenario changes --actions block --seeds 5,7,9,11', least);
   }).timeout(300_000);
 
   it('has no election and ends no process for an endless loop over the state, with the default limits', () => {

@@ -31,6 +31,13 @@ const LOGGED = {
   'moved over': 'replicates changes now',
 };
 
+interface FleetOptions {
+  /** If it is set, the cluster also begins with a log of changes. */
+  readonly service?: 'sqlite';
+  /** Whether the scenario makes replicas differ. */
+  readonly hasAlarms?: boolean;
+}
+
 /** A cluster whose nodes each have their own build, and call the app as a web server would. */
 export class Fleet extends Rollout<Build, Node> {
   readonly inSqlite: boolean;
@@ -38,14 +45,16 @@ export class Fleet extends Rollout<Build, Node> {
   cluster: Cluster<Node>;
   history: History;
   hasLoad = true;
+  readonly #hasAlarms: boolean;
 
-  constructor(world: World) {
+  constructor(world: World, { service, hasAlarms = false }: FleetOptions = {}) {
     super(world);
+    this.#hasAlarms = hasAlarms;
     const { random } = world;
-    this.inSqlite = world.choose('service', ['memory', 'sqlite']) === 'sqlite';
+    this.inSqlite = (service ?? world.choose('service', ['memory', 'sqlite'])) === 'sqlite';
     this.history = new History(world);
     this.blocking = new Blocking(world);
-    const mode = random.chance(0.15) ? 'calls' : 'changes';
+    const mode = service === undefined && random.chance(0.15) ? 'calls' : 'changes';
     const migrations = mode === 'calls' ? [] : random.pick([[], ['field']]);
     this.releases.push({ mode, commands: 0, fields: 0, migrations });
     world.latency = random.pick([1, 20]);
@@ -91,7 +100,7 @@ export class Fleet extends Rollout<Build, Node> {
         if (line.includes('the deploy has failed')) world.fail(line);
       },
       services: ({ host }) => {
-        host.events.on('diverged', ({ message }) => world.fail(`alarm: ${message}`));
+        host.events.on('diverged', ({ message }) => this.#hasAlarms || world.fail(`alarm: ${message}`));
         host.events.on('writeFailed', ({ code }) => code === 'OVERLOADED' && world.count('overloaded'));
         host.events.on('state', ({ role, term }) => role === 'leader' && settings.log(`leads term ${term}`));
         return [];
