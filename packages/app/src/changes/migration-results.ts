@@ -107,7 +107,7 @@ function objectsIn(value: unknown): Set<unknown> {
 }
 
 function partsOf(value: unknown): Iterable<unknown> {
-  if (Array.isArray(value) || isPlainObject(value)) return Object.values(value);
+  if (Array.isArray(value) || isPlainObject(value)) return Object.values(value) as unknown[];
   if (types.isMap(value) || types.isSet(value)) return value.values();
-  return isObject(value) && Object.getPrototypeOf(value) === null ? Object.values(value) : [];
+  return isObject(value) && Object.getPrototypeOf(value) === null ? (Object.values(value) as unknown[]) : [];
 }

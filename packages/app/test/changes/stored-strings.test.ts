@@ -39,7 +39,7 @@ describe('a substring keeps its source not alive', () => {
           commands: {
             receive(data, position: number, context) {
               const source = Buffer.alloc(SOURCE_LENGTH, `${position % CALLS} `).toString();
-              use(data, source.slice(0, 40), context as never);
+              use(data, source.slice(0, 40), context);
               data.count++;
             },
           },
