@@ -27,7 +27,7 @@ const TEST_KITS = [
   'tools/browser-kit',
 ];
 /** The parts of a project that its compiled code and its tests need. */
-const PARTS = ['package.json', 'dist', 'src/generated', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
+const PARTS = ['package.json', 'dist', 'src', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
 
 /**
  * A temporary copy of the compiled projects, linked to the real dependencies. Mutants are compiled into it, so the
