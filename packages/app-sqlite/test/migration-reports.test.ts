@@ -65,6 +65,14 @@ describe('the report of migrations on SQLite', function () {
     for (const { milliseconds } of migrations) expect(milliseconds).to.be.above(0);
   });
 
+  it('covers a table with 1,500 columns', async () => {
+    const create = `CREATE TABLE wide (${Array.from({ length: 1_500 }, (_, n) => `c${n}`).join()})`;
+    const fill = 'INSERT INTO wide (c0) VALUES (1)';
+    await using cluster = await testCluster(appOf({ create, fill }), { sqlite: BINDING, timeout: '60s' });
+    const { migrations } = await cluster.deploy(appOf({ create, fill, set: 'UPDATE wide SET c1499 = 1' }));
+    expect(migrations.flatMap(linesOf)).to.deep.equal(['table wide changed 0 1 0', 'column wide.c1499 changed 0 1 0']);
+  });
+
   it('shows a virtual table by the tables that store it', async () => {
     await using cluster = await testCluster(appOf(), { sqlite: BINDING, timeout: '60s' });
     const create = 'CREATE VIRTUAL TABLE words USING fts5(text)';

@@ -20,6 +20,9 @@ interface Copy extends Shape {
   readonly copyName: string;
 }
 
+/** A statement may have only 2,000 columns and aggregate terms. */
+const MAX_COUNTS = 500;
+
 const NO_ROWS = { added: 0, changed: 0, removed: 0 };
 
 /** A copy of the app's tables and schema, with which the database is compared later. */
@@ -112,8 +115,17 @@ export class Baseline {
 
   /** The number of all rows, and then of those that meet each condition. */
   #counts(conditions: readonly string[], from: string): number[] {
-    const counts = ['count(*)', ...conditions.map((condition) => `count(*) FILTER (WHERE ${condition})`)];
-    return this.#connection.all(`SELECT ${counts.join()} FROM ${from}`).flat().map(Number);
+    const remaining = ['1', ...conditions];
+    const results: number[] = [];
+    while (remaining.length > 0) {
+      const part = remaining.splice(0, MAX_COUNTS);
+      const counts = part.map((_, at) => `count(*) FILTER (WHERE c${at})`);
+      // The OFFSET keeps SQLite from merging both queries, after which each column would count as an aggregate term.
+      const rows = `SELECT ${part.map((each, at) => `${each} AS c${at}`).join()} FROM ${from} LIMIT -1 OFFSET 0`;
+      const select = `SELECT ${counts.join()} FROM (${rows})`;
+      results.push(...this.#connection.all(select).flat().map(Number));
+    }
+    return results;
   }
 }
 
