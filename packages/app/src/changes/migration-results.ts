@@ -2,9 +2,12 @@
 // a result is refused only if data would be lost. If a mistake and an intent look alike, there is a warning instead.
 //
 // 1. A function changes the state in place, and its result is dropped. It fails if that is a new state, and gets a
-//    warning if it is any other object that the state does not hold.
-// 2. A row function returns the new row. It fails if it changes its row and returns another kind of value, or the part
-//    that it has assigned. Otherwise, another kind or a part of the row gets a warning.
+//    warning if it is a function, or any other object that the state does not hold. So does a field of `state()`
+//    that it sets to `undefined`, as `list = list.forEach(...)` does.
+// 2. A row function returns the new row. An accident gives a primitive, a part of the row, or a new array as from `map`
+//    or `splice`, but no other new object. Such a result fails if it is the part that the function has assigned, or if
+//    it has another kind than the row that the function has changed. Otherwise it gets a warning, unless it is of the
+//    row's kind and no change is lost.
 import { isDeepStrictEqual, types } from 'node:util';
 import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from '../state/check-value.js';
@@ -25,6 +28,8 @@ export interface FunctionRun {
   /** The objects that the state holds. */
   readonly owners: Owners;
   readonly hasChanged: boolean;
+  /** The fields that it has set to `undefined`. */
+  readonly emptied: readonly string[];
   /** The fields before the migration. */
   readonly oldNames: readonly string[];
   /** The build's `state()`. */
@@ -33,8 +38,12 @@ export interface FunctionRun {
 
 /** Rule 1. @throws {AppError} `INVALID_VALUE` */
 export function checkFunctionResult(result: unknown, run: FunctionRun, warn: Warn): void {
-  const { state, owners } = run;
-  if (!isObject(result) || result === state || owners.has(result) || Object.values(state).includes(result)) return;
+  const { state, owners, emptied } = run;
+  for (const name of emptied)
+    if ((run.initial() as FieldValues)[name] !== undefined)
+      warn(`it sets ${name} to undefined, although state() has a value for it. If that is intended, delete it there`);
+  if (!isObject(result) && typeof result !== 'function') return;
+  if (result === state || owners.has(result) || Object.values(state).includes(result)) return;
   if (isPlainObject(result) && isNewState(result, run))
     throw invalidValue('it returned a new state, which would be dropped: change the state in place');
   warn(
@@ -65,29 +74,41 @@ function isNewState(result: FieldValues, { state, hasChanged, oldNames, initial 
  * @param tree has the stored form of each row until its function has returned.
  */
 export function checkedRowFunction(change: RowFunction, table: string, tree: RowTree, warn: Warn): RowFunction {
-  const isUnchanged = (row: object, key: Key): boolean => {
+  const isUnchanged = (row: unknown, key: Key): boolean => {
     const text = tree.get(encodeKey(key))?.text;
     return encodeRow(row, () => 'its row', undefined, text) === text;
   };
   return (row: unknown, key: Key) => {
-    // A primitive has no parts, and cannot be changed in place.
-    if (!isObject(row)) return change(row as never, key as never);
     const oldParts = objectsIn(row);
+    const oldNames = isPlainObject(row) ? Object.keys(row) : [];
     const result = change(row as never, key as never);
     // `mapRows` refuses `undefined`.
     if (result === row || result === undefined) return result;
     const isOtherKind = kindOf(result) !== kindOf(row);
-    const wasPart = oldParts.has(result);
-    const isAssigned = !wasPart && objectsIn(row).has(result);
-    if (!isOtherKind && !wasPart && !isAssigned) return result;
-    // A wrapper around the row loses nothing.
-    if (!wasPart && objectsIn(result).has(row)) return result;
+    const wasPart = isObject(result) && oldParts.has(result);
+    const isAssigned = isObject(result) && !wasPart && objectsIn(row).has(result);
+    const replaces = (what: string): unknown => {
+      warn(`it replaces a row of ${table} by ${what}. If that is not intended, return the new row`);
+      return result;
+    };
+    if (isObject(result) && !wasPart && !isAssigned) {
+      if (!Array.isArray(result))
+        return isPatch(result, oldNames) ? replaces('an object without any of its properties') : result;
+      if (isObject(row) && objectsIn(result).has(row)) return result;
+      if (!isOtherKind)
+        return isUnchanged(row, key) || isDeepStrictEqual(result, row) ? result : replaces('another array');
+    } else if (!isObject(result) && !isOtherKind) return result;
     const what = isOtherKind ? `a value of the kind ${kindOf(result)}` : 'a part of it';
     if (isAssigned || (isOtherKind && !isUnchanged(row, key)))
       throw invalidValue(`it changed the row, and returned ${what}, which would replace it: return the new row`);
-    warn(`it replaces a row of ${table} by ${what}. If that is not intended, return the new row`);
-    return result;
+    return replaces(what);
   };
+}
+
+/** Whether the result looks like only the new properties of a row, such as `{ role: 'user' }`. */
+function isPatch(result: object, oldNames: readonly string[]): boolean {
+  if (!isPlainObject(result) || oldNames.some((name) => Object.hasOwn(result, name))) return false;
+  return oldNames.length > Object.keys(result).length;
 }
 
 function isObject(value: unknown): value is object {

@@ -8,7 +8,7 @@ import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { isTask, Tasks } from '../machine/tasks.js';
-import { isTablePath } from '../manifest.js';
+import { isTablePath, missingFrom } from '../manifest.js';
 import type { StateChanges } from '../state/changes.js';
 import type { Owners } from '../state/check-value.js';
 import { mapRows } from '../state/rows.js';
@@ -80,6 +80,15 @@ export function* recordMigrations(
       throw invalidValue(
         `state() has ${missing.join(', ')}, which ${migrationsText(pending, 'does', 'do')} not create`,
       );
+    const lost = [...state.tables.keys()].filter((name) => !recorder.state.tables.has(name));
+    const needed = missingFields(manifest, undefined, recorder.state).filter((path) =>
+      lost.some((name) => path === `${name} (Table)`),
+    );
+    if (needed.length > 0)
+      throw invalidValue(
+        `state() still has ${needed.join(', ')}, which ${migrationsText(pending, 'removes', 'remove')}: ` +
+          'change a Table in place, or remove it from state() too',
+      );
   }
   // A state without declared fields is a dictionary or has only tables, and would gain nothing by a split.
   const keepsForm = recorder.state.fields.isSplit || manifest.fields.every(isTablePath);
@@ -129,6 +138,7 @@ function* runFunction(
 ): Stepwise<Omit<FunctionRun, 'initial'> & { readonly result: unknown }> {
   const oldNames = recorder.state.fields.names;
   const oldDigest = digestOf(recorder.state);
+  const wereUndefined = undefinedFields(recorder.state);
   const transaction = new Transaction(recorder.state, 'evaluate');
   const { state } = transaction;
   const owners: Owners = new Map();
@@ -136,10 +146,16 @@ function* runFunction(
     const returned = synchronous(change(state), 'the migration', name);
     const result = types.isGeneratorObject(returned) ? yield* runGenerator(name, returned) : returned;
     yield* recorder.store(transaction.changesInSteps(state, owners));
-    return { result, state, owners, oldNames, hasChanged: digestOf(recorder.state) !== oldDigest };
+    const emptied = missingFrom(wereUndefined, undefinedFields(recorder.state));
+    return { result, state, owners, oldNames, emptied, hasChanged: digestOf(recorder.state) !== oldDigest };
   } finally {
     transaction.end();
   }
+}
+
+function undefinedFields({ fields, tables }: StoredState): string[] {
+  const values = fields.decode();
+  return fields.names.filter((name) => !tables.has(name) && values[name] === undefined);
 }
 
 function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {

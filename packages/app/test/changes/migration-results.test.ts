@@ -74,6 +74,8 @@ describe('the result of a migration function', () => {
         (s) => s.items.pop(),
         (s) => s.items.map((item) => (item.x = 1)),
         (s) => new Table(s.counts),
+        () => (draft: State) => draft,
+        (s) => (s.items = s.items.forEach(() => undefined) as never),
       ],
       runs: [
         (s) => s,
@@ -91,6 +93,14 @@ describe('the result of a migration function', () => {
     },
     'change the state in place',
   );
+
+  it('does not excuse the loss of a Table that state() still has', () => {
+    const replace = (s: State) => void (s.users = new Map(s.users) as never);
+    expect(() => migrate(replace)).to.throw('state() still has users (Table)');
+    const { users: _, ...without } = declared();
+    const remove = (s: Partial<State>) => delete s.users;
+    expect(migrate(remove, stored, () => ({ ...without, counts: new Table(), lists: new Table() }))).to.deep.equal([]);
+  });
 
   it('may be a summary with the name of the only table, but no new state of numbers', () => {
     const tables = () => ({ users: new Table() });
@@ -122,17 +132,38 @@ describe('the result of a row function', () => {
         (row) => row.tags,
         (row) => row.name,
         () => null,
+        () => ({ role: 'user' }),
       ],
       runs: [
         (row) => row,
         (row) => Object.assign(row, { x: 1 }),
         (row) => ((row['x'] = 1), { ...row }),
-        (row) => ({ ...row.inner }),
+        (row) => ({ name: row.name }),
+        (row) => (row.tags.pop(), new Map(Object.entries(row))),
         (row) => ((row['x'] = 1), [row]),
       ],
     },
     'return the new row',
   );
+
+  check<(list: number[]) => unknown>(
+    (lists) => ({ rows: { lists } }),
+    {
+      fails: [(list) => list.push(3)],
+      warns: [(list) => list.splice(0, 1), (list) => list.map((_, at) => (list[at] = 0)).concat(1)],
+      runs: [
+        (list) => list.filter((item) => item > 1),
+        (list) => [...list.sort()],
+        (list) => ({ items: list.sort().slice(0, 1) }),
+      ],
+    },
+    'return the new row',
+  );
+
+  it('gets a warning if it turns a number into a boolean', () => {
+    expect(migrate({ rows: { counts: (count: number) => count > 9 && count * 2 } })).to.have.length(1);
+    expect(migrate({ rows: { counts: (count: number) => count * 2 } })).to.deep.equal([]);
+  });
 
   it('may have another kind than a primitive row, or wrap the row', () => {
     const rows = { counts: (count: number) => ({ count }), lists: (list: number[]) => ({ list: list.sort() }) };

@@ -125,6 +125,7 @@ describe('rule 23: a replica that could not apply an entry', () => {
 
   it('stays stopped as a sole node, also after a restart, until it is kept', async () => {
     const node = await soleNode();
+    node.group.tuneCompaction({ entries: 1 });
     await cluster.clock.advance(15_000);
     expect([await readLocally(node), works(node)]).to.deep.equal(['UNAVAILABLE', false]);
     expect(await end(node.group.takeSnapshot())).not.to.equal('done');
