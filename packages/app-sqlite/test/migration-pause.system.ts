@@ -76,6 +76,24 @@ describe('the pause for a migration in SQLite', function () {
       await expectEqualFiles();
     });
 
+  for (const [sql, isServed] of [
+    [INDEX, true],
+    [UPDATE, false],
+  ] as const)
+    it(`${isServed ? 'spares' : 'holds'} the local queries of a follower that runs ${sql}`, async () => {
+      await startOld(3);
+      const follower = await cluster.start('n2', { sqlite: binding.module }, old);
+      await follower.queries.read(SUM, LONG);
+      using held = binding.hold(sql);
+      await cluster.start('n1', {}, changesApp({ rows: ROWS, next: sql }));
+      await held.reached();
+      const options = { level: 'local', timeout: isServed ? LONG.timeout : 1_000 } as const;
+      for (const query of [follower.queries.read, follower.queries.inWorker])
+        expect((await failure(query(SUM, options))) === 'no failure').to.equal(isServed);
+      held.release();
+      await expectEqualFiles();
+    });
+
   it('holds queries for one run of a migration that changes rows, in several fragments', async () => {
     const [, follower] = await startOld(3);
     using held = binding.hold(UPDATE);

@@ -92,6 +92,8 @@ describe('the report of migrations on SQLite', function () {
       await node.commands.log(3);
       const { migrations } = await replay(appOf({ clear: 'DELETE FROM events' }), folder, { sqlite: BINDING });
       expect(migrations?.map(linesOf)).to.deep.equal([['table events changed 0 0 3']]);
+      const plain = replay(appOf(), path.join(folder, 'state/main/app.db'), { sqlite: BINDING });
+      expect(await plain.catch(String)).to.include('is a plain SQLite file: pass an archive');
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -204,6 +204,7 @@ describe('operating an app that replicates changes', function () {
     expect(await raftctl('app', 'log')).to.match(failure);
     await until(async () => failure.test(await raftctl('archive', 'log', archive())), 'the failure is archived');
 
+    await node.commands.add(50, { idempotencyKey: 'live' });
     let isHeld = true;
     function* slow(): Generator<void> {
       while (isHeld) yield;
@@ -214,6 +215,8 @@ describe('operating an app that replicates changes', function () {
     });
     await cluster.logged('commands wait for the migration slow');
     await rejects(raftctl('can-stop', 'n2'), /n1: the migration slow is pending/);
+    await rejects(raftctl('compact'), /the migration slow is pending: wait/);
+    expect(await (await fetch(`${next.httpUrl}/status`)).text()).to.include('slow (running)');
     expect((await fetch(`${next.httpUrl}/readyz`)).status).to.equal(503);
     expect(await (await fetch(`${next.httpUrl}/status`)).text()).to.include('data-kind="migrating"');
     isHeld = false;

@@ -7,6 +7,7 @@ import { asAppError, differsFromLeader, isBusy, isDamage, isDiskError, isOpenErr
 import type { RecordedMigrations } from '../sql/replay.js';
 import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import type { Writer } from '../sql/writer.js';
+import { isIndexOnly } from '../steps/index-only.js';
 import type { InitialSchema } from './initial-schema.js';
 import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
@@ -117,6 +118,11 @@ export class Migrator {
     } catch (error) {
       throw replayError(error);
     }
+  }
+
+  /** Whether the entry with this text changes nothing but indexes. */
+  changesOnlyIndexes(text: string): boolean {
+    return isIndexOnly({ statements: parse(text).steps.flatMap(([sql]) => (typeof sql === 'string' ? sql : [])) });
   }
 
   /** Whether the entry with this text is for `applyInThread`. */

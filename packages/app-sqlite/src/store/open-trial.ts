@@ -19,6 +19,16 @@ export const MAX_IDLE = 30_000;
 /** Ends the transaction of the thread, and commits the deferred records. */
 export type Commit = (thread: Thread, deferred: readonly BoundStatement[]) => Promise<void>;
 
+function typeOf({ payload }: AppliedCommand): Entry['type'] | undefined {
+  return isMessage(payload) ? decodeMessage<Entry>(payload).header.type : undefined;
+}
+
+/** Whether an entry only precedes the commit of migrations, and so changes no table of the app. */
+export function preparesMigration(command: AppliedCommand): boolean {
+  const type = typeOf(command);
+  return type === 'beginMigration' || type === 'fragment';
+}
+
 /** The transaction of a trial, from its start until an entry commits it or it is rolled back. */
 export class OpenTrial {
   readonly #deferred: BoundStatement[] = [];
@@ -36,8 +46,8 @@ export class OpenTrial {
   }
 
   /** Whether this entry is for `defer`. */
-  defers({ payload }: AppliedCommand): boolean {
-    return this.isWaiting && isMessage(payload) && decodeMessage<Entry>(payload).header.type === 'fragment';
+  defers(command: AppliedCommand): boolean {
+    return this.isWaiting && typeOf(command) === 'fragment';
   }
 
   /** Whether the entry with these migrations is for `commit`. */

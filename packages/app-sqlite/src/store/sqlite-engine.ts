@@ -32,6 +32,7 @@ import type { RecordedCommand } from '../sql/replay.js';
 import { declarationOf, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
 import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost } from '../sql/writer.js';
+import { preparesMigration } from './open-trial.js';
 import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
 import { eraseDeleted } from './erase.js';
 import { Evaluation } from './evaluation.js';
@@ -82,6 +83,8 @@ export class SqliteEngine implements Engine {
   #savepointsUntil = 0;
   /** Whether the running command needs no savepoint, because its transaction can be repeated. */
   #mayRepeat = false;
+  /** Set while a thread builds indexes, in a batch that has changed no row. */
+  #isReadable = false;
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     const { module, build } = loadBinding(options.sqlite);
@@ -121,6 +124,7 @@ export class SqliteEngine implements Engine {
         this.#bytesSinceCheckpoint = 0;
         return { sync: store.prepareSync(), read: () => [], files: store.files };
       },
+      isReadable: () => this.#isReadable,
       size: () => store.file?.size ?? 0,
       eraseDeleted: (context) => eraseDeleted({ machine, store, migrator: this.#migrator }, context),
       checkpointRecorded: (index) => void (this.#recordedIndex = index),
@@ -197,15 +201,24 @@ export class SqliteEngine implements Engine {
     return responses;
   }
 
-  /** The machine is ahead of the file until the thread has committed. Nothing reads them while a batch is applied. */
+  /** The machine is ahead of the file while the thread commits. Nothing reads them then. */
   async #migrate(batch: Batch, recorded: string): Promise<Uint8Array[]> {
     const command = batch.commands[batch.responses.length] as AppliedCommand;
     const responses: Uint8Array[] = [];
+    this.#isReadable =
+      this.#machine.usesEngine &&
+      this.#migrator.changesOnlyIndexes(recorded) &&
+      batch.commands.slice(0, batch.responses.length).every(preparesMigration);
     try {
-      await this.#migrator.applyInThread(recorded, (records) => responses.push(this.#applyWith(records, command)));
+      await this.#migrator.applyInThread(recorded, (records) => {
+        this.#isReadable = false;
+        responses.push(this.#applyWith(records, command));
+      });
     } catch (error) {
       if (error instanceof ClosedError) throw error;
       throw new AppFailedError(command.index, this.#store.fail(error instanceof AppFailedError ? error.cause : error));
+    } finally {
+      this.#isReadable = false;
     }
     batch.responses.push(...responses);
     return batch.responses.length < batch.commands.length ? this.#continue(batch) : batch.responses;

@@ -99,7 +99,7 @@ export class Build {
       isNew ? `the creation of the initial state ${singular}` : migrationsText(pending, singular, plural);
     if (conflict !== undefined) return conflict;
     if (this.#failure === undefined && isNew) return 'this node has not received the state yet';
-    if (this.#failure === undefined) return `${what('is', 'are')} pending`;
+    if (this.#failure === undefined) return `${what('is', 'are')} pending: wait for the deploy`;
     return `${what('has', 'have')} failed: read the log of this node`;
   }
 

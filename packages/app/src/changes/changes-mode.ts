@@ -134,9 +134,10 @@ export class ChangesMode implements Mode {
       build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
     );
     const [used, limit] = [memoryUsedBy(machine), machine.memoryLimit];
+    const attempt = this.#deploy?.stage === 'migrating' ? 'running' : 'pending';
     const waitingTasks = [...this.#waiting.found];
     return {
-      build: buildReport(machine.latest, plan, hasFailed),
+      build: buildReport(machine.latest, plan, hasFailed ? 'failed' : attempt),
       memory: { used, limit, isFull: used >= limit },
       ...(problem !== undefined && { buildProblem: problem }),
       ...(problem !== undefined && error === undefined && { isMigrating: true }),

@@ -90,14 +90,14 @@ export function planFor(code: Version, { meta, state }: Pick<Contents, 'meta' | 
   return { pending, renamed, isBehind: unknown.length > 0, conflict: conflict() };
 }
 
-/** Undefined for code that logs calls. @param hasFailed whether the last attempt of this node to migrate has failed. */
+/** Undefined for code that logs calls. @param attempt how far this node has come with the pending migrations. */
 export function buildReport(
   { migrations }: Version,
   { pending, conflict }: Plan,
-  hasFailed: boolean,
+  attempt: 'pending' | 'running' | 'failed',
 ): BuildReport | undefined {
   if (migrations === undefined) return undefined;
-  const progress = pending.length === 0 ? 'applied' : hasFailed ? 'failed' : 'pending';
+  const progress = pending.length === 0 ? 'applied' : attempt;
   const state = conflict === undefined ? progress : 'conflict';
   return { lastMigration: { name: migrations.at(-1)?.name ?? '', state }, pending: pending.length };
 }

@@ -1,24 +1,30 @@
-import { type AppHost, unwrapResponse } from '@lolraft/raft-core';
+import { type AppHost, UnavailableError, unwrapResponse } from '@lolraft/raft-core';
 import { keyTime } from '../machine/key-clock.js';
 import { KEY_CLOCK_SINCE } from '../machine/messages.js';
 import type { Entries } from '../group/entries.js';
+import type { Mode } from '../group/mode.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 
+interface Replica {
+  readonly machine: ReplicatedState;
+  readonly entries: Entries;
+  readonly mode: Mode;
+  readonly host: AppHost | undefined;
+}
+
 /** See `RaftApp.prepareErasure`. Otherwise only commands delete expired idempotency keys, a few at a time. */
-export async function expireKeys(
-  machine: ReplicatedState,
-  entries: Entries,
-  host: AppHost,
-  date: number,
-  signal: AbortSignal,
-): Promise<boolean> {
+export async function expireKeys(replica: Replica, date: number, signal: AbortSignal): Promise<boolean> {
+  const { machine, entries, host } = replica;
   const firstExpiry = (): number => machine.tasks.results.oldest?.expires ?? Infinity;
   if (firstExpiry() === Infinity) return true;
   if (machine.meta.keyClock === undefined && entries.raise.lacks(KEY_CLOCK_SINCE)) return firstExpiry() > date;
   let time: number | undefined;
   do {
     signal.throwIfAborted();
-    unwrapResponse(await host.write(entries.own({ type: 'expireKeys' })));
+    // An entry has no effect before a pending migration, and would make the leader run that a second time.
+    const problem = replica.mode.report?.().buildProblem;
+    if (problem !== undefined) throw new UnavailableError(problem, 'not_applied');
+    unwrapResponse(await (host as AppHost).write(entries.own({ type: 'expireKeys' })));
     // The first entry has advanced the clock. Keys that expire later must not prolong the loop.
     time ??= keyTime(machine.meta);
   } while (firstExpiry() <= time);

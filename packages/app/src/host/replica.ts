@@ -237,7 +237,7 @@ export class Replica {
         isVersionOnly: true,
         clusterVersion: DERIVED_IDS_SINCE,
       }),
-      prepareErasure: (signal) => expireKeys(machine, entries, this.#host as AppHost, this.#clock.date(), signal),
+      prepareErasure: (signal) => expireKeys(this, this.#clock.date(), signal),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [
         watchService(() => watches),

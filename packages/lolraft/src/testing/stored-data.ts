@@ -18,7 +18,7 @@ import {
 } from '@lolraft/raft-core';
 import { isCheckpoint } from '@lolraft/raft-core/internal';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
-import { findRestorePoint, listBackups, openArchive, openBundle, SHARDS } from '@lolraft/node/internal';
+import { findRestorePoint, isSqliteFile, listBackups, openArchive, openBundle, SHARDS } from '@lolraft/node/internal';
 import { openBucket } from '../node/open-bucket.js';
 import { warnOnConsole } from '../open-client.js';
 
@@ -93,6 +93,10 @@ async function openLatestPoint(location: string, cluster: string | undefined): P
 
 /** @param file a backup, or a bundle. */
 async function openFile(file: string): Promise<Omit<StoredData, 'close'>> {
+  if (await isSqliteFile(file))
+    throw new InvalidArgumentError(
+      `${file} is a plain SQLite file: pass an archive, or a backup from "raftctl snapshot save"`,
+    );
   const bundle = await openBundle(file);
   const opened = await openSnapshot(() => bundle?.backup() ?? createReadStream(file));
   const { index } = opened.snapshot;

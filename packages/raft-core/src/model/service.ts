@@ -512,7 +512,7 @@ export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup' | 'r
 export interface LastMigration {
   /** Empty if the build has none. */
   readonly name: string;
-  /** Of the build's migrations together: `applied`, `pending`, `failed`, or `conflict` if they do not fit the state. */
+  /** Of the build's migrations together: `applied`, `pending`, `running`, `failed`, or `conflict` with the state. */
   readonly state: string;
 }
 

@@ -42,6 +42,9 @@ export interface DurableState {
    */
   readonly eraseDeleted?: ((context: ErasureContext) => Promise<void>) | undefined;
 
+  /** @internal Whether queries may run during the present `apply`, because it has changed nothing that they see. */
+  readonly isReadable?: () => boolean;
+
   /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */
   readonly applied?: AppliedState;
 

@@ -7540,7 +7540,7 @@ export namespace lol {
             /** Empty if the build has none. */
             name: string;
 
-            /** Of the build's migrations together: applied, pending, failed or conflict. Later builds may add others. */
+            /** Of the build's migrations together: applied, pending, running, failed or conflict. Later builds may add others. */
             state: string;
 
             /**
@@ -7570,7 +7570,7 @@ export namespace lol {
                 /** Empty if the build has none. */
                 name?: (string|null);
 
-                /** Of the build's migrations together: applied, pending, failed or conflict. Later builds may add others. */
+                /** Of the build's migrations together: applied, pending, running, failed or conflict. Later builds may add others. */
                 state?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */

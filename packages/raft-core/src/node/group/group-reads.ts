@@ -199,7 +199,8 @@ export class GroupReads {
   }
 
   get #mayQuery(): boolean {
-    return !this.#deps.applier.busy && !this.#deps.comparison.isVerifying;
+    const { app, applier, comparison } = this.#deps;
+    return (!applier.busy || app.durableState?.isReadable?.() === true) && !comparison.isVerifying;
   }
 
   #queryReady(sliceEnd: number): void {
