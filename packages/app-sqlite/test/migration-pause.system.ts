@@ -1,8 +1,10 @@
+import { mock } from 'node:test';
 import { DeclaredClient } from '@lolraft/app';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredNode } from 'lolraft';
 import { dump } from '../src/store/dump.js';
+import { Thread } from '../src/store/thread.js';
 import { changesApp, numbers, ROWS, type SqlApp } from './support/app.js';
 import { Cluster, failure } from './support/cluster.js';
 import { ObservedBinding } from './support/observed-binding.js';
@@ -93,6 +95,26 @@ describe('the pause for a migration in SQLite', function () {
       held.release();
       await expectEqualFiles();
     });
+
+  it('begins only when the thread of the trial has loaded its modules', async () => {
+    await startOld(3);
+    const run = Object.getOwnPropertyDescriptor(Thread.prototype, 'run')!.value as Thread['run'];
+    const loadedEarly = new Set<Thread>();
+    const trials: boolean[] = [];
+    const spy = mock.method(Thread.prototype, 'run', async function (this: Thread, request: Parameters<typeof run>[0]) {
+      if ('trial' in request && request.trial.pending[0]?.name === 'next') trials.push(loadedEarly.has(this));
+      const rows = await run.call(this, request);
+      if ('load' in request && !cluster.hasLogged('commands wait for the migration next')) loadedEarly.add(this);
+      return rows;
+    });
+    try {
+      const node = await deploy(UPDATE);
+      await until(() => node.health().ready, 'the node is ready');
+    } finally {
+      spy.mock.restore();
+    }
+    expect(trials).to.deep.equal([true]);
+  });
 
   it('holds queries for one run of a migration that changes rows, in several fragments', async () => {
     const [, follower] = await startOld(3);

@@ -25,6 +25,12 @@ interface MigratorDeps {
   readonly initialSchema: InitialSchema;
 }
 
+/** A thread that writes, with its `ThreadData.aborted`. */
+interface WritingThread {
+  readonly thread: Thread;
+  readonly aborted: Int32Array;
+}
+
 interface ThreadOptions {
   readonly signal?: AbortSignal | undefined;
   readonly trial?: OpenTrial | undefined;
@@ -35,9 +41,36 @@ export class Migrator {
   readonly #deps: MigratorDeps;
   /** Set while the machine applies an entry whose statements a thread has run. */
   #isReplayed = false;
+  /** See `prepare`. The next work on the file takes it. */
+  #prepared: WritingThread | undefined;
 
   constructor(deps: MigratorDeps) {
     this.#deps = deps;
+  }
+
+  /** See `Engine.prepareMigrations`. A thread takes half a second to load the modules of a trial. */
+  async prepare(): Promise<void> {
+    const file = this.#deps.store.file?.path;
+    if (file === undefined || this.#prepared !== undefined) return;
+    this.#prepared = this.#newThread(file);
+    // After a failure, the trial gets a new worker, and reports the cause if that lasts.
+    await Promise.allSettled([this.#prepared.thread.run({ load: 'trial' })]);
+  }
+
+  #newThread(file: string): WritingThread {
+    const aborted = new Int32Array(new SharedArrayBuffer(4));
+    return { thread: new Thread({ module: this.#deps.module, file, access: 'write', aborted }), aborted };
+  }
+
+  #takePrepared(): WritingThread | undefined {
+    const prepared = this.#prepared;
+    this.#prepared = undefined;
+    return prepared;
+  }
+
+  /** Ends a prepared thread that no work has taken. */
+  async close(): Promise<void> {
+    await this.#takePrepared()?.thread.close();
   }
 
   /** See `Engine.migrate`. */
@@ -169,14 +202,14 @@ export class Migrator {
     finish: (rows: SqlValue[][], thread: Thread, stop: AbortSignal) => T | Promise<T>,
     { signal, trial }: ThreadOptions = {},
   ): Promise<T> {
-    const { module, store, lockWait } = this.#deps;
+    const { store, lockWait } = this.#deps;
     while (store.migration !== undefined) await store.migrationEnded();
     const closing = new AbortController();
     const stop = signal === undefined ? closing.signal : AbortSignal.any([signal, closing.signal]);
-    const aborted = new Int32Array(new SharedArrayBuffer(4));
     const work = async (file: string): Promise<T> => {
-      const thread = new Thread({ module, file, access: 'write', aborted });
+      const { thread, aborted } = (store.file && this.#takePrepared()) ?? this.#newThread(file);
       const attempt = async (): Promise<SqlValue[][]> => {
+        await thread.idle;
         await lockWait.while(() => !stop.aborted && store.file?.isLocked() === true);
         stop.throwIfAborted();
         return thread.run(request).finally(() => stop.throwIfAborted());

@@ -150,6 +150,10 @@ export class OpenFile {
     }
   }
 
+  get path(): string {
+    return this.#file;
+  }
+
   /** Pauses the upkeep of the file while another thread writes it. Emptying the WAL could block this one for long. */
   async lend<T>(work: (file: string) => Promise<T>): Promise<T> {
     this.#isLent = true;

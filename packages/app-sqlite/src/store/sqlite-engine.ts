@@ -392,6 +392,10 @@ export class SqliteEngine implements Engine {
     return undefined;
   }
 
+  prepareMigrations(): Promise<void> {
+    return this.#migrator.prepare();
+  }
+
   recordMigrations(names: readonly string[], environment: Environment, signal: AbortSignal): Promise<string> {
     return this.#migrator.record(names, environment, signal);
   }
@@ -435,8 +439,8 @@ export class SqliteEngine implements Engine {
     return this.#store.clear().catch(throwStorageError);
   }
 
-  close(): Promise<void> {
-    return this.#store.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#store.close(), this.#migrator.close()]);
   }
 }
 

@@ -90,6 +90,10 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
     const { rewrite } = await import('./rewrite.js');
     return [await rewrite(module, file, request.rewrite, throwIfAborted)];
   }
+  if ('load' in request) {
+    await import('../sql/try-migrations.js');
+    return [];
+  }
   const [connection, functions] = open();
   if ('finish' in request) {
     // A new worker has replaced a failed one. It must not store the records of migrations that it has not run.

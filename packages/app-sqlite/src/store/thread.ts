@@ -40,6 +40,7 @@ export interface Rewrite {
 
 /** A trial gives one cell with its recorded text. A trial and a replay leave their transaction open for `finish`. */
 export type MigrationRequest =
+  | { readonly load: 'trial' }
   | { readonly trial: Trial }
   | { readonly rewrite: Rewrite }
   | { readonly replay: RecordedMigrations }

@@ -221,8 +221,13 @@ export class Deploy implements SuccessorPolicy {
   }
 
   async #catchUp(): Promise<boolean> {
+    const { machine, build } = this.#deps;
     try {
-      await this.#host.readState?.('linearizable', READ_TIMEOUT, () => (this.#isCurrent = true));
+      await this.#host.readState?.('linearizable', READ_TIMEOUT, () => undefined);
+      // The leader hands over as soon as this node is current, and calls wait from then on.
+      if (build.needsMigration && !this.#isCurrent && !this.#host.signal.aborted)
+        await machine.engine?.prepareMigrations();
+      this.#isCurrent = true;
     } catch (error) {
       // There is no leader yet, or this node is far behind. The node reports both itself.
       if (!(error instanceof RaftError)) throw error;

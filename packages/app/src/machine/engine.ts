@@ -137,6 +137,8 @@ export interface Engine {
    * @returns the error that replaces the command's result if the writes cannot be committed. Nothing has changed then.
    */
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;
+  /** Does the slow start of `recordMigrations` ahead, while commands and queries still run. Never rejects. */
+  prepareMigrations(): Promise<void>;
   /**
    * Tries these migrations of the latest app, on an empty database if the machine has none. It changes nothing, and
    * does not block this thread for long if the database is in a file. It may keep its transaction open for the entry
