@@ -176,8 +176,9 @@ describe('operating an app that replicates changes', function () {
 
   it('names the node whose migration has failed, and halts the rollout', async () => {
     await listen('n1', 'n2', 'n3');
-    await Promise.all(['n1', 'n2', 'n3'].map((id) => deploy(notes('memory', ['double']), id)));
-    await raftctl('app', 'command', 'add', 1);
+    const [first] = await Promise.all(['n1', 'n2', 'n3'].map((id) => deploy(notes('memory', ['double']), id)));
+    // The key makes an erasure write an entry.
+    await first!.commands.add(1, { idempotencyKey: 'live', timeout: 60_000 });
     const app = notes('memory', ['double', 'bad'], { queries: {} });
     const node = await deploy(app, 'n1', { http: '127.0.0.1:0', statusPage: true });
     await cluster.logged('the migration bad has failed');
@@ -204,7 +205,6 @@ describe('operating an app that replicates changes', function () {
     expect(await raftctl('app', 'log')).to.match(failure);
     await until(async () => failure.test(await raftctl('archive', 'log', archive())), 'the failure is archived');
 
-    await node.commands.add(50, { idempotencyKey: 'live' });
     let isHeld = true;
     function* slow(): Generator<void> {
       while (isHeld) yield;
