@@ -1,9 +1,10 @@
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import type { DeclaredNode } from 'lolraft';
 import { sqlite } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
-import { changesApp, ROWS, sqlApp } from './support/app.js';
+import { changesApp, ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure, raftctl, run } from './support/cluster.js';
 import { createFile, withFile } from './support/plain.js';
@@ -11,6 +12,12 @@ import { createFile, withFile } from './support/plain.js';
 const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 const FILE = 'state/main/app.db';
 const COLUMN = 'ALTER TABLE t ADD w DEFAULT 7';
+
+/** A query would not show that, because the leader serves it. */
+async function hasApplied({ raft }: DeclaredNode<SqlApp>, leader: DeclaredNode<SqlApp>): Promise<void> {
+  const { commitIndex } = leader.raft.status();
+  await until(() => raft.status().appliedIndex >= commitIndex, 'the follower has caught up');
+}
 
 const succeeds = async (call: Promise<unknown>) => (await failure(call)) === 'no failure';
 
@@ -73,7 +80,7 @@ describe('nodes that replicate the changes of SQLite', function () {
     const nodes = await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.start(id, {}, app)));
     await nodes[0]!.commands.sql(ADD, { timeout: 60_000 });
     const follower = nodes.find(({ raft }) => raft.status().role !== 'leader')!;
-    await follower.queries.read('SELECT 1');
+    await hasApplied(follower, nodes.find(({ raft }) => raft.status().role === 'leader')!);
     let installs = 0;
     follower.raft.events.on('snapshotInstalled', () => installs++);
     createFile(cluster.path(follower.id, FILE), 'INSERT INTO t (id, v) VALUES (5, 5)');
@@ -91,7 +98,7 @@ describe('nodes that replicate the changes of SQLite', function () {
     await leader!.commands.sql(ADD, { timeout: 60_000 });
     await raftctl('transfer', 'n1', '--endpoints', leader!.raft.address);
     for (const node of others) {
-      await node.queries.read('SELECT 1');
+      await hasApplied(node, leader!);
       createFile(cluster.path(node.id, FILE), 'INSERT INTO t (id, v) VALUES (5, 5)');
     }
     await leader!.commands.sql('UPDATE t SET v = 1');

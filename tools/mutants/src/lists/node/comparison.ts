@@ -54,13 +54,7 @@ export const COMPARISON: readonly Mutant[] = [
     'Math.max(snapshot.index, divergence?.needed ?? 0)',
     'Math.max(snapshot.index, divergence?.index ?? 0)',
   ),
-  core(
-    'a-replay-serves-before-it-is-compared',
-    RULE,
-    'node/group/group-reads',
-    ' && !this.#deps.comparison.isVerifying',
-    '',
-  ),
+  core('a-replay-serves-before-it-is-compared', RULE, 'node/group/group-reads', ' && !comparison.isVerifying', ''),
   core(
     'a-wrong-replay-becomes-a-snapshot',
     RULE,
