@@ -2,12 +2,11 @@
 // a result is refused only if data would be lost. If a mistake and an intent look alike, there is a warning instead.
 //
 // 1. A function changes the state in place, and its result is dropped. It fails if that is a new state, and gets a
-//    warning if it is a function, or any other object that the state does not hold. So does a field of `state()`
-//    that it sets to `undefined`, as `list = list.forEach(...)` does.
+//    warning if it is a function, or any other object that the state does not hold.
 // 2. A row function returns the new row. An accident gives a primitive, a part of the row, or a new array as from `map`
 //    or `splice`, but no other new object. Such a result fails if it is the part that the function has assigned, or if
-//    it has another kind than the row that the function has changed. Otherwise it gets a warning, unless it is of the
-//    row's kind and no change is lost.
+//    it has another kind than the row that the function has changed. Any other result gets a warning if it has
+//    another kind without wrapping the row, is a part of the row, or has lost a change or all properties of the row.
 import { isDeepStrictEqual, types } from 'node:util';
 import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from '../state/check-value.js';
@@ -20,6 +19,8 @@ import type { RowTree } from '../state/tree.js';
 /** Gets a sentence that quotes no data, once for each row that it concerns. */
 export type Warn = (warning: string) => void;
 
+const ADVICE = 'return the new row. If that is the new row, compute it without a change of the old one';
+
 type RowFunction = (row: never, key: never) => unknown;
 
 /** What a migration function has left. */
@@ -28,8 +29,6 @@ export interface FunctionRun {
   /** The objects that the state holds. */
   readonly owners: Owners;
   readonly hasChanged: boolean;
-  /** The fields that it has set to `undefined`. */
-  readonly emptied: readonly string[];
   /** The fields before the migration. */
   readonly oldNames: readonly string[];
   /** The build's `state()`. */
@@ -38,10 +37,7 @@ export interface FunctionRun {
 
 /** Rule 1. @throws {AppError} `INVALID_VALUE` */
 export function checkFunctionResult(result: unknown, run: FunctionRun, warn: Warn): void {
-  const { state, owners, emptied } = run;
-  for (const name of emptied)
-    if ((run.initial() as FieldValues)[name] !== undefined)
-      warn(`it sets ${name} to undefined, although state() has a value for it. If that is intended, delete it there`);
+  const { state, owners } = run;
   if (!isObject(result) && typeof result !== 'function') return;
   if (result === state || owners.has(result) || Object.values(state).includes(result)) return;
   if (isPlainObject(result) && isNewState(result, run))
@@ -92,17 +88,22 @@ export function checkedRowFunction(change: RowFunction, table: string, tree: Row
       return result;
     };
     if (isObject(result) && !wasPart && !isAssigned) {
-      if (!Array.isArray(result))
-        return isPatch(result, oldNames) ? replaces('an object without any of its properties') : result;
-      if (isObject(row) && objectsIn(result).has(row)) return result;
+      if (isOtherKind && contains(result, row)) return result;
+      if (isPatch(result, oldNames)) return replaces('an object without any of its properties');
+      if (!Array.isArray(result)) return isOtherKind ? replaces(`a value of the kind ${kindOf(result)}`) : result;
       if (!isOtherKind)
         return isUnchanged(row, key) || isDeepStrictEqual(result, row) ? result : replaces('another array');
     } else if (!isObject(result) && !isOtherKind) return result;
     const what = isOtherKind ? `a value of the kind ${kindOf(result)}` : 'a part of it';
     if (isAssigned || (isOtherKind && !isUnchanged(row, key)))
-      throw invalidValue(`it changed the row, and returned ${what}, which would replace it: return the new row`);
+      throw invalidValue(`it changed the row, and returned ${what}, which would replace it: ${ADVICE}`);
     return replaces(what);
   };
+}
+
+/** A wrapper around the row loses nothing. */
+function contains(result: object, row: unknown): boolean {
+  return [...objectsIn(result)].some((object) => [...partsOf(object)].includes(row));
 }
 
 /** Whether the result looks like only the new properties of a row, such as `{ role: 'user' }`. */

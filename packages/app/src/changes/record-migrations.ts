@@ -8,7 +8,7 @@ import { errorMessage, invalidValue, synchronous } from '../errors.js';
 import type { Contents } from '../machine/snapshot.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import { isTask, Tasks } from '../machine/tasks.js';
-import { isTablePath, missingFrom } from '../manifest.js';
+import { isTablePath } from '../manifest.js';
 import type { StateChanges } from '../state/changes.js';
 import type { Owners } from '../state/check-value.js';
 import { mapRows } from '../state/rows.js';
@@ -138,7 +138,6 @@ function* runFunction(
 ): Stepwise<Omit<FunctionRun, 'initial'> & { readonly result: unknown }> {
   const oldNames = recorder.state.fields.names;
   const oldDigest = digestOf(recorder.state);
-  const wereUndefined = undefinedFields(recorder.state);
   const transaction = new Transaction(recorder.state, 'evaluate');
   const { state } = transaction;
   const owners: Owners = new Map();
@@ -146,16 +145,10 @@ function* runFunction(
     const returned = synchronous(change(state), 'the migration', name);
     const result = types.isGeneratorObject(returned) ? yield* runGenerator(name, returned) : returned;
     yield* recorder.store(transaction.changesInSteps(state, owners));
-    const emptied = missingFrom(wereUndefined, undefinedFields(recorder.state));
-    return { result, state, owners, oldNames, emptied, hasChanged: digestOf(recorder.state) !== oldDigest };
+    return { result, state, owners, oldNames, hasChanged: digestOf(recorder.state) !== oldDigest };
   } finally {
     transaction.end();
   }
-}
-
-function undefinedFields({ fields, tables }: StoredState): string[] {
-  const values = fields.decode();
-  return fields.names.filter((name) => !tables.has(name) && values[name] === undefined);
 }
 
 function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {

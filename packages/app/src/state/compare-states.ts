@@ -1,5 +1,5 @@
 // Counts what differs between two states in memory. It decodes one pair of rows at a time, and only changed ones.
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual, types } from 'node:util';
 import { isPlainObject } from './check-value.js';
 import type { FieldValues } from './fields.js';
 import { compareStrings } from './keys.js';
@@ -17,13 +17,16 @@ const OTHERS = '*';
 
 const noCounts = (): Counts => ({ added: 0, changed: 0, removed: 0 });
 
-export function compareStates(before: StoredState, after: StoredState): ReportedChange[] {
+/** @param flattened gets the name of each field and table in which an object has become a primitive. */
+export function compareStates(before: StoredState, after: StoredState, flattened: Set<string>): ReportedChange[] {
   const fields = new Map<string, Counts>();
-  countProperties(fieldValuesOf(before), fieldValuesOf(after), fields);
+  const [oldValues, values] = [fieldValuesOf(before), fieldValuesOf(after)];
+  countProperties(oldValues, values, fields);
+  for (const name of Object.keys(values)) if (losesObject(oldValues[name], values[name])) flattened.add(name);
   const tables = new Set([...before.tables.keys(), ...after.tables.keys()]);
   return [
     ...byName(fields).map(([name, counts]): ReportedChange => ({ kind: 'field', name, change: changeOf(counts) })),
-    ...[...tables].flatMap((name) => compareTables(name, before.tables.get(name), after.tables.get(name))),
+    ...[...tables].flatMap((name) => compareTables(name, before.tables.get(name), after.tables.get(name), flattened)),
   ];
 }
 
@@ -31,13 +34,22 @@ function fieldValuesOf({ fields, tables }: StoredState): FieldValues {
   return Object.fromEntries(Object.entries(fields.decode()).filter(([name]) => !tables.has(name)));
 }
 
-function compareTables(name: string, before: RowTree | undefined, after: RowTree | undefined): ReportedChange[] {
+function compareTables(
+  name: string,
+  before: RowTree | undefined,
+  after: RowTree | undefined,
+  flattened: Set<string>,
+): ReportedChange[] {
   const rows = noCounts();
   const properties = new Map<string, Counts>();
   (after ?? newRowTree()).diff(before ?? newRowTree(), (_, old, text) => {
     if (old === undefined) rows.added++;
     else if (text === undefined) rows.removed++;
-    else if (countRow(decodeRow(old), decodeRow(text), properties)) rows.changed++;
+    else {
+      const [oldRow, row] = [decodeRow(old), decodeRow(text)];
+      if (countRow(oldRow, row, properties)) rows.changed++;
+      if (losesObject(oldRow, row)) flattened.add(name);
+    }
     return true;
   });
   const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
@@ -46,6 +58,25 @@ function compareTables(name: string, before: RowTree | undefined, after: RowTree
   for (const [property, counts] of byName(properties))
     changes.push({ kind: 'property', name: `${name}.${property}`, change: changeOf(counts), rows: counts });
   return changes;
+}
+
+/**
+ * Whether an object or a collection has become a primitive, at any depth. Most accidents with an assignment look like
+ * that, such as `items.map((item) => (item.count = 1))`.
+ */
+function losesObject(old: unknown, value: unknown): boolean {
+  // Values may have cycles.
+  const seen = new Set<unknown>();
+  const pairs: (readonly [unknown, unknown])[] = [[old, value]];
+  for (const [before, after] of pairs) {
+    if (typeof before !== 'object' || before === null || types.isDate(before) || seen.has(before)) continue;
+    if (typeof after !== 'object' || after === null) return true;
+    seen.add(before);
+    if (!isPlainObject(before) && !Array.isArray(before)) continue;
+    for (const [key, part] of Object.entries<unknown>(before as FieldValues))
+      if (Object.hasOwn(after, key)) pairs.push([part, (after as FieldValues)[key]]);
+  }
+  return false;
 }
 
 /** Returns whether the rows differ. Their texts may differ only in the encoding, or in the order of keys. */

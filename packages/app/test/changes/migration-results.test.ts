@@ -75,7 +75,6 @@ describe('the result of a migration function', () => {
         (s) => s.items.map((item) => (item.x = 1)),
         (s) => new Table(s.counts),
         () => (draft: State) => draft,
-        (s) => (s.items = s.items.forEach(() => undefined) as never),
       ],
       runs: [
         (s) => s,
@@ -133,13 +132,13 @@ describe('the result of a row function', () => {
         (row) => row.name,
         () => null,
         () => ({ role: 'user' }),
+        (row) => (row.tags.pop(), new Map(Object.entries(row))),
       ],
       runs: [
         (row) => row,
         (row) => Object.assign(row, { x: 1 }),
         (row) => ((row['x'] = 1), { ...row }),
         (row) => ({ name: row.name }),
-        (row) => (row.tags.pop(), new Map(Object.entries(row))),
         (row) => ((row['x'] = 1), [row]),
       ],
     },
@@ -150,18 +149,20 @@ describe('the result of a row function', () => {
     (lists) => ({ rows: { lists } }),
     {
       fails: [(list) => list.push(3)],
-      warns: [(list) => list.splice(0, 1), (list) => list.map((_, at) => (list[at] = 0)).concat(1)],
-      runs: [
-        (list) => list.filter((item) => item > 1),
-        (list) => [...list.sort()],
+      warns: [
+        (list) => list.splice(0, 1),
+        (list) => list.map((_, at) => (list[at] = 0)).concat(1),
+        (list) => Object.assign({ more: 1 }, list),
         (list) => ({ items: list.sort().slice(0, 1) }),
       ],
+      runs: [(list) => list.filter((item) => item > 1), (list) => [...list.sort()]],
     },
     'return the new row',
   );
 
   it('gets a warning if it turns a number into a boolean', () => {
     expect(migrate({ rows: { counts: (count: number) => count > 9 && count * 2 } })).to.have.length(1);
+    expect(migrate({ rows: { counts: () => ({ more: 2 }) } })).to.have.length(1);
     expect(migrate({ rows: { counts: (count: number) => count * 2 } })).to.deep.equal([]);
   });
 

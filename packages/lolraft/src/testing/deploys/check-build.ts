@@ -51,7 +51,10 @@ async function migrateAndReport(copy: StateCopy, loaded: Pick<SnapshotSource, 'r
     const startedAt = realTimers.now();
     return (after, warnings) => {
       const milliseconds = realTimers.now() - startedAt;
-      reports.push({ name, milliseconds, warnings, changes: compareStates(before, after) });
+      const flattened = new Set<string>();
+      const changes = compareStates(before, after, flattened);
+      const ofValues = [...flattened].map((field) => `it replaces an object in ${field} by null or another primitive`);
+      reports.push({ name, milliseconds, warnings: [...warnings, ...ofValues], changes });
     };
   });
   if (failure !== undefined) throw failure;
