@@ -98,6 +98,14 @@ describe('the report of a deploy', function () {
       ]);
     });
 
+  it('warns if a table is created again', async () => {
+    await using cluster = await used();
+    const app = build({ again: (s) => void (s.users = new Table()) });
+    expect(await printed(() => cluster.deploy(app, { rolling: false }))).to.deep.equal([
+      'lolraft: check the migration again: it removes all rows of users',
+    ]);
+  });
+
   it('prints each warning once, and the rest on request', async () => {
     await using cluster = await used();
     const summary = () => ({ migrated: 0 });

@@ -15,18 +15,20 @@ type Counts = Record<Change, number>;
 const MAX_NAMES = 100;
 const OTHERS = '*';
 
+const lostObject = (name: string): string => `it replaces an object in ${name} by null or another primitive`;
 const noCounts = (): Counts => ({ added: 0, changed: 0, removed: 0 });
 
-/** @param flattened gets the name of each field and table in which an object has become a primitive. */
-export function compareStates(before: StoredState, after: StoredState, flattened: Set<string>): ReportedChange[] {
+/** @param warnings gets a sentence for each change that may be a mistake. */
+export function compareStates(before: StoredState, after: StoredState, warnings: Set<string>): ReportedChange[] {
   const fields = new Map<string, Counts>();
   const [oldValues, values] = [fieldValuesOf(before), fieldValuesOf(after)];
   countProperties(oldValues, values, fields);
-  for (const name of Object.keys(values)) if (losesObject(oldValues[name], values[name])) flattened.add(name);
+  for (const name of Object.keys(values))
+    if (losesObject(oldValues[name], values[name])) warnings.add(lostObject(name));
   const tables = new Set([...before.tables.keys(), ...after.tables.keys()]);
   return [
     ...byName(fields).map(([name, counts]): ReportedChange => ({ kind: 'field', name, change: changeOf(counts) })),
-    ...[...tables].flatMap((name) => compareTables(name, before.tables.get(name), after.tables.get(name), flattened)),
+    ...[...tables].flatMap((name) => compareTables(name, before.tables.get(name), after.tables.get(name), warnings)),
   ];
 }
 
@@ -38,7 +40,7 @@ function compareTables(
   name: string,
   before: RowTree | undefined,
   after: RowTree | undefined,
-  flattened: Set<string>,
+  warnings: Set<string>,
 ): ReportedChange[] {
   const rows = noCounts();
   const properties = new Map<string, Counts>();
@@ -48,10 +50,11 @@ function compareTables(
     else {
       const [oldRow, row] = [decodeRow(old), decodeRow(text)];
       if (countRow(oldRow, row, properties)) rows.changed++;
-      if (losesObject(oldRow, row)) flattened.add(name);
+      if (losesObject(oldRow, row)) warnings.add(lostObject(name));
     }
     return true;
   });
+  if (rows.removed > 0 && after?.size === 0) warnings.add(`it removes all rows of ${name}`);
   const change = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
   if (change === 'changed' && rows.added + rows.changed + rows.removed === 0) return [];
   const changes: ReportedChange[] = [{ kind: 'table', name, change, rows }];

@@ -31,7 +31,9 @@ export function stallProblems(progress: Progress, { backlogs = [] }: Partial<Fin
 }
 
 function stallProblem(node: string, isLoading: boolean): Problem {
-  const advice = 'read its log. Check whether its app or its disk hangs, and whether it reaches the other nodes';
+  const advice =
+    'wait if it applies a long migration. Otherwise read its log, and check whether its app or its disk hangs, and ' +
+    'whether it reaches the other nodes';
   if (!isLoading)
     return errorOf('applyStalled', `${node} does not apply new entries`, byHand(advice), {
       subject: node,

@@ -51,10 +51,9 @@ async function migrateAndReport(copy: StateCopy, loaded: Pick<SnapshotSource, 'r
     const startedAt = realTimers.now();
     return (after, warnings) => {
       const milliseconds = realTimers.now() - startedAt;
-      const flattened = new Set<string>();
-      const changes = compareStates(before, after, flattened);
-      const ofValues = [...flattened].map((field) => `it replaces an object in ${field} by null or another primitive`);
-      reports.push({ name, milliseconds, warnings: [...warnings, ...ofValues], changes });
+      const all = new Set(warnings);
+      const changes = compareStates(before, after, all);
+      reports.push({ name, milliseconds, warnings: [...all], changes });
     };
   });
   if (failure !== undefined) throw failure;

@@ -4,7 +4,7 @@ import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
 import { asRaftError } from '../calls/call-errors.js';
 import { type Check, checkAt, type Digest, hasSupport, hashText } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
-import { DECIDE, REPAIRS, SERVES, unapplied, WAITS } from './messages.js';
+import { DECIDE, DECIDE_UNAPPLIED, REPAIRS, SERVES, UNTIL_KEPT, unapplied, WAITS } from './messages.js';
 
 /** The supports that stop a replica. The notes store the position; older builds stored a larger number. */
 export const BINDING: readonly Digest['support'][] = ['inherited', 'leader', 'majority'];
@@ -70,15 +70,18 @@ export class Divergence {
   }
 
   couldNotApply(index: number): void {
-    this.#unappliedIndex ??= index;
+    if (this.#unappliedIndex !== undefined) return;
+    this.#unappliedIndex = index;
+    // After a restart, a noted finding is announced before the app's files are open.
+    if (this.finding !== undefined) this.#announceFinding(this.finding);
   }
 
   /** Keeps the alarm in line with `unappliedIndex`. @param refuses whether the options let the replica stop serving. */
   announceUnapplied(refuses: boolean): void {
     const index = this.#unappliedIndex;
     if (index === undefined || this.finding !== undefined || refuses === (this.#alarm?.cause === 'unapplied')) return;
-    if (refuses) this.#deps.failCalls(this.#announce('unapplied', index, unapplied(index)));
-    else this.#announce('outvoted', index, `its replica could not apply entry ${index}, and repair is off. ${SERVES}`);
+    if (refuses) this.#deps.failCalls(this.#announce('unapplied', index, UNTIL_KEPT));
+    else this.#announce('outvoted', index, `Repair is switched off. ${SERVES}`);
   }
 
   warns(warning: Warning): boolean {
@@ -110,13 +113,7 @@ export class Divergence {
   async #stopped(finding: Finding): Promise<void> {
     const { host, snapshots } = this.#deps;
     const isConfirmed = finding.support === 'majority';
-    const saved =
-      snapshots === undefined
-        ? 'It cannot be repaired without a snapshot store: restart it.'
-        : `It saves its state in the snapshot store under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
-    this.#deps.failCalls(
-      this.#announce(finding, finding.index, `${finding.text} ${isConfirmed ? REPAIRS : WAITS} ${saved}`),
-    );
+    this.#deps.failCalls(this.#announceFinding(finding));
     await snapshots?.stopTaking();
     await snapshots?.saveDivergedState();
     if (snapshots === undefined || this.finding !== finding || !isConfirmed) return;
@@ -191,8 +188,22 @@ export class Divergence {
     host.events.emit('repaired', { group, index, message: `${this.#subject}: its replica ${what} at index ${index}` });
   }
 
+  #announceFinding(finding: Finding): string {
+    const { snapshots } = this.#deps;
+    const saved =
+      snapshots === undefined
+        ? 'It cannot be repaired without a snapshot store: restart it.'
+        : `It saves its state in the snapshot store under ${snapshotOwnerPath(snapshots.divergedOwner)}.`;
+    const consequence = `${finding.support === 'majority' ? REPAIRS : WAITS} ${saved}`;
+    // An unapplied entry explains the difference.
+    const text = this.#unappliedIndex === undefined ? `${finding.text} ${consequence}` : consequence;
+    return this.#announce(finding, finding.index, text);
+  }
+
   #announce(cause: Cause, index: number, text: string): string {
-    const message = `${this.#subject}: ${text} ${DECIDE}`;
+    const failed = this.#unappliedIndex;
+    const details = failed === undefined ? `${text} ${DECIDE}` : `${unapplied(failed)} ${text} ${DECIDE_UNAPPLIED}`;
+    const message = `${this.#subject}: ${details}`;
     const status = {
       index: Math.min(index, this.status?.index ?? index),
       repairing: typeof cause === 'object' || cause === 'unapplied',

@@ -17,11 +17,15 @@ export const CONTESTED = `other voters differ from this leader, whose results th
 export const REPAIRS = 'It serves no calls until it has the snapshot of a peer.';
 export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
 
+/** For a replica with an unapplied entry. The present leader may lack that entry too. */
+export const DECIDE_UNAPPLIED = withReason(
+  'Start each voter that is down. If the alarm stays, keep one that has applied the entry: keeping this one loses it',
+  'DIVERGED',
+);
+export const UNTIL_KEPT = 'It serves no calls until it is repaired or kept.';
+
 export function unapplied(index: number): string {
-  return (
-    `its replica could not apply entry ${index} as the leader had run it, so it may lack an acknowledged write. ` +
-    'It serves no calls until it is repaired or kept. Start each voter that is down: one may have that write.'
-  );
+  return `its replica could not apply entry ${index} as the leader had run it, so it may lack an acknowledged write.`;
 }
 
 /** @param reference what the replica differs from; undefined for its own log. */

@@ -82,6 +82,18 @@ describe('rule 23: a replica that could not apply an entry', () => {
     expect([await readLocally(odd!), sums()]).to.deep.equal(['done', [7, 7, 7]]);
   });
 
+  it('still names the entry once a report has stopped it, and does not advise to keep the leader', async () => {
+    const [leader, ...followers] = await up('abc', SAME);
+    for (const node of followers) await restart(node, new FailingApp());
+    await cluster.clock.advance(5_000);
+    await cluster.write(leader, '7');
+    await cluster.clock.advance(5_000);
+    for (const { group } of followers)
+      expect(group.status().divergence?.message)
+        .to.match(/could not apply entry \d+.*No majority confirms.*keeping this one loses it/)
+        .and.not.include('keep the state of the leader');
+  });
+
   it('leaves the leadership to a voter that has applied it', async () => {
     const [, odd, right] = await crashAfterFailure(1);
     await cluster.clock.advance(10_000);
