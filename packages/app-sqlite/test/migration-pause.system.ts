@@ -89,9 +89,14 @@ describe('the pause for a migration in SQLite', function () {
       using held = binding.hold(sql);
       await cluster.start('n1', {}, changesApp({ rows: ROWS, next: sql }));
       await held.reached();
-      const options = { level: 'local', timeout: isServed ? LONG.timeout : 1_000 } as const;
-      for (const query of [follower.queries.read, follower.queries.inWorker])
-        expect((await failure(query(SUM, options))) === 'no failure').to.equal(isServed);
+      // The node's own client would move on to another node.
+      const options = { level: 'local', timeout: isServed ? 20_000 : 1_000 } as const;
+      const { queries } = new DeclaredClient(old, {
+        read: (request: Uint8Array) => follower.raft.readAt(request, options),
+      } as never);
+      for (const query of [queries.read, queries.inWorker])
+        if (isServed) expect(await query(SUM)).to.deep.equal([[6]]);
+        else expect(await failure(query(SUM))).to.match(/^Deadline/);
       held.release();
       await expectEqualFiles();
     });

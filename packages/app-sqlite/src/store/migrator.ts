@@ -155,7 +155,9 @@ export class Migrator {
 
   /** Whether the entry with this text changes nothing but indexes. */
   changesOnlyIndexes(text: string): boolean {
-    return isIndexOnly({ statements: parse(text).steps.flatMap(([sql]) => (typeof sql === 'string' ? sql : [])) });
+    const statements = parse(text).steps.flatMap(([sql]) => (typeof sql === 'string' ? sql : []));
+    // The steps include lol's own savepoints.
+    return isIndexOnly({ statements: statements.filter((sql) => !/^(SAVEPOINT|RELEASE) _lol_\w+$/.test(sql)) });
   }
 
   /** Whether the entry with this text is for `applyInThread`. */

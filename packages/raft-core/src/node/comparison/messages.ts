@@ -19,7 +19,8 @@ export const WAITS = 'No majority confirms which state is right, so it serves no
 
 /** For a replica with an unapplied entry. The present leader may lack that entry too. */
 export const DECIDE_UNAPPLIED = withReason(
-  'Start each voter that is down. If the alarm stays, keep one that has applied the entry: keeping this one loses it',
+  'Start each member that is down. If the alarm stays, keep a member that has applied the entry: ' +
+    'keeping this one loses it',
   'DIVERGED',
 );
 export const UNTIL_KEPT = 'It serves no calls until it is repaired or kept.';
