@@ -86,12 +86,13 @@ describe('the report of a deploy', function () {
   const accidents: [string, Migration<State>][] = [
     ['users', (s) => s.users.forEach((row, key) => s.users.set(key, (row['deletedAt'] = null as never)))],
     ['users', { rows: { users: (row: Row) => ({ ...row, items: (row['items'] as Row[]).map((i) => (i['n'] = 1)) }) } }],
+    ['users', { rows: { users: (row: Row) => ((row['byId'] as Map<number, unknown>).set(1, 1), row) } }],
     ['legacy', (s) => void (s.legacy = s.legacy.a = null as never)],
   ];
   for (const [position, [field, accident]] of accidents.entries())
     it(`warns if an object becomes a primitive (${position + 1})`, async () => {
       await using cluster = await testCluster(shop, { timeout: '60s' });
-      await cluster.commands.add({ items: [{ n: 0 }], at: new Date(0) });
+      await cluster.commands.add({ items: [{ n: 0 }], byId: new Map([[1, {}]]), at: new Date(0) });
       const dates = { rows: { users: (row: Row) => ({ ...row, at: Number(row['at']) }) } };
       expect(await printed(() => cluster.deploy(build({ dates, accident }), { rolling: false }))).to.deep.equal([
         `lolraft: check the migration accident: it replaces an object in ${field} by null or another primitive`,

@@ -75,6 +75,8 @@ function losesObject(old: unknown, value: unknown): boolean {
     if (typeof before !== 'object' || before === null || types.isDate(before) || seen.has(before)) continue;
     if (typeof after !== 'object' || after === null) return true;
     seen.add(before);
+    if (types.isMap(before) && types.isMap(after))
+      for (const [key, part] of before) if (after.has(key)) pairs.push([part, after.get(key)]);
     if (!isPlainObject(before) && !Array.isArray(before)) continue;
     for (const [key, part] of Object.entries<unknown>(before as FieldValues))
       if (Object.hasOwn(after, key)) pairs.push([part, (after as FieldValues)[key]]);
