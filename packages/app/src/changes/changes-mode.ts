@@ -46,6 +46,10 @@ export class ChangesMode implements Mode {
     return this.build.mayRun;
   }
 
+  get willMigrate(): boolean {
+    return this.#deploy?.willMigrate === true;
+  }
+
   get taskWaits(): WaitingTasks {
     return this.#waiting;
   }

@@ -38,6 +38,8 @@ const FREE_ATTEMPTS = 2;
 const TRANSFER_BACKOFF = { min: POLL_INTERVAL, max: 30_000 };
 /** Milliseconds for which a node reports what a caller has missed. A priority cannot bring it back meanwhile. */
 const MISSING_TTL = 60_000;
+/** Milliseconds after its start within which a new build usually leads. */
+const TAKEOVER_TIMEOUT = 30_000;
 const MAX_MISSING = 16;
 const CANNOT_LEAD = -1;
 
@@ -103,6 +105,12 @@ export class Deploy implements SuccessorPolicy {
 
   get stage(): Stage {
     return this.#stage;
+  }
+
+  /** Whether this node has just started with pending migrations. One that cannot come to lead stops expecting that. */
+  get willMigrate(): boolean {
+    const { build } = this.#deps;
+    return this.#uptime < TAKEOVER_TIMEOUT && build.needsMigration && !build.isBlocked(this.#host.clock);
   }
 
   #enter(stage: Stage): void {

@@ -33,6 +33,8 @@ export interface Mode extends EntryRules {
   readonly mayRun: boolean;
   /** Whether the leader should store the fields of the state apart. */
   readonly wantsSplit: boolean;
+  /** Whether this node expects to migrate the state soon. */
+  readonly willMigrate?: boolean;
   readonly taskWaits?: TaskWaits;
   /** Why this node's own code cannot serve. It may quote the app's data. */
   readonly buildError?: string | undefined;

@@ -251,6 +251,7 @@ export class Replica {
         format: COMPARISON_FORMAT,
         repair: true,
         isRandom: () => machine.rules?.readsClockOrRandom === true && runSameCode(this.#host, machine.latest.manifest),
+        expectsVersion: () => this.mode.willMigrate === true,
         version: () => (machine.meta.manifest?.version ?? 0) + (machine.meta.migrations?.length ?? 0),
       },
     };

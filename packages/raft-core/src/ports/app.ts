@@ -66,6 +66,8 @@ export interface AppComparison {
    * Called like `changesOf`. It needs `repair`.
    */
   readonly hasFailed?: (command: AppliedCommand) => boolean;
+  /** @internal Whether this node is about to put a new `version` in force. Its own request of a scan then waits. */
+  readonly expectsVersion?: () => boolean;
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**

@@ -249,6 +249,8 @@ export class Comparison {
     const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;
     if (leader === undefined || this.#scanRequestedIn === term || log.termAt(commitIndex) !== term) return;
     if (this.divergence.finding ? !this.mayLoseResults : lacksState || applier.applied < commitIndex) return;
+    // The new version causes a scan anyway, and an earlier one would prolong the pause for its migration.
+    if (this.divergence.status === undefined && this.#deps.app.comparison?.expectsVersion?.() === true) return;
     this.#scanRequestedIn = term;
     const request = { topic: PeerTopic.StateCheck, payload: new Uint8Array(0) };
     if (leader === identity.node) this.writer.isScanWanted = true;

@@ -71,6 +71,21 @@ describe("rule 23: the leader's results are the reference", () => {
     expect([alarmed(), sums()]).to.deep.equal([[`${odd.id} repairs`], [1, 1, 1]]);
   });
 
+  it('defers the scan after a start while the node expects a new version', async () => {
+    const [leader, follower] = await three(SAME);
+    await write(leader);
+    const app = new SumApp(SAME);
+    let expects = true;
+    Object.assign(app.comparison, { expectsVersion: () => expects });
+    const { digests } = appOf(leader);
+    await restart(follower, app);
+    await cluster.clock.advance(5000);
+    expect(appOf(leader).digests).to.equal(digests);
+    expects = false;
+    await cluster.clock.advance(5000);
+    expect(appOf(leader).digests).to.be.above(digests);
+  });
+
   it('deletes the saved state if the repair needs its space', async () => {
     const [leader, odd] = await three(SAME);
     odd.snapshots.before = (call) =>
