@@ -57,6 +57,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   // tools/packaging/test/starter compares the excerpts with the starter, and applies the changes to it.
   'ts starter': ['docs/web-app.md', 3],
   diff: ['docs/web-app.md', 1],
+  // erasure.system.ts deploys it.
+  sql: ['docs/reference/erasure.md', 1],
   // nginx.system.ts takes it as it is.
   nginx: ['docs/reference/server.md', 1],
 };

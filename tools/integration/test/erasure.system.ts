@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
 import { describe, it } from 'mocha';
 import { compact, newFolder, NOTES, ON_SQLITE, QUIET, SHORT_SESSIONS, TEXT } from './support/erasure.js';
+import { blocksOf } from './support/pages/pages.js';
 
 describe('raftctl compact', function () {
   this.timeout(120_000);
@@ -39,7 +40,7 @@ describe('raftctl compact', function () {
     await prepareSqlite();
     using folder = newFolder();
     const n1 = `ws://127.0.0.1:${await freePort()}`;
-    const schema = 'CREATE VIRTUAL TABLE places USING rtree(id, west, east, +name);';
+    const schema = 'CREATE VIRTUAL TABLE places USING rtree(id, west, east, south, north); CREATE TABLE names (name)';
     const open = (more: Record<string, string>) => {
       const app = defineApp({
         name: 'places',
@@ -57,15 +58,17 @@ describe('raftctl compact', function () {
         async () => (await Promise.allSettled([node.raft.tune(SHORT_SESSIONS)]))[0].status === 'fulfilled',
         'short sessions',
       );
-      await node.commands.exec(`INSERT INTO places VALUES (0x${Buffer.from(ID).toString('hex')}, 1, 2, '${TEXT}')`);
+      await node.commands.exec(`INSERT INTO places VALUES (0x${Buffer.from(ID).toString('hex')}, 1, 2, 3, 4)`);
+      await node.commands.exec(`INSERT INTO names VALUES ('${TEXT}')`);
       await node.raft.takeSnapshot();
-      await node.commands.exec('DELETE FROM places');
+      await node.commands.exec('DELETE FROM places; DELETE FROM names');
       const { ok, stdout } = await compact(n1);
       expect(stdout).to.match(/n1: compacted, but NOT ERASED: .* R-tree places/);
       expect([ok, filesWith(folder.path, TEXT)]).to.deep.equal([false, []]);
       expect(filesWith(folder.path, ID).join()).to.include('app.db');
     }
-    await using node = await open({ again: `DROP TABLE places; ${schema}` });
+    const remedy = blocksOf('docs/reference/erasure.md').find(({ language }) => language === 'sql')!;
+    await using node = await open({ again: remedy.text });
     await node.commands.exec('DELETE FROM places');
     expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
     expect(filesWith(folder.path, ID)).to.deep.equal([]);

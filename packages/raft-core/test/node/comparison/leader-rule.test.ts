@@ -72,18 +72,22 @@ describe("rule 23: the leader's results are the reference", () => {
   });
 
   it('defers the scan after a start while the node expects a new version', async () => {
-    const [leader, follower] = await three(SAME);
-    await write(leader);
-    const app = new SumApp(SAME);
+    const large = { ...SAME, padding: 100_000 };
+    const [leader, follower] = await three(large);
+    // After so slow a scan, only a request causes another.
+    appOf(leader).beforeDigest = () => new Promise((resolve) => cluster.clock.setTimer(500, resolve));
+    const scansAfterWrite = async (): Promise<number> => {
+      await write(leader);
+      return appOf(leader).digests;
+    };
+    const before = await scansAfterWrite();
+    const app = new SumApp(large);
     let expects = true;
     Object.assign(app.comparison, { expectsVersion: () => expects });
-    const { digests } = appOf(leader);
     await restart(follower, app);
-    await cluster.clock.advance(5000);
-    expect(appOf(leader).digests).to.equal(digests);
+    expect(await scansAfterWrite()).to.equal(before);
     expects = false;
-    await cluster.clock.advance(5000);
-    expect(appOf(leader).digests).to.be.above(digests);
+    expect(await scansAfterWrite()).to.equal(before + 1);
   });
 
   it('deletes the saved state if the repair needs its space', async () => {
