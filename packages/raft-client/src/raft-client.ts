@@ -26,6 +26,7 @@ import {
   ClosedError,
   copyRequest,
   forwarded,
+  groupId,
   READ_OPTIONS,
   waitFor,
   warnOfUnknownOptions,
@@ -42,6 +43,7 @@ import { type Call, type CallEnd, unexpectedResponse, type ResponseTo } from './
 import { type CallerOptions, Calls, type CallSelector } from './calls/calls.js';
 import { LeaderCalls } from './leader/leader-calls.js';
 import { LeaderSearch } from './leader/leader-search.js';
+import type { Link } from './connections/link.js';
 import { Links } from './connections/links.js';
 import { NodeCalls } from './calls/node-calls.js';
 import { checkedOptions, type CheckedOptions, type RaftClientOptions } from './options.js';
@@ -105,6 +107,9 @@ export interface Answer {
 /** Receives the result of a write or a read. */
 export type AnswerEnd = CallEnd<Answer, { readonly payload: Uint8Array }>;
 
+/** Passes its parent to the client of another group, without a parameter that users would see. */
+const PARENTS = new WeakMap<RaftClientOptions, RaftClient>();
+
 const RAISE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
 const ANY_WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, place: true };
 const CHANGE_OPTIONS = { ...RAISE_OPTIONS, force: true };
@@ -136,6 +141,13 @@ export class RaftClient implements AsyncDisposable {
   /** Long-running calls to the leader, which have their own concurrency limit. */
   readonly #longRunning: LeaderCalls;
   readonly #services: ServiceCalls;
+  /** The client that has made this one with `group`, and owns the links. */
+  readonly #parent: RaftClient | undefined;
+  /** What `group` returns. A group that no node has is dropped, so that wrong ids take no memory. */
+  readonly #groups = new Map<string, RaftClient>();
+  /** The clients of other groups that have used a link for their leader, and so need its events. */
+  readonly #linkUsers = new Set<RaftClient>();
+  #refreshing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   /**
    * @internal Called repeatedly while calls wait for a leader, so that a higher layer can reroute them with
@@ -151,33 +163,38 @@ export class RaftClient implements AsyncDisposable {
    */
   constructor(options: RaftClientOptions) {
     const checked = checkedOptions(options);
-    const resume = (): void => {
-      this.#leader.resume();
-      this.#longRunning.resume();
-    };
+    const parent = PARENTS.get(options);
     this.#options = checked;
-    this.#addresses = new AddressBook(checked.endpoints);
-    this.#links = new Links({
-      ...checked,
-      onSuspect: resume,
-      onCleared: resume,
-      onLate: (link) => this.#search.onLateLink(link),
-      onEnd: (link) => {
-        this.#search.lost(link);
-        resume();
-      },
-    });
+    this.#parent = parent;
+    if (parent === undefined) {
+      this.#addresses = new AddressBook(checked.endpoints);
+      this.#links = new Links({
+        ...checked,
+        onSuspect: () => this.#onLinkChanged(),
+        onCleared: () => this.#onLinkChanged(),
+        onLate: (link) => this.#search.onLateLink(link),
+        onEnd: (link) => this.#onLinkChanged(link),
+      });
+    } else {
+      this.#addresses = new AddressBook([], { book: parent.#addresses, refresh: () => parent.#refreshAddresses() });
+      this.#links = parent.#links;
+    }
     this.#search = new LeaderSearch({
       ...checked,
       links: this.#links,
       addresses: this.#addresses,
+      sharesLinks: parent !== undefined,
       unsentOpen: () => this.#sessions.unsentOpen,
       isWanted: () => this.#leader.areWaiting || this.#longRunning.areWaiting,
-      onFound: resume,
+      onFound: () => {
+        if (parent !== undefined) parent.#linkUsers.add(this);
+        this.#resume();
+      },
       onLeaderless: () => this.onLeaderless?.(),
       onPermanentFailure: (error) => {
         this.#leader.fail(error);
         this.#longRunning.fail(error);
+        if (parent !== undefined && !parent.#linkUsers.has(this)) parent.#forget(this);
       },
     });
     this.#calls = new Calls(checked, () => this.#sessions.openError ?? this.#search.lastError);
@@ -195,6 +212,51 @@ export class RaftClient implements AsyncDisposable {
       ordinary: this.#leader,
       longRunning: this.#longRunning,
     });
+  }
+
+  #resume(): void {
+    this.#leader.resume();
+    this.#longRunning.resume();
+  }
+
+  #onLinkChanged(ended?: Link): void {
+    for (const client of [this, ...this.#linkUsers]) {
+      if (ended !== undefined) client.#search.lost(ended);
+      client.#resume();
+    }
+  }
+
+  /**
+   * The client of another group of the same cluster. It uses the connections and options of this client, but has its
+   * own session and limits. An id gives the same client until you close that. It also closes with this client.
+   * @throws {InvalidArgumentError} if `id` is no valid id of a group.
+   * @throws {ClosedError}
+   */
+  group(id: string): RaftClient {
+    if (this.#parent !== undefined) return this.#parent.group(id);
+    if (this.#closing !== undefined) throw new ClosedError('the client');
+    let client = this.#groups.get(id);
+    if (client === undefined) {
+      const options = { ...this.#options, group: groupId(id) };
+      PARENTS.set(options, this);
+      this.#groups.set(id, (client = new RaftClient(options)));
+    }
+    return client;
+  }
+
+  #forget(client: RaftClient): void {
+    const { group } = client.#options;
+    if (this.#groups.get(group) === client) this.#groups.delete(group);
+    this.#linkUsers.delete(client);
+  }
+
+  #refreshAddresses(): Promise<void> {
+    const learn = async (link: Link): Promise<void> =>
+      this.#addresses.learnMembers((await link.status(this.#options.silence)).status.membership);
+    // A node that fails here adds no address, and the call reports its own error.
+    return (this.#refreshing ??= Promise.allSettled(this.#links.open.map(learn)).then(() => {
+      this.#refreshing = undefined;
+    }));
   }
 
   /** The node addresses: first the configured ones, then those that the client has learned. */
@@ -554,7 +616,10 @@ export class RaftClient implements AsyncDisposable {
     return this.#calls.make(request, options, repeatable, this.#leader);
   }
 
-  /** Settles all calls and ends all connections. Idempotent. */
+  /**
+   * Settles all calls and ends all connections. Idempotent. A result of `group` leaves the connections open, and with
+   * them the streams that have begun.
+   */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -565,8 +630,10 @@ export class RaftClient implements AsyncDisposable {
     this.#search.stop();
     this.#services.close();
     this.#calls.close();
-    await sessionClosed;
-    await this.#links.close();
+    if (this.#parent !== undefined) this.#parent.#forget(this);
+    const others = [...this.#groups.values(), ...this.#linkUsers].map((client) => client.close());
+    await (others.length === 0 ? sessionClosed : Promise.all([sessionClosed, ...others]));
+    if (this.#parent === undefined) await this.#links.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

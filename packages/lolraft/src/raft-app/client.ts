@@ -33,6 +33,17 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
     return this.#codec.answer.decode(value);
   }
 
+  /**
+   * The client of another group with the same codec, on the same connections. It closes with this client.
+   * @throws {InvalidArgumentError} if `id` is no valid id of a group.
+   */
+  group(id: string): RaftAppClient<C, R, Q, A>;
+  /** The same for a group whose app has other types. */
+  group<C2, R2, Q2, A2>(id: string, codec: AppCodec<C2, R2, Q2, A2>): RaftAppClient<C2, R2, Q2, A2>;
+  group(id: string, codec: AppCodec<C, R, Q, A> = this.#codec): RaftAppClient<C, R, Q, A> {
+    return new RaftAppClient(this.client.group(id), codec);
+  }
+
   /** Ends all calls and connections. */
   close(): Promise<void> {
     return this.client.close();

@@ -122,8 +122,9 @@ export class NodeCalls {
   /** After all nodes have failed, backs off and starts over, unless no error was retryable. */
   #retryLater({ call, onResponse, allPermanent }: Search): void {
     const { clock } = this.#options;
-    if (allPermanent && call.lastError !== undefined) {
-      call.reject(call.lastError);
+    const { lastError } = call;
+    if (allPermanent && lastError !== undefined) {
+      this.#addresses.findMore((hasMore) => (hasMore ? this.sendToAny(call, onResponse) : call.reject(lastError)));
       return;
     }
     const wait = backoff(this.#options.backoff, call.failures, () => clock.random());

@@ -3,17 +3,36 @@ import type { MembershipStatus } from '@lolraft/raft-core';
 /** @limit Addresses that a client remembers besides its `endpoints`. Beyond it, the oldest is evicted. */
 const MAX_LEARNED = 64;
 
+/** The addresses of the client from which the client of another group was made. */
+export interface ParentAddresses {
+  readonly book: AddressBook;
+  /** Has the connected nodes report the members of the parent's group to `book`. Never rejects. */
+  refresh(): Promise<void>;
+}
+
 /** The known node addresses: configured by the user, or learned from nodes. */
 export class AddressBook {
   #configured: readonly string[];
+  readonly #parent: ParentAddresses | undefined;
   readonly #learned = new Set<string>();
   /** The index of the newest committed configuration seen. */
   #membershipIndex = -1;
   /** The addresses that the members advertise. */
   #memberAddresses: ReadonlySet<string> | undefined;
 
-  constructor(configured: readonly string[]) {
+  constructor(configured: readonly string[], parent?: ParentAddresses) {
     this.#configured = configured;
+    this.#parent = parent;
+  }
+
+  /**
+   * Call it when no known node can serve a call. A group may run only on nodes that the parent has yet to learn.
+   * @param then gets whether there are new addresses. Without a parent, it is called at once.
+   */
+  findMore(then: (hasMore: boolean) => void): void {
+    if (this.#parent === undefined) return then(false);
+    const known = this.all;
+    void this.#parent.refresh().then(() => then(this.all.some((address) => !known.includes(address))));
   }
 
   /** Replaces the configured addresses. */
@@ -54,6 +73,7 @@ export class AddressBook {
 
   /** Configured addresses come first. */
   get all(): string[] {
-    return [...this.#configured, ...this.#learned];
+    const own = [...this.#configured, ...this.#learned];
+    return this.#parent === undefined ? own : [...new Set([...own, ...this.#parent.book.all])];
   }
 }

@@ -27,6 +27,11 @@ export interface LeaderSearchOptions {
   /** Milliseconds: see `LinkOptions`. */
   readonly silence: number;
   readonly credential: string | undefined;
+  /**
+   * Whether the links belong to the client of another group. Nothing is then sent with a handshake, and no stream stays
+   * open: a connection has too few streams for one of each group.
+   */
+  readonly sharesLinks: boolean;
   /** The request to open a session, if one waits for the leader. */
   readonly unsentOpen: () => SessionRequest | undefined;
   /** Whether any call is waiting for a leader. */
@@ -212,7 +217,7 @@ export class LeaderSearch {
   async #connect(address: string): Promise<Link> {
     const { links } = this.#options;
     try {
-      const early = this.#earlyCalls(address);
+      const early = this.#options.sharesLinks ? undefined : this.#earlyCalls(address);
       const link = await (this.#shouldRedial(address) ? links.renew(address, early) : links.connect(address, early));
       this.#standIn.dialled(address, true);
       return link;
@@ -246,7 +251,10 @@ export class LeaderSearch {
     if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
     else this.#permanentErrors.delete(address);
     const { addresses, onPermanentFailure } = this.#options;
-    if (!this.#stopped && addresses.all.every((one) => this.#permanentErrors.has(one))) onPermanentFailure(error);
+    if (this.#stopped || !addresses.all.every((one) => this.#permanentErrors.has(one))) return;
+    addresses.findMore((hasMore) => {
+      if (!hasMore && this.leader === undefined) onPermanentFailure(error);
+    });
   }
 
   /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
@@ -280,7 +288,8 @@ export class LeaderSearch {
     this.#leader = link;
     this.#leaderTerm = term;
     this.#standIn.dismiss();
-    if (this.#watch?.link !== link) void this.#watchMembership(link);
+    if (this.#options.sharesLinks) this.#watchStartedAt = this.#options.clock.now();
+    else if (this.#watch?.link !== link) void this.#watchMembership(link);
     this.#pause?.timer.cancel();
     this.#pause?.end();
     this.#options.onFound();
@@ -315,13 +324,16 @@ export class LeaderSearch {
 
   /**
    * Reopens the membership watch if it has ended, or searches for the leader if a stand-in is in use. Rate-limited.
+   * With shared links, a probe takes the place of the watch.
    */
   refresh(): void {
     const { leader } = this;
     const { clock } = this.#options;
     if (leader !== undefined) {
-      if (this.#watch === undefined && clock.now() - this.#watchStartedAt >= WATCH_INTERVAL_MS)
-        void this.#watchMembership(leader);
+      if (this.#watch !== undefined || clock.now() - this.#watchStartedAt < WATCH_INTERVAL_MS) return;
+      this.#watchStartedAt = clock.now();
+      this.#probed.clear();
+      void (this.#options.sharesLinks ? this.#probe(leader.address, leader) : this.#watchMembership(leader));
     } else if (this.hasStandIn && !this.#running && clock.now() - this.#searchStartedAt >= SEARCH_INTERVAL_MS)
       void this.#run(2);
   }
