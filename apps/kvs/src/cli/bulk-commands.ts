@@ -12,18 +12,33 @@ const BATCH_BYTES = 256 * 1024;
 /** An error message shows at most this many bytes of a key. */
 const SHOWN_KEY_BYTES = 200;
 
+/** Every dump drops these, and a client cannot count the last three. */
+const NOT_DUMPED =
+  "a dump has no revisions, versions, history, history limits, fencing tokens of guards, or etcd's users and roles. " +
+  'To keep those, use "kvs snapshot save"';
+
+function warn(text: string): void {
+  processTerminal.note(`kvs: warning: ${text}`);
+}
+
 function dump(): Command {
   return addClientOptions(new Command('dump').description('print all keys and values of one revision as JSON lines'))
     .option('--prefix <prefix>', 'only keys with this prefix')
     .addHelpText(
       'after',
-      '\nEach line is {"key": "...", "value": "..."}.\n' +
+      '\nEach line is {"key": "...", "value": "..."}. All else is dropped, such as leases and revisions.\n' +
         'If the revision is compacted meanwhile, the dump fails: repeat it, or save a snapshot.\n',
     )
     .action(async (options: ClientOptions & { readonly prefix?: string }) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
-        for await (const kv of client.range({ prefix: options.prefix ?? '' })) await printBytes(lineOf(kv));
+        let leased = 0;
+        for await (const kv of client.range({ prefix: options.prefix ?? '' })) {
+          await printBytes(lineOf(kv));
+          if (kv.lease !== 0) leased++;
+        }
+        warn(NOT_DUMPED);
+        if (leased > 0) warn(`a dump has no leases, so ${leased} of its keys will never expire once they are loaded`);
         return EXIT.ok;
       });
     });
@@ -41,7 +56,7 @@ function load(): Command {
         refuseEncoding(options, 'a dump');
         let keys = 0;
         try {
-          for await (const batch of batchesOf(pairsOf(commandProcess().stdin)))
+          for await (const batch of batchesOf(pairsOf(commandProcess().stdin, warn)))
             for await (const written of write(client, batch)) keys += written;
         } catch (error) {
           if (options.json !== true) processTerminal.note(`kvs: loaded ${keys} keys, then it failed`);

@@ -1,8 +1,19 @@
 import { bytesFromJson, bytesToJson } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, printable } from '@lolraft/raft-core/internal';
 import { linesOf } from './text-lines.js';
+
+/** Each key in etcd's JSON has these fields, and each response a header. */
+const ETCD_FIELDS = ['create_revision', 'mod_revision', 'header'];
+const FROM_ETCD =
+  'Write each as {"base64": "..."}, or import a file of "etcdctl snapshot save" with "raftctl init --from"';
+/** A load warns of at most this many kinds of things, and shows this many characters of a field's name. */
+const MAX_WARNINGS = 20;
+const SHOWN_NAME_LENGTH = 100;
+
+/** Reports something that a line has, and that is not loaded as it may be meant. */
+type Notice = (finding: string) => void;
 
 /** The key and value in one line of a dump. */
 export type Pair = Pick<KeyValue, 'key' | 'value'>;
@@ -16,11 +27,24 @@ export function lineOf({ key, value }: Pair): Uint8Array {
   return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value) }));
 }
 
-/** Parses a dump, skipping blank lines. @throws {InvalidArgumentError} with the line number. */
-export async function* pairsOf(source: AsyncIterable<unknown>): AsyncGenerator<NumberedPair, void, undefined> {
+/**
+ * Parses a dump, skipping blank lines.
+ * @param warn Called once for each kind of thing that is dropped, at its first line.
+ * @throws {InvalidArgumentError} with the line number.
+ */
+export async function* pairsOf(
+  source: AsyncIterable<unknown>,
+  warn?: (text: string) => void,
+): AsyncGenerator<NumberedPair, void, undefined> {
   let line = 0;
+  const found = new Set<string>();
+  const notice: Notice = (finding) => {
+    if (found.has(finding) || found.size > MAX_WARNINGS) return;
+    found.add(finding);
+    warn?.(`from line ${line} on, ${found.size > MAX_WARNINGS ? 'further warnings are left out' : finding}`);
+  };
   for await (const bytes of linesOf(source)) {
-    const pair = parsePair(bytes, `line ${++line}`);
+    const pair = parsePair(bytes, `line ${++line}`, notice);
     if (pair !== undefined) yield { ...pair, line };
   }
 }
@@ -28,7 +52,7 @@ export async function* pairsOf(source: AsyncIterable<unknown>): AsyncGenerator<N
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /** Undefined for a blank line. */
-function parsePair(line: Buffer, where: string): Pair | undefined {
+function parsePair(line: Buffer, where: string, notice: Notice): Pair | undefined {
   let parsed: unknown;
   try {
     const text = utf8.decode(line);
@@ -37,9 +61,30 @@ function parsePair(line: Buffer, where: string): Pair | undefined {
   } catch (error) {
     throw new InvalidArgumentError(`${where} is no JSON: ${errorMessage(error)}`);
   }
-  if (typeof parsed !== 'object' || parsed === null || !('key' in parsed) || !('value' in parsed))
-    throw new InvalidArgumentError(`${where} has no "key" and "value"`);
-  return { key: bytesOf(parsed.key, `the key of ${where}`), value: bytesOf(parsed.value, `the value of ${where}`) };
+  const { key, value, ...others } = fieldsOf(parsed);
+  const mayBeBase64 = typeof key !== 'object' || typeof value === 'string';
+  if (mayBeBase64 && ETCD_FIELDS.some((name) => name in others))
+    throw new InvalidArgumentError(`${where} is JSON of etcd, which has keys and values in base64. ${FROM_ETCD}`);
+  if (key === undefined || value === undefined) throw new InvalidArgumentError(`${where} has no "key" and "value"`);
+  const pair = { key: bytesOf(key, `the key of ${where}`), value: bytesOf(value, `the value of ${where}`) };
+  const inner = [key, value].flatMap((each) => Object.keys(fieldsOf(each)).filter((name) => name !== 'base64'));
+  for (const name of [...Object.keys(others), ...inner]) {
+    const effect = name === 'lease' || name === 'ttl' ? ', so the keys never expire' : '';
+    notice(`the field ${printable(JSON.stringify(name.slice(0, SHOWN_NAME_LENGTH)))} is dropped${effect}`);
+  }
+  if (looksLikeBase64(key, value)) notice(`keys and values that look like base64 are stored as text. ${FROM_ETCD}`);
+  return pair;
+}
+
+function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {
+  return typeof json === 'object' && json !== null ? (json as Record<string, unknown>) : {};
+}
+
+/** Without its other fields, a key of etcd's JSON differs from one of a dump only in that it decodes to text. */
+function looksLikeBase64(key: unknown, value: unknown): boolean {
+  const decoded = bytesFromJson({ base64: key });
+  const isText = decoded !== undefined && /^[ -~]+$/.test(Buffer.from(decoded).toString('latin1'));
+  return isText && bytesFromJson({ base64: value }) !== undefined;
 }
 
 function bytesOf(json: unknown, what: string): Uint8Array {

@@ -29,7 +29,8 @@ describe('kvs dump and load', function () {
     await client.put(Uint8Array.of(255, 0), Uint8Array.of(0, 254, 10));
     await Promise.all(Array.from({ length: 300 }, (_, i) => client.put(`many/${i}`, `v${i}`)));
     const dumped = await kvs(['dump']);
-    expect([dumped.code, dumped.err]).to.deep.equal([0, '']);
+    expect(dumped.code).to.equal(0);
+    expect(dumped.err).to.match(/^kvs: warning: a dump has no revisions, .*guards, .*users[^\n]*\n$/);
     expect(dumped.out.split('\n')).to.have.lengthOf(304);
     await client.deleteRange('all');
     await client.put('stays', 'here');
@@ -38,6 +39,47 @@ describe('kvs dump and load', function () {
     expect((await client.get(Uint8Array.of(255, 0)))?.value).to.deep.equal(Uint8Array.of(0, 254, 10));
     expect(await client.delete('stays')).to.include({ deleted: true });
     expect((await kvs(['dump'])).out === dumped.out).to.equal(true);
+  });
+
+  it('warn of the keys that lose their lease', async () => {
+    const lease = (await kvs(['lease', 'grant', '10m'])).out.trim();
+    for (const key of ['leased/1', 'leased/2']) await kvs(['put', key, 'x', '--lease', lease]);
+    await client.put('leased/not', 'x');
+    const { code, out, err } = await kvs(['dump', '--prefix', 'leased/']);
+    expect([code, out.split('\n').length]).to.deep.equal([0, 4]);
+    expect(err).to.include('kvs: warning: a dump has no leases, so 2 of its keys will never expire');
+  });
+
+  it('warn once of each unknown field, up to a limit', async () => {
+    const lines = [{ ttl: 5 }, { ttl: 6, note: 1 }, { value: { base64: 'eA==', type: 'text' } }];
+    const input = lines.map((more, i) => JSON.stringify({ key: `field/${i}`, value: 'x', ...more })).join('\n');
+    expect(await kvs(['load'], input)).to.deep.equal({
+      code: 0,
+      out: 'loaded 3\n',
+      err:
+        'kvs: warning: from line 1 on, the field "ttl" is dropped, so the keys never expire\n' +
+        'kvs: warning: from line 2 on, the field "note" is dropped\n' +
+        'kvs: warning: from line 3 on, the field "type" is dropped\n',
+    });
+    const many = Object.fromEntries(Array.from({ length: 100 }, (_, i) => [`f${i}`, i]));
+    const { err } = await kvs(['load'], JSON.stringify({ key: 'field/many', value: 'x', ...many }));
+    expect(err.trimEnd().split('\n').slice(20)).to.deep.equal([
+      'kvs: warning: from line 1 on, further warnings are left out',
+    ]);
+  });
+
+  it("refuse etcd's JSON, and warn if only its base64 is left", async () => {
+    const [key, value] = [btoa('/from/etcd'), btoa('x')];
+    const found = { key, create_revision: 2, mod_revision: 2, version: 1, value };
+    for (const line of [found, { ...found, value: undefined }, { header: { revision: 2 }, kvs: [found] }]) {
+      const { code, err } = await kvs(['load'], JSON.stringify(line));
+      expect([code, err.includes('line 1 is JSON of etcd')], err).to.deep.equal([2, true]);
+    }
+    expect(await client.get(key)).to.equal(undefined);
+    expect((await kvs(['load'], JSON.stringify({ key, value }))).err).to.include('look like base64');
+    const converted = { ...found, key: { base64: key }, value: { base64: value } };
+    expect((await kvs(['load'], JSON.stringify(converted))).out).to.equal('loaded 1\n');
+    expect((await client.get('/from/etcd'))?.value).to.deep.equal(new TextEncoder().encode('x'));
   });
 
   it('read files as editors save them, however the bytes arrive', async () => {
